@@ -61,7 +61,18 @@ enum ChainSchema {
             try ChainAccess(db).countSeriesByCountry()
         }
         migrator.registerMigration("buckets that are split one by one") { try countBuckets($0) }
+        migrator.registerMigration("filters of offers and verifications") { try postMarket($0) }
         return migrator
+    }
+
+    /// A chain that an older program restored from a snapshot lacks them. They have no sums, so
+    /// other chains stay as they are.
+    private static func postMarket(_ db: Database) throws {
+        let access = ChainAccess(db)
+        var index = FacetIndex(access)
+        for kind in [StateKind.verification, .offer] {
+            try access.forEachLeaf(of: kind) { try index.take($0, $1, isFirst: true) }
+        }
     }
 
     /// Buckets were split all at once, so their number was a power of two.
@@ -113,17 +124,14 @@ enum ChainSchema {
     }
 
     /// Tables that are a function of the blocks alone, in the order in which they are compared.
-    static let derived = [
-        "state", "bucket", "log_tile", "entry", "block", "transition", "read", "placement",
-        "account_entry", "lot_owner", "lot_status", "account_device", "device_total", "total",
-        "profile_root", "posting", "source_run", "tally", "withdrawn", "name",
-    ]
+    static let derived =
+        ["state", "bucket", "log_tile", "entry", "block", "transition"] + readModels
 
     /// Read models: what queries need beyond chain, log and state.
     static let readModels = [
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
-        "name",
+        "name", "standing",
     ]
 
     private static let tables = [

@@ -77,6 +77,12 @@ private struct Revisions {
 
 /// Keeps the index of lists, leaf by leaf.
 struct FacetIndex {
+    /// The leaves that lists are found by; projects before their series, as keys are ordered.
+    static let kinds: [StateKind] = [
+        .account, .device, .project, .series, .redemption, .retirement, .evidence, .reservation,
+        .verification, .offer,
+    ]
+
     private let access: ChainAccess
     /// Countries of projects, each looked up once.
     private var countries: [UInt64: UInt64] = [:]
@@ -99,8 +105,7 @@ struct FacetIndex {
                 let project = try access.decode(ProtoProjectValue.self, value, key)
                 countries[key.word0] = CountryCode(project.country)?.word ?? 0
             }
-        case .account, .series, .redemption, .retirement, .evidence, .verification, .offer: break
-        default: return
+        default: guard FacetIndex.kinds.contains(key.kind) else { return }
         }
         let old = isFirst ? nil : try access.value(for: key)
         try replace(

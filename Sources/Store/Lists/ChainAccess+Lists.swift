@@ -41,11 +41,7 @@ extension ChainAccess {
     /// Makes the index of lists anew from the state and the entries that are here.
     func indexLists() throws {
         var index = FacetIndex(self)
-        // Projects before their series, as the kinds of keys are numbered.
-        for kind in [
-            StateKind.account, .device, .project, .series, .redemption, .retirement, .reservation,
-            .evidence,
-        ] {
+        for kind in FacetIndex.kinds {
             try forEachLeaf(of: kind) { try index.take($0, $1, isFirst: true) }
         }
         let issued = try indexEntries(&index)

@@ -1,0 +1,75 @@
+import Catalogue
+import GRDB
+import Ledger
+import SampleNetworks
+import Store
+import Testing
+import Wire
+
+@Suite("The file of a chain with every kind of transaction")
+struct RecordedFileTests {
+    private let directory: Directory
+    private let sample = SampleNetwork(name: "recorded") { $0.heartbeatMilliseconds = 0 }
+    private let store: ChainStore
+    private var copy: String { directory.path + "/copy.sqlite" }
+
+    init() throws {
+        directory = try Directory()
+        store = try ChainStore(
+            path: directory.chain, genesis: sample.genesis, creating: true, durable: false)
+        _ = try RecordedHistory(sample, in: store)
+    }
+
+    /// But for actions, which a snapshot does not have.
+    private func postings(in path: String) throws -> Set<Row> {
+        try DatabaseQueue(path: path).read {
+            try Row.fetchSet(
+                $0, sql: "SELECT * FROM posting WHERE facet <> \(Facet.action.rawValue)")
+        }
+    }
+
+    private func change(_ sql: String) throws {
+        try DatabaseQueue(path: copy).write { try $0.execute(sql: sql) }
+    }
+
+    @Test("Restored from a snapshot, it finds the same by every filter")
+    func restored() throws {
+        let snapshot = directory.path + "/snapshot"
+        _ = try store.readNow {
+            try $0.writeSnapshot(of: sample.network, to: SnapshotFileWriter(path: snapshot))
+        }
+        try ChainStore.found(at: copy, genesis: sample.genesis, from: SnapshotFile(path: snapshot))
+        let original = try postings(in: directory.chain)
+        let facets = Facet.allCases.filter { $0.rawValue > 0 && $0 != .action }
+        #expect(Set(original.map { $0[0] as Int64 }) == Set(facets.map(\.rawValue)))
+        #expect(try postings(in: copy).symmetricDifference(original).isEmpty)
+    }
+
+    @Test("Filters that an older program's restore left out are there once it is opened")
+    func restoredEarlier() throws {
+        try store.copy(to: copy)
+        try change(
+            """
+            DELETE FROM posting WHERE facet >= \(Facet.verificationOwner.rawValue);
+            DELETE FROM grdb_migrations WHERE identifier = 'filters of offers and verifications'
+            """)
+        #expect(try store.differences(from: copy) == ["posting"])
+        try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
+        #expect(try store.differences(from: copy).isEmpty)
+    }
+
+    @Test("An audit compares every table that blocks fill")
+    func audited() throws {
+        try store.copy(to: copy)
+        let tables = try DatabaseQueue(path: copy).read { db in
+            try String.fetchAll(db, sql: "SELECT name FROM sqlite_schema WHERE type = 'table'")
+                .filter {
+                    try !["meta", "grdb_migrations"].contains($0) && !Table($0).all().isEmpty(db)
+                }
+        }
+        for table in tables { try change("DELETE FROM \"\(table)\"") }
+        // The history ends with all evidence taken back.
+        try change("INSERT INTO standing VALUES (1, 1, 1, 1, 1, 1, 1, 1)")
+        #expect(Set(try store.differences(from: copy)) == Set(tables + ["standing"]))
+    }
+}
