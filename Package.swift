@@ -27,6 +27,8 @@ let nioHTTPTypes = Target.Dependency.product(name: "NIOHTTPTypes", package: "swi
 let httpTypes = Target.Dependency.product(name: "HTTPTypes", package: "swift-http-types")
 let hummingbirdTesting = Target.Dependency.product(
     name: "HummingbirdTesting", package: "hummingbird")
+let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
+let system = Target.Dependency.product(name: "SystemPackage", package: "swift-system")
 let lifecycle = Target.Dependency.product(
     name: "ServiceLifecycle", package: "swift-service-lifecycle")
 
@@ -224,8 +226,7 @@ let package = Package(
             dependencies: [
                 "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client", "Markup",
                 "CSodium", crypto, grdb, hummingbird, httpTypes, lifecycle, logging, nioCore,
-                nioPosix, protobuf, .product(name: "Subprocess", package: "swift-subprocess"),
-                .product(name: "SystemPackage", package: "swift-system"),
+                nioPosix, protobuf, subprocess, system,
             ], swiftSettings: house),
         .target(
             name: "Commands",
@@ -340,7 +341,7 @@ let package = Package(
                 "Node", "Gateway", "Store", "Registry", "Peering", "Replica", "Consensus",
                 "Ledger", "Catalogue", "Merkle", "Verifier", "Primitives", "Wire", "SampleNetworks",
                 "API", grdb, lifecycle, logging, metrics, protobuf, hummingbird, hummingbirdTesting,
-                httpTypes, nioCore,
+                httpTypes, nioCore, subprocess, system,
             ], exclude: ["Answers/Recorded"],
             swiftSettings: house),
         .testTarget(

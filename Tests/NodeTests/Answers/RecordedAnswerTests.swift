@@ -33,6 +33,9 @@ extension NodeSuites {
                 try await RecordedAnswerTests.compare(addresses, with: "answers", router)
                 try await RecordedAnswerTests.compare(["/openapi.json"], with: "openapi", router)
                 try await RecordedAnswerTests.compareEvents(of: gateway)
+                try await Application(router: router).test(.live) { client in
+                    try await RecordedVerbs.compare(at: #require(client.port))
+                }
             }
             try node.close()
         }

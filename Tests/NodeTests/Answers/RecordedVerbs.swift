@@ -1,0 +1,68 @@
+import Foundation
+import Subprocess
+import SystemPackage
+import Testing
+
+/// What the program's verbs print about the recorded history, for people and with `--json`.
+enum RecordedVerbs {
+    /// Each list's verb, and a value for each of its options.
+    private static let lists: KeyValuePairs<String, [String]> = [
+        "account list": ["kind=developer", "country=ZAF", "status=suspended"],
+        "device list": [
+            "owner=A2", "owner=A99", "country=ZAF", "kind=mini-grid", "off-taker=industrial",
+            "status=closed", "commissioned=2019",
+        ],
+        "device reads D1": ["month=2021-03"],
+        "project list": ["owner=A3", "country=ZAF", "kind=attested", "vintage=2021"],
+        "lot list": [
+            "owner=A3", "status=registry-locked", "series=101-2021", "vintage=2023", "country=ZAF",
+            "device-kind=irrigationPump", "off-taker=industrial",
+        ],
+        "redemption list": [
+            "account=A3", "beneficiary=A school", "location=ZAF", "vintage=2021", "year=2023",
+        ],
+        "retirement list": ["account=A2", "reason=voluntary", "vintage=2021", "year=2023"],
+        "transaction list": ["account=A3", "account=A99", "action=submit-reads"],
+        "reservation list": ["buyer=A3", "owner=A2"],
+        "verification list": ["account=A2", "attestor=A6", "status=issued"],
+        "market list": ["seller=A2", "vintage=2023"], "eac list": ["series=104-2023"],
+        "yield list": ["country=ZAF"], "programme list": ["country=ZAF"],
+        "authority list": ["open"], "reads deferred": ["all"], "attestor list": [],
+        "authority joins": [], "block list": [], "account delegation list A2": [],
+    ]
+
+    private static let others = [
+        "parameters show", "pending list", "authority show", "account show A2",
+        "account keys list A2", "device show D1", "device show D1 --revisions", "device months D1",
+        "device doubles", "project show P101", "redemption show 18", "transaction show 17",
+        "reservation show 35", "eac show EAC104-2023-1", "units balance A3",
+        "show DREC101-2021-5", "show 3", "provenance DREC101-2021-5",
+    ]
+
+    /// The one beside the tests, unless DREC names another.
+    private static var program: FilePath {
+        ProcessInfo.processInfo.environment["DREC"].map { FilePath($0) }
+            ?? FilePath(CommandLine.arguments[0]).removingLastComponent().appending("drec")
+    }
+
+    static func compare(at port: Int) async throws {
+        var calls: [[String]] = []
+        for (verb, options) in lists {
+            let words = verb.components(separatedBy: " ") + ["--limit=3"]
+            calls += [words, words + ["--json"]] + options.map { words + ["--\($0)"] }
+        }
+        for words in others.map({ $0.components(separatedBy: " ") }) {
+            calls += [words, words + ["--json"]]
+        }
+        var recording = try Recording("verbs")
+        for words in calls {
+            let result = try await run(
+                .path(program), arguments: Arguments(words + ["--public=http://localhost:\(port)"]),
+                output: .string(limit: 1 << 20))
+            recording.hear(
+                "\(result.terminationStatus)\n\(result.standardOutput)",
+                at: words.joined(separator: " "))
+        }
+        try recording.compare()
+    }
+}
