@@ -235,6 +235,24 @@ class DeviceFileTests(RunningNetwork):
             "g,-2.28,36.82,KEN,ES100,TC120,9,2023-01-01,Rooftop,sn-1\n", code=REFUSED)["refused"]
         self.assertIn("313", refused[0]["reason"])
 
+    def test_many_changes_share_blocks_and_a_refused_one_keeps_no_other_back(self):
+        def rows(capacity):
+            return [f"many{n},-1.{n:03},37.{n:03},KEN,ES100,TC120,{capacity},2023-01-01,Rooftop,\n"
+                    for n in range(270)]
+
+        devices = [row["device"] for row in self.register("".join(rows(3)))["registered"]]
+        height = self.json("block", "list", "--limit", "1")["items"][0]["height"]
+        changed = rows(4)
+        changed[7] = changed[7].replace("2023-01-01", "2099-01-01")
+        told = self.register("".join(changed), "--update", code=REFUSED)
+        self.assertEqual([row["externalId"] for row in told["refused"]], ["many7"])
+        self.assertIn("cannot be changed", told["refused"][0]["reason"])
+        self.assertEqual([row["device"] for row in told["updated"]], devices[:7] + devices[8:])
+        last = told["updated"][-1]
+        self.assertEqual(self.json("show", f"#{last['entry']}")["action"]["device"], last["device"])
+        self.assertLess(self.json("block", "list", "--limit", "1")["items"][0]["height"], height + 10)
+        self.assertEqual(len(self.register("".join(changed), "--update", code=REFUSED)["known"]), 269)
+
     def test_one_plant_is_registered_once(self):
         other, _ = super().register(
             "developer", extra=["--delegate", "A2", "--delegate-roles", "devices,metering"])

@@ -25,7 +25,7 @@ package struct TransactionBatch: Sendable {
 
     /// For each transaction, in order, what it would have been answered alone.
     package func answers(in whole: NodeClient.Answer) throws -> [NodeClient.Answer] {
-        if count == 1 { return [whole] }
+        guard count > 1, whole.status == 200 else { return Array(repeating: whole, count: count) }
         let results = try NodeClient.json(whole.bytes, path)["results"]?.array ?? []
         guard results.count == count else {
             throw ClientFailure.failed("the node's answer is not one for each transaction")

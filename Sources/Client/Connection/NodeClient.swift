@@ -131,8 +131,14 @@ package struct NodeClient: Sendable {
                 .POST, memberURL + "/v1/transactions", body: Array(bytes),
                 type: "application/protobuf", prefer: "wait=30")
         }
+        try requireFinal(answer, itemsOf: list)
+        return try FinalReceipt(answer)
+    }
+
+    /// - Throws: what ``submit(_:itemsOf:)`` does, for an answer that is not "final".
+    func requireFinal(_ answer: Answer, itemsOf list: String? = nil) throws {
         switch answer.status {
-        case 200: return try FinalReceipt(answer)
+        case 200: return
         case 202:
             let id = answer.object["id"] as? String ?? ""
             if let problem = answer.object["problem"] as? [String: Any] {

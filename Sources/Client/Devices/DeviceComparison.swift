@@ -40,6 +40,8 @@ struct DeviceComparison {
         return found
     }
 
+    var sentence: String { "\(device.id) differs: \(differences.joined(separator: "; "))" }
+
     /// The action that makes the ledger say what the file does, from now on.
     var update: ProtoUpdateDevice {
         var action = ProtoUpdateDevice()

@@ -21,6 +21,8 @@ package struct DeviceImport {
     private var refused = 0
     private var updated = 0
     private var twins: DeviceTwins
+    /// Changes that are not sent yet: each is a transaction, and many share a request.
+    private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
 
     private static let acceptance = ". If it is right, give --accept-doubts"
     private static let change = ". --update changes it"
@@ -64,6 +66,7 @@ package struct DeviceImport {
                 if let candidate = try await candidate(row) { candidates.append(candidate) }
             }
         }
+        try await submitChanges()
         guard !candidates.isEmpty else { return }
         let profiles = candidates.compactMap(\.profile)
         try await KeptProfiles.keeping(profiles, signer) { kept in
@@ -73,9 +76,13 @@ package struct DeviceImport {
 
     /// Nil for a row that is settled: its device exists, or there is a doubt about it.
     private mutating func candidate(_ row: DeviceRow) async throws -> Candidate? {
+        // A second row of a device is compared with what the first one made of it.
+        if changes.contains(where: { $0.row.externalID == row.externalID }) {
+            try await submitChanges()
+        }
         let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
         if let device = try await DeviceNaming.device(hash, signer.client) {
-            try await compare(row, device)
+            compare(row, device)
             return nil
         }
         var registration = ProtoDeviceRegistration()
@@ -113,10 +120,8 @@ package struct DeviceImport {
         return Candidate(row: row, profile: profile, registration: registration)
     }
 
-    private mutating func compare(_ row: DeviceRow, _ device: OwnedDevice) async throws {
-        let comparison = DeviceComparison(device, row)
-        let differences = comparison?.differences ?? []
-        guard let comparison, !differences.isEmpty else {
+    private mutating func compare(_ row: DeviceRow, _ device: OwnedDevice) {
+        guard let comparison = DeviceComparison(device, row), !comparison.differences.isEmpty else {
             known += 1
             report.row(
                 "\(place(row, "  "))  \(device.id)  is registered",
@@ -126,22 +131,30 @@ package struct DeviceImport {
                 ])
             return
         }
-        let sentence = "\(device.id) differs: \(differences.joined(separator: "; "))"
-        guard updates else { return refuse(row, sentence + DeviceImport.change) }
-        do {
-            let receipt = try await signer.submit(
-                .updateDevice(comparison.update), channel: channel)
+        guard updates else { return refuse(row, comparison.sentence + DeviceImport.change) }
+        changes.append((row, comparison))
+    }
+
+    private mutating func submitChanges() async throws {
+        let sent = changes
+        changes = []
+        try await signer.submit(
+            each: sent.map { .updateDevice($0.comparison.update) }, channel: channel
+        ) { index, result in
+            let (row, comparison) = sent[index]
+            if case .failure(.refused(let reason)) = result {
+                return refuse(row, "\(comparison.sentence), and cannot be changed: \(reason)")
+            }
+            let (device, entry) = (comparison.device.id, try result.get())
             updated += 1
             report.row(
-                "\(place(row, "  "))  \(device.id)  changed: "
-                    + differences.joined(separator: "; "),
+                "\(place(row, "  "))  \(device)  changed: "
+                    + comparison.differences.joined(separator: "; "),
                 [
                     "line": .integer(Int64(row.line)), "status": "updated",
-                    "externalId": .string(row.externalID.text), "device": .string("\(device.id)"),
-                    "entry": .unsigned(receipt.index.rawValue),
+                    "externalId": .string(row.externalID.text), "device": .string("\(device)"),
+                    "entry": .unsigned(entry.rawValue),
                 ])
-        } catch ClientFailure.refused(let reason) {
-            refuse(row, "\(sentence), and cannot be changed: \(reason)")
         }
     }
 
