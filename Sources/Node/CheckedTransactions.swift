@@ -12,6 +12,8 @@ import Synchronization
 final class CheckedTransactions: Sendable {
     /// Bytes of transactions that are remembered; the oldest are forgotten first.
     private static let byteLimit = 64 * 1_024 * 1_024
+    /// Keys of forgotten ones that are not worth a sweep.
+    private static let spareKeys = 4_096
 
     private struct State {
         var known: [Digest: CheckedTransaction] = [:]
@@ -50,8 +52,10 @@ final class CheckedTransactions: Sendable {
                     state.bytes -= Inbox.size(of: transaction.transaction)
                 }
             }
-            if state.oldest > 4_096, state.oldest * 2 > state.order.count {
-                state.order.removeFirst(state.oldest)
+            // Most leave by becoming final, and their places would stay for ever.
+            if state.order.count > 2 * state.known.count + CheckedTransactions.spareKeys {
+                var left = Set(state.known.keys)
+                state.order = state.order[state.oldest...].filter { left.remove($0) != nil }
                 state.oldest = 0
             }
         }
