@@ -1,18 +1,18 @@
 import Consensus
+import Peering
 
-/// The machine's one deadline, kept by few sleeping tasks.
+/// The machine's one deadline, kept by few timers.
 ///
-/// A later deadline costs nothing: the task that sleeps for the earlier one looks again when it
-/// wakes.
+/// A later deadline costs nothing: it is looked at when the earlier timer ends.
 struct Alarm {
     private static let longestNap: UInt64 = 3_600_000
     private var deadline: Instant?
-    /// Moments at which a task wakes.
+    /// Moments at which a timer ends.
     private var sleeping: [Instant] = []
 
     mutating func want(_ instant: Instant?) { deadline = instant }
 
-    /// A task has woken.
+    /// A timer has ended.
     ///
     /// - Returns: whether the deadline has come.
     mutating func woke(_ instant: Instant, _ now: UInt64) -> Bool {
@@ -21,17 +21,19 @@ struct Alarm {
         return true
     }
 
-    /// Lets a task sleep for the deadline, where none wakes in time.
-    mutating func set(
-        in group: inout ReplicaLoop.Group, _ now: UInt64, _ inbox: Inbox
-    ) {
+    /// Has the driver woken for the deadline, where nothing wakes it in time.
+    mutating func set(in group: inout ReplicaLoop.Group, for driver: ReplicaDriver) {
         guard let deadline, !sleeping.contains(where: { $0 <= deadline }) else { return }
         sleeping.append(deadline)
+        let (now, inbox) = (driver.environment.uptime(), driver.inbox)
         let delay = deadline.milliseconds > now ? deadline.milliseconds - now : 0
-        let nap = Int64(min(delay, Alarm.longestNap))
+        // One more, so that it is never too early.
+        let nap = Int64(min(delay, Alarm.longestNap)) + 1
+        if let thread = driver.peering?.thread {
+            return thread.after(milliseconds: nap) { inbox.put(.woke(deadline)) }
+        }
         group.addTask {
-            // One more, so that it is never too early.
-            try? await Task.sleep(for: .milliseconds(nap + 1))
+            try? await Task.sleep(for: .milliseconds(nap))
             inbox.put(.woke(deadline))
         }
     }

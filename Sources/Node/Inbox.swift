@@ -7,8 +7,8 @@ import Synchronization
 
 /// What the driver takes in, one after the other.
 enum Input: Sendable {
-    /// A client of this node waits for the answer.
-    case submitted(CheckedTransaction)
+    /// Clients of this node wait for the answers.
+    case submitted([CheckedTransaction])
     /// Passed on by a peer.
     case passedOn([CheckedTransaction], PeerWindow.Share)
     /// A client wants to read a state that has all that is final by now; decided when it has.
@@ -44,6 +44,8 @@ final class Inbox: Sendable {
 
     private struct State {
         var inputs: [Input] = []
+        /// Since the driver last looked; they reach it as one input.
+        var submitted: [CheckedTransaction] = []
         var pending: [Digest: Pending] = [:]
         /// How many of the pending transactions a key signs.
         var signers: [PublicKey: Int] = [:]
@@ -67,7 +69,7 @@ final class Inbox: Sendable {
                 signers: signers, size: size)
             for key in signers { self.signers[key, default: 0] += 1 }
             bytes += size
-            inputs.append(.submitted(checked))
+            submitted.append(checked)
             return .taken
         }
 
@@ -128,9 +130,9 @@ final class Inbox: Sendable {
 
     func takeAll() -> [Input] {
         state.withLock { state in
-            let taken = state.inputs
-            state.inputs = []
-            return taken
+            defer { (state.inputs, state.submitted) = ([], []) }
+            // First, so that a block which the others' votes ask for has them.
+            return (state.submitted.isEmpty ? [] : [.submitted(state.submitted)]) + state.inputs
         }
     }
 
@@ -192,7 +194,7 @@ final class Inbox: Sendable {
             state.isClosed = true
             let left = Array(state.pending.keys)
             let inputs = state.inputs
-            state.inputs = []
+            (state.inputs, state.submitted) = ([], [])
             return (left, inputs)
         }
         signal.finish()

@@ -31,6 +31,8 @@ package struct ReplicaDriver: Service {
     let logger: Logger
     let heightGauge = Gauge(label: "drec_consensus_height")
     let viewGauge = Gauge(label: "drec_consensus_view")
+    let blockTimer = Timer(label: "drec_block_processing")
+    let transactionCounter = Counter(label: "drec_transactions")
 
     package func run() async throws {
         guard let peering else { return try await runHere() }

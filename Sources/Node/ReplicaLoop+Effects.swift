@@ -119,14 +119,13 @@ extension ReplicaLoop {
         let nanoseconds =
             duration.components.seconds * 1_000_000_000
             + duration.components.attoseconds / 1_000_000_000
-        Timer(label: "drec_block_processing")
-            .recordNanoseconds(nanoseconds / Int64(max(1, blocks.count)))
+        driver.blockTimer.recordNanoseconds(nanoseconds / Int64(max(1, blocks.count)))
         for block in blocks {
             for applied in block.transactions {
                 driver.checked.forget(applied.transaction)
             }
             driver.signers.settle(block.transactions)
-            Counter(label: "drec_transactions").increment(by: Int64(block.transactions.count))
+            driver.transactionCounter.increment(by: Int64(block.transactions.count))
             logger.debug(
                 "block",
                 metadata: [

@@ -11,10 +11,10 @@ import Wire
 extension ReplicaLoop {
     mutating func events(of input: Input, in group: inout Group) -> [ReplicaMachine.Event] {
         switch input {
-        case .submitted(let transaction): return [.submitted(transaction, isOwn: true)]
+        case .submitted(let transactions): return [.submitted(transactions, isOwn: true)]
         case .passedOn(let transactions, let share):
             share.giveBack()
-            return transactions.map { .submitted($0, isOwn: false) }
+            return [.submitted(transactions, isOwn: false)]
         case .inquired(let verdict):
             guard inquirers.count < ReplicaLimits.inquirers else {
                 verdict.decide(.failure(GatewayError.busy))

@@ -73,7 +73,7 @@ struct ReplicaLoop {
         try countKeptEvidence()
         let effects = try handle(.started)
         try await obey(effects[...], in: &group)
-        alarm.set(in: &group, driver.environment.uptime(), inbox)
+        alarm.set(in: &group, for: driver)
     }
 
     mutating func take(_ inputs: [Input], in group: inout Group) async throws {
@@ -92,7 +92,7 @@ struct ReplicaLoop {
         sendTransactions()
         updateHealthThrottled()
         health.setPending(inbox.pendingCount)
-        alarm.set(in: &group, driver.environment.uptime(), inbox)
+        alarm.set(in: &group, for: driver)
     }
 
     /// Most inputs ask for nothing that takes time: they share one look at the store.

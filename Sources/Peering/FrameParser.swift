@@ -46,6 +46,8 @@ package struct FrameParser {
         try check(kind, length)
         guard buffer.readableBytes >= Frame.headerBytes + length else { return nil }
         buffer.moveReaderIndex(forwardBy: Frame.headerBytes)
+        // TLS decrypts into the buffer that it handed out, and copies it if somebody holds on.
+        defer { if buffer.readableBytes == 0 { buffer = ByteBuffer() } }
         return try body(kind, length)
     }
 

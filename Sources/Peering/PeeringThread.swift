@@ -22,6 +22,11 @@ package final class PeeringThread: TaskExecutor {
         loop.execute { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
     }
 
+    /// Calls something here after a time. A sleeping task would be woken by way of two other threads.
+    package func after(milliseconds: Int64, _ body: @escaping @Sendable () -> Void) {
+        loop.scheduleTask(in: .milliseconds(milliseconds), body)
+    }
+
     /// Runs a task and its children here; nothing in them may wait for another thread to run.
     package func run<Result: Sendable>(
         _ body: @Sendable () async throws -> Result

@@ -64,22 +64,15 @@ package struct Digest: Hashable, Comparable, Sendable {
     }
 
     /// The 32 bytes, most significant first.
-    package var bytes: [UInt8] {
-        var result = [UInt8]()
-        result.reserveCapacity(Digest.byteCount)
-        append(to: &result)
-        return result
-    }
+    package var bytes: [UInt8] { withBytes { Array($0) } }
 
     /// Lends ``bytes`` without an allocation.
     @inlinable
     package func withBytes<Value>(
         _ body: (UnsafeRawBufferPointer) throws -> Value
     ) rethrows -> Value {
-        try withUnsafeTemporaryAllocation(byteCount: Digest.byteCount, alignment: 8) { buffer in
-            store(into: buffer, at: 0)
-            return try body(UnsafeRawBufferPointer(buffer))
-        }
+        try withUnsafeBytes(
+            of: (word0.bigEndian, word1.bigEndian, word2.bigEndian, word3.bigEndian), body)
     }
 
     /// Lower-case hexadecimal, 64 digits.
@@ -101,10 +94,7 @@ package struct Digest: Hashable, Comparable, Sendable {
     /// Appends the 32 bytes to a buffer.
     @inlinable
     package func append(to buffer: inout [UInt8]) {
-        withUnsafeBytes(of: word0.bigEndian) { buffer.append(contentsOf: $0) }
-        withUnsafeBytes(of: word1.bigEndian) { buffer.append(contentsOf: $0) }
-        withUnsafeBytes(of: word2.bigEndian) { buffer.append(contentsOf: $0) }
-        withUnsafeBytes(of: word3.bigEndian) { buffer.append(contentsOf: $0) }
+        withBytes { buffer.append(contentsOf: $0) }
     }
 
     /// Writes the 32 bytes at an offset of a buffer that the caller has checked to be long enough.

@@ -21,8 +21,9 @@ extension ReplicaMachine {
         /// Blocks that were asked for, or that a peer thought worth telling.
         case receivedBlocks(
             [CandidateBlock], finalization: Verified<ConsensusMessage>?, from: Peer)
-        /// A transaction of a client of this node, or passed on by a peer.
-        case submitted(CheckedTransaction, isOwn: Bool)
+        /// Transactions of this node's clients, or passed on by a peer. Those that come together
+        /// are tried together, and a leader has them all for its block.
+        case submitted([CheckedTransaction], isOwn: Bool)
         /// A client wants to read a state that has all that is final by now; answered by
         /// ``Effect/isUpToDate(_:)`` with the same number. The driver bounds how many wait.
         case inquired(UInt64)

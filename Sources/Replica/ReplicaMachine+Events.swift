@@ -37,7 +37,7 @@ extension ReplicaMachine {
         case .asked(let query, let peer): answer(query, to: peer)
         case .receivedBlocks(let blocks, let finalization, let peer):
             receive(blocks, finalization, from: peer)
-        case .submitted(let transaction, let isOwn): try submit(transaction, isOwn, final)
+        case .submitted(let transactions, let isOwn): try submit(transactions, isOwn, final)
         case .inquired(let number): inquire(number)
         case .wrote(let height): try wrote(height, final)
         case .timerFired:

@@ -6,30 +6,38 @@ import Wire
 /// Waiting transactions, and whether there is work (C9).
 extension ReplicaMachine {
     mutating func submit(
-        _ transaction: CheckedTransaction, _ isOwn: Bool, _ final: any FinalChain
+        _ transactions: [CheckedTransaction], _ isOwn: Bool, _ final: any FinalChain
     ) throws {
-        let id = transaction.id
-        if pool.contains(id) {
-            if isOwn { pool.markOwn(id) } else { pool.markShared(id) }
-            return
-        }
-        if let place = try final.place(ofTransaction: id) {
-            if isOwn { effects.append(.answer(id, .final(place))) }
-            return
-        }
-        guard pool.insert(transaction, isOwn: isOwn, question: freshness.asked) else {
-            if isOwn { effects.append(.answer(id, .full)) }
-            return
-        }
-        if isOwn, hasOthers {
-            if unshared.isOutside(id) { pool.markShared(id) }
-            unshared.add(id)
-        }
+        guard try transactions.count(where: { try admit($0, isOwn, final) }) > 0 else { return }
         if hasWork {
             tell(.workChanged(isPending: true))
         } else {
             try judgePool(final, saysAgain: true)
         }
+    }
+
+    /// - Returns: whether it is new in the pool.
+    private mutating func admit(
+        _ transaction: CheckedTransaction, _ isOwn: Bool, _ final: any FinalChain
+    ) throws -> Bool {
+        let id = transaction.id
+        if pool.contains(id) {
+            if isOwn { pool.markOwn(id) } else { pool.markShared(id) }
+            return false
+        }
+        if let place = try final.place(ofTransaction: id) {
+            if isOwn { effects.append(.answer(id, .final(place))) }
+            return false
+        }
+        guard pool.insert(transaction, isOwn: isOwn, question: freshness.asked) else {
+            if isOwn { effects.append(.answer(id, .full)) }
+            return false
+        }
+        if isOwn, hasOthers {
+            if unshared.isOutside(id) { pool.markShared(id) }
+            unshared.add(id)
+        }
+        return true
     }
 
     var hasOthers: Bool { consensus.committee.count > (isAuthority ? 1 : 0) }

@@ -4,8 +4,8 @@ import Foundation
 /// What may happen to a node, or to the whole network.
 enum Happening {
     case message(Data, from: Int)
-    /// A transaction that a peer passes on.
-    case forwarded(Data)
+    /// Transactions that a peer passes on.
+    case forwarded([Data])
     case timer(Int)
     case restart
     /// A link came up.

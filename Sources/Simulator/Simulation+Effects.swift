@@ -143,9 +143,7 @@ extension Simulation {
             guard nodes[index].liar?.role != .silent else { return }
             say("node \(index) passes on \(transactions.map(\.id))")
             for other in authorities(for: index) {
-                for transaction in transactions {
-                    transmit(.forwarded(transaction.bytes), from: index, to: other)
-                }
+                transmit(.forwarded(transactions.map(\.bytes)), from: index, to: other)
             }
         case .setTimer(let instant):
             nodes[index].timer += 1

@@ -125,11 +125,10 @@ extension Simulation {
             try tell(.disconnected(peer(other, for: entry.node)), entry.node)
         case .timer(let number):
             if node?.timer == number { try tell(.timerFired, entry.node) }
-        case .forwarded(let bytes):
-            guard node?.isRunning == true,
-                let transaction = memo.transaction(bytes, network: world.network)
-            else { return true }
-            try tell(.submitted(transaction, isOwn: false), entry.node)
+        case .forwarded(let list):
+            guard node?.isRunning == true else { return true }
+            let transactions = list.compactMap { memo.transaction($0, network: world.network) }
+            try tell(.submitted(transactions, isOwn: false), entry.node)
         case .message(let bytes, let from): try deliver(bytes, from, entry.node)
         }
         return true
@@ -140,7 +139,7 @@ extension Simulation {
         case .message(let bytes, let from):
             trace.add(now, entry.node, 1, [UInt8(truncatingIfNeeded: from)])
             trace.add(now, entry.node, 2, bytes)
-        case .forwarded(let bytes): trace.add(now, entry.node, 3, bytes)
+        case .forwarded(let list): for bytes in list { trace.add(now, entry.node, 3, bytes) }
         case .timer: trace.add(now, entry.node, 4, [])
         case .restart: trace.add(now, entry.node, 5, [])
         case .connected(let other):

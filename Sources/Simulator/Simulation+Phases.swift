@@ -70,18 +70,25 @@ extension Simulation {
         }
         guard scenario.burst > 0, workload.hasFirstAccounts, let index = numbers.pick(honest)
         else { return }
-        for _ in 0..<scenario.burst { try submit(workload.account(), to: index) }
+        try submit((0..<scenario.burst).map { _ in workload.account() }, to: index)
     }
 
     func submit(_ bytes: Data, to chosen: Int? = nil) throws {
-        guard let index = chosen ?? numbers.pick(honest),
-            let transaction = memo.transaction(bytes, network: world.network)
-        else { return }
-        say("client sends \(transaction.id) to node \(index)")
-        handovers[transaction.id, default: 0] += 1
-        auditor.handedIn(transaction.id)
-        if scenario.defect == .lostTransaction, workload.isMarked(transaction.id) { return }
-        try tell(.submitted(transaction, isOwn: true), index)
+        if let index = chosen ?? numbers.pick(honest) { try submit([bytes], to: index) }
+    }
+
+    /// In one request.
+    private func submit(_ list: [Data], to index: Int) throws {
+        var transactions = list.compactMap { memo.transaction($0, network: world.network) }
+        for transaction in transactions {
+            say("client sends \(transaction.id) to node \(index)")
+            handovers[transaction.id, default: 0] += 1
+            auditor.handedIn(transaction.id)
+        }
+        if scenario.defect == .lostTransaction {
+            transactions.removeAll { workload.isMarked($0.id) }
+        }
+        if !transactions.isEmpty { try tell(.submitted(transactions, isOwn: true), index) }
     }
 
     // MARK: What must come of it

@@ -154,7 +154,7 @@ struct PoolTests {
             decoding: network.sample.account("a"), network: network.sample.network)
         #expect(throws: ReplicaError.stateWithoutParameters) {
             _ = try machine.handle(
-                .submitted(transaction, isOwn: true), at: moment, on: EmptyChain())
+                .submitted([transaction], isOwn: true), at: moment, on: EmptyChain())
         }
         #expect(throws: ReplicaError.stopped) {
             _ = try machine.handle(.timerFired, at: moment, on: network.processes[0].disk)

@@ -199,7 +199,7 @@ struct ReplicaNetwork {
     @discardableResult
     mutating func submit(_ bytes: Data, to index: Int = 0) throws -> Digest {
         let transaction = try CheckedTransaction(decoding: bytes, network: sample.network)
-        try tell(.submitted(transaction, isOwn: true), index)
+        try tell(.submitted([transaction], isOwn: true), index)
         return transaction.id
     }
 
@@ -217,7 +217,7 @@ struct ReplicaNetwork {
         case .timer(let number):
             if number == processes[index].timer { try tell(.timerFired, index) }
         case .forwarded(let transaction):
-            try tell(.submitted(CheckedTransaction(checking: transaction), isOwn: false), index)
+            try tell(.submitted([CheckedTransaction(checking: transaction)], isOwn: false), index)
         case .message(let bytes, let from):
             let message = try PeerMessage(
                 decoding: bytes, memberCount: ConsensusLimits.authorities)

@@ -128,8 +128,9 @@ struct MemberRoutes: Sendable {
 
     /// The media type in lower case, without its parameters.
     static func mediaType(of request: Request) -> String {
-        let head = request.headers[.contentType]?.split(separator: ";").first ?? ""
-        return head.trimmingCharacters(in: .whitespaces).lowercased()
+        var head = (request.headers[.contentType] ?? "").prefix { $0 != ";" }
+        while head.last?.isWhitespace == true { head.removeLast() }
+        return head.lowercased()
     }
 }
 

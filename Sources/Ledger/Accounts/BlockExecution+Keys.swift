@@ -75,7 +75,7 @@ extension BlockExecution {
     /// Marks every signer's nonce as used; the last step, so that new keys have a record by then.
     mutating func spendNonces(of transaction: Transaction) throws {
         for (index, signer) in transaction.signers.enumerated() {
-            let field = "signers[\(index)]"
+            var field: String { "signers[\(index)]" }
             guard var key = try state.keyValue(signer.key) else {
                 if isTakeoverKey(signer.key) || shownKeys.contains(signer.key) { continue }
                 throw Refusal(.unknownKey, "\(field).public_key", signer.key.hex)

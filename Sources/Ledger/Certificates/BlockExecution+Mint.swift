@@ -41,7 +41,7 @@ extension BlockExecution {
         intake: ReadIntake?
     ) throws {
         var book = EnergyBook(owner: owner, submitted: submitted)
-        var projects: [DeviceID: ProjectID] = [:]
+        var projects = DefaultProjects()
         var latest: (device: DeviceID, project: ProjectID, assignments: [Assignment])?
         placements.reserveCapacity(windows.count)
         for (row, window) in windows.enumerated() where window.energy > .zero {
@@ -176,22 +176,29 @@ extension BlockExecution {
         return issue
     }
 
+    /// What was looked up about one owner's devices.
+    struct DefaultProjects {
+        fileprivate var countries: [DeviceID: String] = [:]
+        fileprivate var projects: [String: ProjectID] = [:]
+    }
+
     /// The default project of the owner in the device's country.
     func project(
         of device: DeviceID, owner: AccountID, _ intake: ReadIntake?,
-        known: inout [DeviceID: ProjectID]
+        known: inout DefaultProjects
     ) throws -> ProjectID {
-        if let project = known[device] { return project }
-        guard
-            let details = try intake?.latestDetails(of: device)
-                ?? state.lastRevision(of: device)?.value.details
-        else { throw Refusal(.deviceUnknown, "device") }
-        let country = try country(details.country, "country")
-        guard
-            let reference = try state.message(
-                ProtoReferenceValue.self, for: .defaultProject(of: owner, in: country))
-        else { throw Refusal(.deviceForeign, "device") }
-        known[device] = ProjectID(reference.number)
+        var name = intake?.latestDetails(of: device)?.country ?? known.countries[device]
+        if name == nil {
+            name = try state.lastRevision(of: device)?.value.details.country
+            known.countries[device] = name
+        }
+        guard let name else { throw Refusal(.deviceUnknown, "device") }
+        if let project = known.projects[name] { return project }
+        let key = StateKey.defaultProject(of: owner, in: try country(name, "country"))
+        guard let reference = try state.message(ProtoReferenceValue.self, for: key) else {
+            throw Refusal(.deviceForeign, "device")
+        }
+        known.projects[name] = ProjectID(reference.number)
         return ProjectID(reference.number)
     }
 }

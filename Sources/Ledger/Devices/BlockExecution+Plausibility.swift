@@ -153,14 +153,14 @@ extension BlockExecution {
 
     private mutating func dayLimit(_ day: Int, of month: ReadIntake.Month) -> UInt64 {
         guard let limits = month.limits else { return 0 }
-        if let known = limits.days[day] { return known }
+        if let known = limits.day, known.index == day { return known.limit }
         let dayEnd = Timestamp(month.start + UInt64(day + 1) * Timestamp.secondsPerDay)
         let limit = ceilings.period(
             capacity: Watts(limits.capacity), seconds: Timestamp.secondsPerDay,
             years: Ceiling.completedYears(from: Timestamp(limits.commissioned), to: dayEnd),
             yieldMilli: limits.yieldMilli, factorPpm: context.parameters.dayFactorPpm,
             parameters: context.parameters)
-        month.limits?.days[day] = limit
+        month.limits?.day = (day, limit)
         return limit
     }
 

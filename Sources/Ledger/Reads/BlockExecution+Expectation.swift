@@ -20,14 +20,14 @@ extension BlockExecution {
         let days = (month.touchedDays | part.days) & ~month.reviewedDays
         guard days.nonzeroBitCount >= Expectation.firstDays else { return }
         let count = UInt64(days.nonzeroBitCount)
-        var line = month.limits?.lines[days.nonzeroBitCount] ?? 0
+        var line = month.limits?.lines.last { $0.days == count }?.line ?? 0
         if line == 0 {
             line = Expectation.line(
                 expected: try expected(
                     month.month, seconds: count * Timestamp.secondsPerDay, revision, &intake),
                 own: month.own ?? .init(), latitude: revision.details.latitudeE2, days: count,
                 sigmasPpm: sigmas)
-            month.limits?.lines[days.nonzeroBitCount] = line
+            if line > 0 { month.limits?.lines.append((count, line)) }
         }
         let total = month.total - min(month.total, month.reviewed) + added
         guard total > line else { return }

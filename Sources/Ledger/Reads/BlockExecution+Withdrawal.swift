@@ -103,7 +103,7 @@ extension BlockExecution {
             let series = SeriesID(project: ProjectID(place.project), vintage: place.vintage)
             offsets[series] = place.offset
         }
-        var projects: [DeviceID: ProjectID] = [:]
+        var projects = DefaultProjects()
         var placements: [Placement] = []
         var routes = intake.routes[...]
         var reserved: UInt64 = 0

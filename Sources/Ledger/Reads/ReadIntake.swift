@@ -87,8 +87,8 @@ struct ReadIntake {
             start = month.start.rawValue
             end = month.end.rawValue
             covered = CoveredIntervals(value.covered)
-            days = Array(value.dayWattHours.prefix(31))
-            days += Array(repeating: 0, count: 31 - days.count)
+            let known = value.dayWattHours
+            days = (0..<31).map { $0 < known.count ? known[$0] : 0 }
             total = days.reduce(0, &+)
             touchedDays = covered.days
             (reviewed, reviewedDays) = (value.reviewedWattHours, value.reviewedDays)
@@ -116,10 +116,10 @@ struct ReadIntake {
         let commissioned: UInt64
         let yieldMilli: UInt64
         let month: UInt64
-        /// Nil until a read of that day asks.
-        var days = [UInt64?](repeating: nil, count: 31)
+        /// Of the day that a read asked for last: a device's rows mostly come in order.
+        var day: (index: Int, limit: UInt64)?
         /// What is expected at most by the number of days with reads (L18).
-        var lines = [UInt64?](repeating: nil, count: 32)
+        var lines: [(days: UInt64, line: UInt64)] = []
     }
 
     /// The part of a window that lies in one month, checked, with its shares by day.
@@ -151,6 +151,8 @@ struct ReadIntake {
     /// Whether a reviewer must look at it first.
     var isHeld = false
     private var devices: [DeviceID: Device] = [:]
+    /// The same in the order of the rows, which is mostly ascending already.
+    private var loaded: [Device] = []
     /// The device of the row before.
     private var latest: Device?
     var yields: [String: ProtoYield?] = [:]
@@ -183,19 +185,20 @@ struct ReadIntake {
 
     mutating func add(_ device: Device) {
         devices[device.id] = device
+        loaded.append(device)
         latest = device
     }
 
     /// Leaves what the submission added to reviewers.
     func leaveToReview() {
-        for month in devices.values.flatMap(\.months) where month.isChanged {
+        for month in loaded.flatMap(\.months) where month.isChanged {
             month.reviewed += month.added
             month.reviewedDays |= month.addedDays
         }
     }
 
     /// Every device, ascending.
-    var sortedDevices: [Device] { devices.values.sorted { $0.id < $1.id } }
+    var sortedDevices: [Device] { loaded.sorted { $0.id < $1.id } }
 
     /// Takes in a window that passed every check.
     ///

@@ -3,6 +3,8 @@ struct SortedKeys: Sendable {
     private static let runLimit = 256
     private var runs: [[StateKey]] = []
 
+    var all: some Sequence<StateKey> { runs.joined() }
+
     mutating func insert(_ key: StateKey) {
         guard !runs.isEmpty else {
             runs.append([key])

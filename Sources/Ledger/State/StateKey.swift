@@ -125,12 +125,10 @@ package struct StateKey: Hashable, Comparable, Sendable {
 
     /// Words that the kind does not use are zero in every key of it.
     package func hash(into hasher: inout Hasher) {
-        hasher.combine(kind.rawValue)
-        let count = kind.wordCount
-        if count > 0 { hasher.combine(word0) }
-        if count > 1 { hasher.combine(word1) }
-        if count > 2 { hasher.combine(word2) }
-        if count > 3 { hasher.combine(word3) }
+        withUnsafeBytes(of: (UInt64(kind.rawValue), word0, word1, word2, word3)) { words in
+            hasher.combine(
+                bytes: UnsafeRawBufferPointer(rebasing: words[..<(8 + 8 * kind.wordCount)]))
+        }
     }
 
     package static func < (left: StateKey, right: StateKey) -> Bool {
@@ -145,30 +143,20 @@ package struct StateKey: Hashable, Comparable, Sendable {
     package var words: [UInt64] { Array([word0, word1, word2, word3].prefix(kind.wordCount)) }
 
     /// The kind's number and the id's words, big-endian: how stores keep and order keys.
-    package var bytes: [UInt8] {
-        var result: [UInt8] = [kind.rawValue]
-        result.reserveCapacity(33)
-        appendID(to: &result)
-        return result
-    }
+    package var bytes: [UInt8] { withBytes { Array($0) } }
 
     /// Lends ``bytes`` without an allocation.
-    @inlinable
     package func withBytes<Value>(
         _ body: (UnsafeRawBufferPointer) throws -> Value
     ) rethrows -> Value {
-        try withUnsafeTemporaryAllocation(byteCount: 33, alignment: 8) { buffer in
-            let count = store(into: buffer)
-            return try body(UnsafeRawBufferPointer(rebasing: buffer[..<count]))
+        let words = (
+            UInt64(kind.rawValue).bigEndian, word0.bigEndian, word1.bigEndian, word2.bigEndian,
+            word3.bigEndian
+        )
+        return try withUnsafeBytes(of: words) { bytes in
+            // The kind is the last byte of the first word.
+            try body(UnsafeRawBufferPointer(rebasing: bytes[7..<(8 + 8 * kind.wordCount)]))
         }
-    }
-
-    /// Writes ``bytes`` to a buffer of at least 33, and gives their number.
-    @usableFromInline
-    package func store(into buffer: UnsafeMutableRawBufferPointer) -> Int {
-        buffer[0] = kind.rawValue
-        storeID(into: buffer, at: 1)
-        return 1 + 8 * kind.wordCount
     }
 
     private func storeID(into buffer: UnsafeMutableRawBufferPointer, at offset: Int) {
@@ -210,19 +198,6 @@ package struct StateKey: Hashable, Comparable, Sendable {
             buffer.copyBytes(from: prefix)
             storeID(into: buffer, at: prefix.count)
             return Digest.sha256(UnsafeRawBufferPointer(buffer))
-        }
-    }
-
-    private func appendID(to buffer: inout [UInt8]) {
-        for index in 0..<kind.wordCount {
-            let word =
-                switch index {
-                case 0: word0
-                case 1: word1
-                case 2: word2
-                default: word3
-                }
-            withUnsafeBytes(of: word.bigEndian) { buffer.append(contentsOf: $0) }
         }
     }
 

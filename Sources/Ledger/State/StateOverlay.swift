@@ -37,7 +37,7 @@ package struct StateOverlay: StateReader {
 
     /// Every changed leaf in ascending order of keys; nil values are deletions.
     package var changes: [(key: StateKey, value: Data?)] {
-        values.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+        keys.all.compactMap { key in values[key].map { (key, $0) } }
     }
 
     package func value(for key: StateKey) throws -> Data? {
@@ -60,6 +60,11 @@ package struct StateOverlay: StateReader {
     /// A key's record, decoded once for as long as its bytes stay the same.
     package func keyValue(_ key: PublicKey) throws -> ProtoKeyValue? {
         try remembered(&memory.keys, .key(key))
+    }
+
+    /// A series, decoded once for as long as its bytes stay the same.
+    package func series(_ id: SeriesID) throws -> ProtoSeriesValue? {
+        try remembered(&memory.series, .series(id))
     }
 
     private func remembered<Value: SwiftProtobuf.Message>(
@@ -172,6 +177,7 @@ private final class OverlayMemory {
     var base: [StateKey: Data?] = [:]
     var accounts: [StateKey: Decoded<ProtoAccountValue>] = [:]
     var keys: [StateKey: Decoded<ProtoKeyValue>] = [:]
+    var series: [StateKey: Decoded<ProtoSeriesValue>] = [:]
 }
 
 extension StateKey {
@@ -183,14 +189,11 @@ extension StateKey {
     private func neighbour(
         _ step: (UInt64) -> (partialValue: UInt64, overflow: Bool)
     ) -> StateKey? {
-        var words = self.words
-        for index in words.indices.reversed() {
+        var words: InlineArray = [word0, word1, word2, word3]
+        for index in (0..<kind.wordCount).reversed() {
             let (value, overflow) = step(words[index])
             words[index] = value
-            if !overflow {
-                words += [0, 0, 0, 0]
-                return StateKey(kind, words[0], words[1], words[2], words[3])
-            }
+            if !overflow { return StateKey(kind, words[0], words[1], words[2], words[3]) }
         }
         return nil
     }

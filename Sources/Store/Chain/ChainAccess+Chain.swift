@@ -9,13 +9,13 @@ package import Wire
 /// Queries about blocks and transactions.
 extension ChainAccess {
     package func blocks(before height: Height?, limit: Int) throws -> [BlockRecord] {
-        try Row.fetchAll(
-            db,
+        let statement = try db.cachedStatement(
             sql: """
                 SELECT hash, header, finalization, first_entry FROM block
                 WHERE height < ? ORDER BY height DESC LIMIT ?
-                """, arguments: [height.map { min($0.rawValue, maximumRow) } ?? maximumRow, limit]
-        ).map { try block($0) }
+                """)
+        let end = min(height?.rawValue ?? .max, maximumRow)
+        return try Row.fetchAll(statement, arguments: [end, limit]).map { try block($0) }
     }
 
     package func block(_ height: Height) throws -> BlockRecord? {

@@ -55,9 +55,13 @@ package struct ChainAccess: StateReader {
         _ sql: DirectSQL, _ low: StateKey, _ high: StateKey, _ body: (DirectRow) throws -> Value
     ) throws -> Value? {
         let statement = try direct(sql)
-        low.withBytes { statement.bind(1, $0) }
-        high.withBytes { statement.bind(2, $0) }
-        return try statement.first(body)
+        return try low.withBytes { low in
+            try high.withBytes { high in
+                statement.lend(1, low)
+                statement.lend(2, high)
+                return try statement.first(body)
+            }
+        }
     }
 
     private func leaf(_ row: DirectRow) throws -> StateLeaf {
@@ -105,7 +109,7 @@ package struct ChainAccess: StateReader {
     /// Number of the state tree's buckets, those without leaves included.
     func bucketCount() throws -> Int {
         guard let bytes = try ChainStore.meta("buckets", in: db), bytes.count == 8,
-            let count = Int(exactly: bytes.reduce(UInt64(0)) { $0 << 8 | UInt64($1) })
+            let count = Int(exactly: UInt64(bigEndianBytes: bytes))
         else { throw StoreError.damaged("no number of buckets") }
         return count
     }
@@ -140,7 +144,7 @@ package struct ChainAccess: StateReader {
         guard let bytes = try ChainStore.meta("frontier", in: db), bytes.count >= 8 else {
             throw StoreError.damaged("no log edge")
         }
-        let size = bytes.prefix(8).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+        let size = UInt64(bigEndianBytes: bytes.prefix(8))
         var edge: [Digest] = []
         var rest = bytes.dropFirst(8)
         while rest.count >= Digest.byteCount {

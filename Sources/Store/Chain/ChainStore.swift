@@ -90,6 +90,8 @@ package struct ChainStore: Sendable {
             let cache = db.configuration.readonly ? readerCacheKiB : writerCacheKiB
             try db.execute(sql: "PRAGMA cache_size = -\(cache)")
             try db.execute(sql: "PRAGMA temp_store = MEMORY")
+            // Debian's SQLite overwrites what is deleted. All of this file is public.
+            try db.execute(sql: "PRAGMA secure_delete = OFF")
             try db.execute(sql: "PRAGMA wal_autocheckpoint = \(logPages)")
             try db.execute(sql: "PRAGMA journal_size_limit = 134217728")
         }

@@ -31,13 +31,15 @@ struct SourceRuns {
         let first = offset / WattHours.perDREC + 1
         let last = (offset + length - 1) / WattHours.perDREC + 1
         let key = Key(facet: facet, value: value, series: series)
-        if let end = runs[key]?.last, first <= end.upperBound + 1 {
-            runs[key]?.removeLast()
-            runs[key]?.append(end.lowerBound...max(end.upperBound, last))
-        } else {
-            runs[key, default: []].append(first...last)
-            count += 1
+        func extend(_ runs: inout [ClosedRange<UInt64>]) -> Int {
+            guard let end = runs.last, first <= end.upperBound + 1 else {
+                runs.append(first...last)
+                return 1
+            }
+            runs[runs.count - 1] = end.lowerBound...max(end.upperBound, last)
+            return 0
         }
+        count += extend(&runs[key, default: []])
     }
 
     /// Writes the runs; the first one of each key goes on where the last one in the file ends.

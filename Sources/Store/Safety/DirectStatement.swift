@@ -110,7 +110,10 @@ struct DirectRow {
             start: address, count: Int(sqlite3_column_bytes(handle, column)))
     }
 
-    func data(_ column: Int32) -> Data { Data(bytes(column)) }
+    func data(_ column: Int32) -> Data {
+        let bytes = bytes(column)
+        return bytes.baseAddress.map { Data(bytes: $0, count: bytes.count) } ?? Data()
+    }
 }
 
 /// The direct statements of one transaction, each prepared when it is first asked for.
@@ -170,11 +173,11 @@ enum DirectSQL: Int, CaseIterable {
             "SELECT bytes, reads FROM entry WHERE idx >= ?1 AND idx < ?2 ORDER BY idx"
         case .insertEntry: "INSERT INTO entry VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)"
         case .insertRead: "INSERT INTO read VALUES \(RowInserts.row)"
-        case .insertReads: "INSERT INTO read VALUES \(RowInserts.rows)"
+        case .insertReads: "INSERT OR FAIL INTO read VALUES \(RowInserts.rows)"
         case .recordedRead: "SELECT end, wh, entry FROM read WHERE device = ?1 AND start = ?2"
         case .bucketRoots: "SELECT place, root, length(entries) FROM bucket ORDER BY place"
         case .insertPlacement: "INSERT INTO placement VALUES \(RowInserts.row)"
-        case .insertPlacements: "INSERT INTO placement VALUES \(RowInserts.rows)"
+        case .insertPlacements: "INSERT OR FAIL INTO placement VALUES \(RowInserts.rows)"
         case .insertAccountEntry: "INSERT OR IGNORE INTO account_entry VALUES (?1, ?2)"
         case .addDeviceTotal:
             """

@@ -1,5 +1,8 @@
 /// Inserts rows of seven numbers, many with each statement: SQLite then goes on where the row
 /// before went, and a row costs two thirds.
+///
+/// Such statements say `OR FAIL`. A failure undoes the whole block anyway, so SQLite need not copy
+/// each page that one of them changes.
 struct RowInserts {
     static let row = "(?, ?, ?, ?, ?, ?, ?)"
     static let rows = Array(repeating: row, count: rowsAtOnce).joined(separator: ", ")

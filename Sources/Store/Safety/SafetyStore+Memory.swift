@@ -14,11 +14,10 @@ extension SafetyStore {
             case (1, 1): return .lost
             case (2, 17):
                 let numbers = [UInt8](bytes.dropFirst())
-                func number(_ part: ArraySlice<UInt8>) -> UInt64 {
-                    part.reduce(0) { $0 << 8 | UInt64($1) }
-                }
                 return .completeAbove(
-                    Place(epoch: number(numbers[..<8]), view: number(numbers[8...])))
+                    Place(
+                        epoch: UInt64(bigEndianBytes: numbers[..<8]),
+                        view: UInt64(bigEndianBytes: numbers[8...])))
             default: throw StoreError.damaged("memory")
             }
         }
@@ -44,9 +43,7 @@ extension SafetyStore {
     /// The height that the chain had on the disk when rows were last let go of for it: blocks up to
     /// there are nowhere else in this node. Nil where no row ever was, or by an older program.
     package func chainHeight() throws -> UInt64? {
-        try read { try SafetyStore.get("height", in: $0) }.map { bytes in
-            bytes.reduce(0) { $0 << 8 | UInt64($1) }
-        }
+        try read { try SafetyStore.get("height", in: $0) }.map { UInt64(bigEndianBytes: $0) }
     }
 
     static func set(height: UInt64, in db: Database) throws {

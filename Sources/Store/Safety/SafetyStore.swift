@@ -89,6 +89,8 @@ package struct SafetyStore: Sendable {
             try db.execute(sql: "PRAGMA journal_mode = WAL")
             try db.execute(sql: "PRAGMA synchronous = \(durable ? "FULL" : "OFF")")
             try db.execute(sql: "PRAGMA temp_store = MEMORY")
+            // Debian's SQLite would write each block a second time, as zeros.
+            try db.execute(sql: "PRAGMA secure_delete = OFF")
         }
         return configuration
     }
