@@ -19,7 +19,9 @@ LISTS = {
     "retirement list": "/v1/retirements", "transaction list": "/v1/transactions",
     "block list": "/v1/blocks", "yield list": "/v1/yields",
     "authority list": "/v1/authority-changes", "authority joins": "/v1/authority-joins",
-    "reads deferred": "/v1/evidence",
+    "reads deferred": "/v1/evidence", "reservation list": "/v1/reservations",
+    "review list": "/v1/reviews", "verification list": "/v1/verifications",
+    "attestor list": "/v1/attestors", "market list": "/v1/offers", "eac list": "/v1/eacs",
 }
 #: Where a list begins and how it looks, which verbs have other options for; and the hash of an id
 #: that `--external-id` tells.
@@ -34,6 +36,7 @@ BAD = {
     "action": ("steal", "", "unspecified"), "reason": ("tired", ""),
     "month": ("2021", "2021-1", "2021-13", "2021-00", "1969-12", "x"), "beneficiary": ("", "x" * 201),
     "limit": ("x", "-1", "1.5", "0"), "external-id": ("a/b", ""),
+    "buyer": ("x",), "seller": ("D1",), "attestor": ("",),
 }
 
 

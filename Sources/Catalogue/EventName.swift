@@ -1,3 +1,4 @@
+import SwiftProtobuf
 package import Wire
 
 /// What a transaction caused, by its name in JSON.
@@ -31,84 +32,43 @@ package enum EventName: String, CaseIterable, Sendable {
 
     /// The fields of what happened.
     package var type: RecordType {
-        switch self {
-        case .accountRegistered: AccountEvents.registered.type
-        case .accountStatusChanged: AccountEvents.statusChanged.type
-        case .keyChanged: AccountEvents.keyChanged.type
-        case .delegationChanged: AccountEvents.delegationChanged.type
-        case .profileCommitted: AccountEvents.profileCommitted.type
-        case .devicesRegistered: DeviceEvents.registered.type
-        case .projectCreated: DeviceEvents.projectCreated.type
-        case .deviceChanged: DeviceEvents.changed.type
-        case .governanceChanged: GovernanceEvents.changed.type
-        case .readsAccepted: CertificateEvents.readsAccepted.type
-        case .readsWithdrawn: CertificateEvents.readsWithdrawn.type
-        case .energyPlaced: CertificateEvents.energyPlaced.type
-        case .lotsMoved: CertificateEvents.lotsMoved.type
-        case .reservationChanged: ReservationEvents.changed.type
-        case .evidenceReviewed: ReviewActions.reviewed.type
-        case .authorityChangeMoved: AuthorityEvents.changeMoved.type
-        case .authorityJoined: AuthorityEvents.joined.type
-        case .doubleVoteReported: AuthorityEvents.doubleVoteReported.type
-        case .evidenceMoved: VerificationEvents.moved.type
-        case .energyIssued: VerificationEvents.issued.type
-        case .energyFrozen: VerificationEvents.frozen.type
-        case .certificatesMoved: RegistryActions.moved.type
-        case .sold: MarketActions.sold.type
-        case .unitsMoved: MarketActions.unitsMoved.type
-        case .devicesAssigned: VerificationEvents.assigned.type
-        case .routeChanged: RouteActions.changed.type
+        guard let event = (try? ProtoEvent(jsonString: "{\"\(rawValue)\":{}}"))?.event else {
+            preconditionFailure("an event's name is that of its field")
         }
+        return event.described.type
     }
 }
 
 extension ProtoEvent.OneOf_Event {
-    /// Its name, and what its fields hold.
-    package var described: (name: EventName, values: [FieldValue]) {
+    /// The one place that leads from an event to its description.
+    package var described: DescribedEvent {
         switch self {
-        case .accountRegistered(let event):
-            (.accountRegistered, AccountEvents.registered.values(of: event))
-        case .accountStatusChanged(let event):
-            (.accountStatusChanged, AccountEvents.statusChanged.values(of: event))
-        case .keyChanged(let event): (.keyChanged, AccountEvents.keyChanged.values(of: event))
-        case .delegationChanged(let event):
-            (.delegationChanged, AccountEvents.delegationChanged.values(of: event))
-        case .profileCommitted(let event):
-            (.profileCommitted, AccountEvents.profileCommitted.values(of: event))
-        case .devicesRegistered(let event):
-            (.devicesRegistered, DeviceEvents.registered.values(of: event))
-        case .projectCreated(let event):
-            (.projectCreated, DeviceEvents.projectCreated.values(of: event))
-        case .deviceChanged(let event): (.deviceChanged, DeviceEvents.changed.values(of: event))
-        case .governanceChanged(let event):
-            (.governanceChanged, GovernanceEvents.changed.values(of: event))
-        case .readsAccepted(let event):
-            (.readsAccepted, CertificateEvents.readsAccepted.values(of: event))
-        case .readsWithdrawn(let event):
-            (.readsWithdrawn, CertificateEvents.readsWithdrawn.values(of: event))
-        case .energyPlaced(let event):
-            (.energyPlaced, CertificateEvents.energyPlaced.values(of: event))
-        case .lotsMoved(let event): (.lotsMoved, CertificateEvents.lotsMoved.values(of: event))
-        case .evidenceReviewed(let event):
-            (.evidenceReviewed, ReviewActions.reviewed.values(of: event))
-        case .reservationChanged(let event):
-            (.reservationChanged, ReservationEvents.changed.values(of: event))
-        case .authorityChangeMoved(let event):
-            (.authorityChangeMoved, AuthorityEvents.changeMoved.values(of: event))
-        case .authorityJoined(let event):
-            (.authorityJoined, AuthorityEvents.joined.values(of: event))
-        case .doubleVoteReported(let event):
-            (.doubleVoteReported, AuthorityEvents.doubleVoteReported.values(of: event))
-        case .evidenceMoved(let event): (.evidenceMoved, VerificationEvents.moved.values(of: event))
-        case .energyIssued(let event): (.energyIssued, VerificationEvents.issued.values(of: event))
-        case .energyFrozen(let event): (.energyFrozen, VerificationEvents.frozen.values(of: event))
-        case .certificatesMoved(let event):
-            (.certificatesMoved, RegistryActions.moved.values(of: event))
-        case .sold(let event): (.sold, MarketActions.sold.values(of: event))
-        case .unitsMoved(let event): (.unitsMoved, MarketActions.unitsMoved.values(of: event))
-        case .devicesAssigned(let event):
-            (.devicesAssigned, VerificationEvents.assigned.values(of: event))
-        case .routeChanged(let event): (.routeChanged, RouteActions.changed.values(of: event))
+        case .accountRegistered(let event): AccountEvents.registered.of(event)
+        case .accountStatusChanged(let event): AccountEvents.statusChanged.of(event)
+        case .keyChanged(let event): AccountEvents.keyChanged.of(event)
+        case .delegationChanged(let event): AccountEvents.delegationChanged.of(event)
+        case .profileCommitted(let event): AccountEvents.profileCommitted.of(event)
+        case .devicesRegistered(let event): DeviceEvents.registered.of(event)
+        case .projectCreated(let event): DeviceEvents.projectCreated.of(event)
+        case .deviceChanged(let event): DeviceEvents.changed.of(event)
+        case .governanceChanged(let event): GovernanceEvents.changed.of(event)
+        case .readsAccepted(let event): CertificateEvents.readsAccepted.of(event)
+        case .readsWithdrawn(let event): CertificateEvents.readsWithdrawn.of(event)
+        case .energyPlaced(let event): CertificateEvents.energyPlaced.of(event)
+        case .lotsMoved(let event): CertificateEvents.lotsMoved.of(event)
+        case .reservationChanged(let event): ReservationEvents.changed.of(event)
+        case .evidenceReviewed(let event): ReviewActions.reviewed.of(event)
+        case .authorityChangeMoved(let event): AuthorityEvents.changeMoved.of(event)
+        case .authorityJoined(let event): AuthorityEvents.joined.of(event)
+        case .doubleVoteReported(let event): AuthorityEvents.doubleVoteReported.of(event)
+        case .evidenceMoved(let event): VerificationEvents.moved.of(event)
+        case .energyIssued(let event): VerificationEvents.issued.of(event)
+        case .energyFrozen(let event): VerificationEvents.frozen.of(event)
+        case .certificatesMoved(let event): RegistryActions.moved.of(event)
+        case .sold(let event): MarketActions.sold.of(event)
+        case .unitsMoved(let event): MarketActions.unitsMoved.of(event)
+        case .devicesAssigned(let event): VerificationEvents.assigned.of(event)
+        case .routeChanged(let event): RouteActions.changed.of(event)
         }
     }
 }

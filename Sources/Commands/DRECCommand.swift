@@ -31,7 +31,7 @@ struct DRECCommand: AsyncParsableCommand {
             NetworkCommand.self, KeyCommand.self, GenesisCommand.self, NodeCommand.self,
             ParametersCommand.self, YieldCommand.self, PendingCommand.self,
             AuthorityCommand.self, AccountCommand.self, PortalCommand.self,
-            DeviceCommand.self, ReadsCommand.self,
+            DeviceCommand.self, ReadsCommand.self, ReviewCommand.self,
             MintCommand.self, TradeCommand.self,
             RedeemCommand.self, RetireCommand.self, ShowCommand.self, ProvenanceCommand.self,
             VerifyCommand.self, ExportCommand.self, ReservationCommand.self,

@@ -22,7 +22,7 @@ package final class PeeringThread: TaskExecutor {
         loop.execute { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
     }
 
-    /// Calls something here after a time. A sleeping task would be woken by way of two other threads.
+    /// Calls something here after a time. Waking a sleeping task takes two other threads.
     package func after(milliseconds: Int64, _ body: @escaping @Sendable () -> Void) {
         loop.scheduleTask(in: .milliseconds(milliseconds), body)
     }

@@ -190,3 +190,27 @@ extension UInt64 {
         self = value
     }
 }
+
+extension AccountID {
+    /// As people and answers write it: `A5`.
+    package init?(argument: String) {
+        guard case .account(let id) = Identifier(argument) else { return nil }
+        self = id
+    }
+}
+
+extension DeviceID {
+    /// As people and answers write it: `D5`.
+    package init?(argument: String) {
+        guard case .device(let id) = Identifier(argument) else { return nil }
+        self = id
+    }
+}
+
+extension LogIndex {
+    /// `#1234` or `1234`.
+    package init?(argument: String) {
+        guard let number = UInt64(decimal: argument.trimmingPrefix("#")) else { return nil }
+        self.init(number)
+    }
+}

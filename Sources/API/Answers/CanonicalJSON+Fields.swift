@@ -52,14 +52,15 @@ extension CanonicalJSON {
 
     /// What a transaction asks for: its name and its fields.
     init(_ action: ProtoTransactionBody.OneOf_Action) {
-        let name = ActionName(action)
-        self = CanonicalJSON(name.type, action.values).with(["name": .string("\(name)")])
+        let (name, action) = (ActionName(action), action.described)
+        self = CanonicalJSON(action.type, action.values()).with(["name": .string("\(name)")])
     }
 
     /// What a transaction caused: the event's name and its fields.
     init(_ event: ProtoEvent.OneOf_Event) {
-        let (name, values) = event.described
-        self = CanonicalJSON(name.type, values).with(["name": .string(name.rawValue)])
+        let event = event.described
+        self = CanonicalJSON(event.type, event.values()).with(["name": .string(event.name.rawValue)]
+        )
     }
 
     /// - Parameter network: the network's hash, which the device's DID names.

@@ -65,12 +65,14 @@ extension OpenAPI {
     /// others, and the records that are parts of them.
     static let transactionSchemas: [String: Shape] = {
         var schemas: [String: Shape] = [:]
-        for action in ActionName.allCases { add(action.type, named: "\(action)", to: &schemas) }
+        for action in ActionName.allCases {
+            add(action.described.type, named: "\(action)", to: &schemas)
+        }
         for event in EventName.allCases { add(event.type, named: event.rawValue, to: &schemas) }
         return schemas
     }()
 
-    static let actionNames = ActionName.allCases.compactMap(\.type.schema)
+    static let actionNames = ActionName.allCases.compactMap(\.described.type.schema)
     static let eventNames = EventName.allCases.compactMap(\.type.schema)
 
     /// Schemas of records, with those of the records in them.

@@ -57,7 +57,7 @@ package struct EncodedEvent: Sendable {
         _ event: ProtoEvent.OneOf_Event, number: UInt64, of record: TransactionRecord,
         devices: Set<DeviceID>
     ) {
-        kind = EventKind(event)
+        kind = event.described.kind
         place = .event(record.index, number: number)
         accounts = event.accounts.union([AccountID(record.body.account)])
         self.devices = kind == .reads || kind == .mint ? devices : event.devices
@@ -118,7 +118,7 @@ extension ProtoEvent.OneOf_Event {
                 }
             }
         }
-        look(at: described.values)
+        look(at: described.values())
         return found
     }
 }

@@ -15,9 +15,7 @@ extension RequestParameters {
             query[filter.facet] = try value(
                 filter.name, filter.domain.wanted, filter.domain.read)
         }
-        if case .series(let series) = query[.lotSeries],
-            let vintage = query[.lotVintage], vintage != .number(UInt64(series.vintage))
-        {
+        if query.seriesOfAnotherVintage != nil {
             throw Problem.badParameter("vintage", wanted: "the year of the series, or left out")
         }
         return query
@@ -26,6 +24,11 @@ extension RequestParameters {
 
 extension PublicRoutes {
     /// Adds the route of a list as the catalogue describes it.
+    func list<Item: Listed>(_ type: Item.Type, in table: inout RouteTable) {
+        list(type, at: Item.list.path, in: &table) { source(try $0.query(type)) }
+    }
+
+    /// The same at another path, or with more in its answer.
     ///
     /// - Parameters:
     ///   - facets: what the path itself names.

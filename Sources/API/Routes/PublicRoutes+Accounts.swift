@@ -7,9 +7,7 @@ import Primitives
 extension PublicRoutes {
     /// Accounts, what belongs to them, and keys.
     func addAccounts(to table: inout RouteTable) {
-        list(AccountRecord.self, at: "/v1/accounts", in: &table) { asked in
-            source(try asked.query(AccountRecord.self))
-        }
+        list(AccountRecord.self, in: &table)
         read("/v1/accounts/{id}", in: &table) { asked in
             Answer(CanonicalJSON(try await account(asked)), .head)
         }

@@ -8,9 +8,7 @@ import Wire
 extension PublicRoutes {
     /// Projects, D-RECs with their history, lots and redemptions.
     func addDRECs(to table: inout RouteTable) {
-        list(ProjectRecord.self, at: "/v1/projects", in: &table) { asked in
-            source(try asked.query(ProjectRecord.self))
-        }
+        list(ProjectRecord.self, in: &table)
         read("/v1/projects/{id}", in: &table) { asked in
             let id = try asked.identified(IDText.project, IDText.project(_:))
             guard let record = try await gateway.project(id) else {
@@ -29,15 +27,9 @@ extension PublicRoutes {
             let network = gateway.network.hash
             return Answer(CanonicalJSON(try await provenance(asked), network: network), .head)
         }
-        list(LotRecord.self, at: "/v1/lots", in: &table) { asked in
-            source(try asked.query(LotRecord.self))
-        }
-        list(RedemptionRecord.self, at: "/v1/redemptions", in: &table) { asked in
-            source(try asked.query(RedemptionRecord.self))
-        }
-        list(RetirementRecord.self, at: "/v1/retirements", in: &table) { asked in
-            source(try asked.query(RetirementRecord.self))
-        }
+        list(LotRecord.self, in: &table)
+        list(RedemptionRecord.self, in: &table)
+        list(RetirementRecord.self, in: &table)
         read("/v1/redemptions/{id}", in: &table) { asked in
             let index = try asked.identified(IDText.entry, IDText.entry(_:))
             guard let record = try await gateway.redemption(index) else {

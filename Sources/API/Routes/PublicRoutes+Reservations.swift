@@ -7,19 +7,9 @@ import Wire
 extension PublicRoutes {
     /// Energy that was asked for before it is generated.
     func addReservations(to table: inout RouteTable) {
-        list(ReservationRecord.self, at: "/v1/reservations", in: &table) { asked in
-            source(try asked.query(ReservationRecord.self))
-        }
-        list(ReviewRecord.self, at: "/v1/reviews", in: &table) { asked in
-            source(try asked.query(ReviewRecord.self))
-        }
-        read("/v1/reviews/{id}", in: &table) { asked in
-            let index = try asked.identified(IDText.entry, IDText.entry(_:))
-            guard let record: ReviewRecord = try await gateway.item(index.rawValue) else {
-                throw Problem.unknown("review", index.description)
-            }
-            return Answer(CanonicalJSON(record), .head)
-        }
+        list(ReservationRecord.self, in: &table)
+        list(ReviewRecord.self, in: &table)
+        item(ReviewRecord.self, at: "/v1/reviews/{id}", "review", in: &table)
         read("/v1/reservations/{id}", in: &table) { asked in
             Answer(CanonicalJSON(try await reservation(asked)), .head)
         }

@@ -7,16 +7,10 @@ import Wire
 extension PublicRoutes {
     /// Energy that attestors vouch for, registries' certificates, and what is for sale.
     func addVerification(to table: inout RouteTable) {
-        list(VerificationRecord.self, at: "/v1/verifications", in: &table) { asked in
-            source(try asked.query(VerificationRecord.self))
-        }
+        list(VerificationRecord.self, in: &table)
         item(VerificationRecord.self, at: "/v1/verifications/{id}", "verification", in: &table)
-        list(AttestorRecord.self, at: "/v1/attestors", in: &table) { asked in
-            source(try asked.query(AttestorRecord.self))
-        }
-        list(OfferRecord.self, at: "/v1/offers", in: &table) { asked in
-            source(try asked.query(OfferRecord.self))
-        }
+        list(AttestorRecord.self, in: &table)
+        list(OfferRecord.self, in: &table)
         item(OfferRecord.self, at: "/v1/offers/{id}", "offer", in: &table)
         read("/v1/offers/{id}/quote", taking: ["units"], in: &table) { asked in
             let index = try asked.identified(IDText.entry, IDText.entry(_:))
@@ -26,9 +20,7 @@ extension PublicRoutes {
             }
             return Answer(CanonicalJSON(record), .head)
         }
-        list(CertificateRecord.self, at: "/v1/eacs", in: &table) { asked in
-            source(try asked.query(CertificateRecord.self))
-        }
+        list(CertificateRecord.self, in: &table)
         list("/v1/programmes", of: "Programme", in: &table) { _ in
             ListSource.oneFurther("programmes", at: { UInt64(decimal: $0) }) { after, limit in
                 Array(
@@ -59,7 +51,7 @@ extension PublicRoutes {
         }
     }
 
-    private func item<Item: NumberedItem>(
+    func item<Item: NumberedItem>(
         _ type: Item.Type, at path: String, _ name: String, in table: inout RouteTable
     ) {
         read(path, in: &table) { asked in

@@ -1,8 +1,10 @@
-import Wire
+package import Wire
 
 /// What accounts do with themselves and with each other.
 package enum AccountActions {
-    static let register = Fields<ProtoRegisterAccount>("RegisterAccount", "Register account") {
+    static let register = Action(
+        AnyAction.registerAccount, "Register account", past: "registered an account"
+    ) {
         Field("kind", "Kind", .choice) { $0.kind }
         Field("legalName", "Legal name", .textOrNone, about: "Of organisations.") { $0.legalName }
         Field("country", "Country", .country) { $0.country }
@@ -13,32 +15,43 @@ package enum AccountActions {
         Field("profileRoot", "Profile’s root", .hashOrNone) { $0.profileRoot }
     }
 
-    static let approve = Fields<ProtoApproveAccount>("ApproveAccount", "Approve account") {
-        Field("account", "Account", .account) { $0.account }
+    package static let approve = Action(
+        AnyAction.approveAccount, "Approve account", past: "approved an account"
+    ) {
+        Field("account", "Account", .account, at: \.account, help: "The account.")
     }
 
-    static let suspend = Fields<ProtoSuspendAccount>("SuspendAccount", "Suspend account") {
-        Field("account", "Account", .account) { $0.account }
+    package static let suspend = Action(
+        AnyAction.suspendAccount, "Suspend account", past: "suspended an account"
+    ) {
+        Field("account", "Account", .account, at: \.account, help: "The account.")
     }
 
-    static let changeKeys = Fields<ProtoChangeKeys>("ChangeKeys", "Change keys") {
+    static let changeKeys = Action(
+        AnyAction.changeKeys, "Change keys", past: "changed who can sign"
+    ) {
         Field("add", "Added", .list(.record(grant))) { $0.add }
         Field("remove", "Removed", .list(.hash)) { $0.remove }
     }
 
-    static let changeDelegation = Fields<ProtoChangeDelegation>(
-        "ChangeDelegation", "Change delegation"
+    static let changeDelegation = Action(
+        AnyAction.changeDelegation, "Change delegation", past: "changed who may act for it"
     ) {
         Field("delegate", "Delegate", .account) { $0.delegate }
         Field("roles", "Roles", .roles) { $0.roles }
     }
 
-    static let takeOver = Fields<ProtoTakeOver>("TakeOver", "Take over account") {
+    static let takeOver = Action(
+        AnyAction.takeOver, "Take over account",
+        past: "took the account over with its recovery sheet"
+    ) {
         Field("keys", "New keys", .list(.record(grant))) { $0.keys }
         Field("takeoverKey", "Next takeover key", .hashOrNone) { $0.takeoverKey }
     }
 
-    static let commitProfile = Fields<ProtoCommitProfile>("CommitProfile", "Commit to a profile") {
+    static let commitProfile = Action(
+        AnyAction.commitProfile, "Commit to a profile", past: "changed a profile"
+    ) {
         Field("device", "Device", .deviceOrNone, about: "Null for the account itself.") {
             $0.device
         }
@@ -53,36 +66,36 @@ package enum AccountActions {
 
 /// What became of accounts.
 package enum AccountEvents {
-    static let registered = Fields<ProtoAccountRegistered>(
-        "AccountRegistered", "Account registered"
+    static let registered = Event<ProtoAccountRegistered>(
+        .accountRegistered, "Account registered", .registration
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("status", "Status", .choice) { $0.status }
-    }
+    }.inHistories { [$0.account] }
 
-    static let statusChanged = Fields<ProtoAccountStatusChanged>(
-        "AccountStatusChanged", "Account’s status changed"
+    static let statusChanged = Event<ProtoAccountStatusChanged>(
+        .accountStatusChanged, "Account’s status changed", .change
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("status", "Status", .choice) { $0.status }
-    }
+    }.inHistories { [$0.account] }
 
-    static let keyChanged = Fields<ProtoKeyChanged>("KeyChanged", "Key changed") {
+    static let keyChanged = Event<ProtoKeyChanged>(.keyChanged, "Key changed", .change) {
         Field("account", "Account", .account) { $0.account }
         Field("publicKey", "Key", .hash) { $0.publicKey }
         Field("roles", "Roles", .roles) { $0.roles }
     }
 
-    static let delegationChanged = Fields<ProtoDelegationChanged>(
-        "DelegationChanged", "Delegation changed"
+    static let delegationChanged = Event<ProtoDelegationChanged>(
+        .delegationChanged, "Delegation changed", .change
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("delegate", "Delegate", .account) { $0.delegate }
         Field("roles", "Roles", .roles) { $0.roles }
-    }
+    }.inHistories { [$0.delegate] }
 
-    static let profileCommitted = Fields<ProtoProfileCommitted>(
-        "ProfileCommitted", "Profile committed to"
+    static let profileCommitted = Event<ProtoProfileCommitted>(
+        .profileCommitted, "Profile committed to", .change
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("device", "Device", .deviceOrNone) { $0.device }

@@ -4,25 +4,27 @@ import Wire
 
 /// Reads, and what is done with D-RECs.
 package enum CertificateActions {
-    static let submitReads = Fields<ProtoSubmitReads>("SubmitReads", "Submit reads") {
+    static let submitReads = Action(AnyAction.submitReads, "Submit reads", past: "sent readings") {
         Field("deferMint", "Minted later", .flag) { $0.deferMint }
     }
 
-    static let withdrawReads = Fields<ProtoWithdrawReads>("WithdrawReads", "Withdraw reads") {
+    static let withdrawReads = Action(
+        AnyAction.withdrawReads, "Withdraw reads", past: "took readings back"
+    ) {
         Field("entry", "Recorded by", .entry) { $0.entry }
         Field("rows", "Rows", .list(.small), about: "From 0; none for all.") { $0.rows }
     }
 
-    static let mint = Fields<ProtoMint>("Mint", "Mint") {
+    static let mint = Action(AnyAction.mint, "Mint", past: "had energy certified") {
         Field("evidence", "Deferred reads", .entry) { $0.evidence }
     }
 
-    static let trade = Fields<ProtoTrade>("Trade", "Trade") {
+    static let trade = Action(AnyAction.trade, "Trade", past: "transferred certificates") {
         Field("ranges", "D-RECs", .list(.drecs)) { $0.ranges }
         Field("to", "To", .account) { $0.to }
     }
 
-    static let redeem = Fields<ProtoRedeem>("Redeem", "Redeem") {
+    static let redeem = Action(AnyAction.redeem, "Redeem", past: "used certificates") {
         Field("ranges", "D-RECs", .list(.drecs)) { $0.ranges }
         Field("beneficiary", "Beneficiary", .text, about: "For whom.") { $0.beneficiary }
         Field("location", "Used in", .country) { $0.location }
@@ -31,7 +33,9 @@ package enum CertificateActions {
         Field("periodEnd", "Period until", .time) { $0.periodEnd }
     }
 
-    static let retire = Fields<ProtoRetire>("Retire", "Retire") {
+    static let retire = Action(
+        AnyAction.retire, "Retire", past: "took certificates out of circulation"
+    ) {
         Field("ranges", "D-RECs", .list(.drecs)) { $0.ranges }
         Field("reason", "Reason", .choice) { $0.reason }
     }
@@ -39,14 +43,16 @@ package enum CertificateActions {
 
 /// What became of energy and of D-RECs.
 package enum CertificateEvents {
-    static let readsAccepted = Fields<ProtoReadsAccepted>("ReadsAccepted", "Reads accepted") {
+    static let readsAccepted = Event<ProtoReadsAccepted>(.readsAccepted, "Reads accepted", .reads) {
         Field("readsRoot", "Root of the reads", .hash) { $0.readsRoot }
         Field("count", "Reads", .small) { $0.count }
         Field("wattHours", "Energy", .wattHours) { $0.wattHours }
         Field("deferred", "Minted later", .flag) { $0.deferred }
     }
 
-    static let readsWithdrawn = Fields<ProtoReadsWithdrawn>("ReadsWithdrawn", "Reads withdrawn") {
+    static let readsWithdrawn = Event<ProtoReadsWithdrawn>(
+        .readsWithdrawn, "Reads withdrawn", .reads
+    ) {
         Field("entry", "Recorded by", .entry) { $0.entry }
         Field("count", "Reads", .small) { $0.count }
         Field("wattHours", "Taken back", .wattHours) { $0.wattHours }
@@ -54,18 +60,20 @@ package enum CertificateEvents {
         Field("filled", "Completed to be retired", .list(.record(issue))) { $0.filled }
     }
 
-    static let energyPlaced = Fields<ProtoEnergyPlaced>("EnergyPlaced", "Energy placed") {
+    static let energyPlaced = Event<ProtoEnergyPlaced>(.energyPlaced, "Energy placed", .mint) {
         Field("placementsRoot", "Root of the placements", .hash) { $0.placementsRoot }
         Field("placementsCount", "Placements", .small) { $0.placementsCount }
         Field("issues", "Issued", .list(.record(issue))) { $0.issues }
         Field("evidence", "Deferred reads", .entryPlusOne) { $0.evidence }
-    }
+    }.inHistories { $0.issues.filter { $0.reservation > 0 }.map(\.owner) }
 
-    static let lotsMoved = Fields<ProtoLotsMoved>("LotsMoved", "D-RECs moved") {
+    static let lotsMoved = Event<ProtoLotsMoved>(
+        .lotsMoved, "D-RECs moved", kind: EventKind.init(of:)
+    ) {
         Field("action", "Action", .choice) { $0.action }
         Field("consumed", "Before", .list(.record(lot))) { $0.consumed }
         Field("created", "After", .list(.record(lot))) { $0.created }
-    }
+    }.inHistories { $0.created.map(\.owner) }
 
     static let issue = Fields<ProtoSeriesIssue>("SeriesIssue") {
         Field("series", "Series", .series) {

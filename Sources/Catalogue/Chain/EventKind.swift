@@ -1,4 +1,4 @@
-package import Wire
+import Wire
 
 /// What an event of the stream is about.
 package enum EventKind: String, CaseIterable, Sendable {
@@ -28,30 +28,9 @@ package enum EventKind: String, CaseIterable, Sendable {
     /// Parameters, yields, or who the authorities are.
     case governance
 
-    package init(_ event: ProtoEvent.OneOf_Event) {
+    init(of moved: ProtoLotsMoved) {
         self =
-            switch event {
-            case .accountRegistered, .devicesRegistered, .projectCreated: .registration
-            case .accountStatusChanged, .keyChanged, .delegationChanged, .profileCommitted,
-                .deviceChanged:
-                .change
-            case .readsAccepted, .readsWithdrawn, .evidenceReviewed: .reads
-            case .energyPlaced, .energyIssued: .mint
-            case .evidenceMoved, .devicesAssigned: .verification
-            case .energyFrozen: .freeze
-            case .certificatesMoved: .certificate
-            case .sold, .unitsMoved: .sale
-            case .lotsMoved(let moved): EventKind(moved.action)
-            case .reservationChanged: .reservation
-            case .governanceChanged, .routeChanged, .authorityChangeMoved, .authorityJoined,
-                .doubleVoteReported:
-                .governance
-            }
-    }
-
-    private init(_ action: ProtoLotsAction) {
-        self =
-            switch action {
+            switch moved.action {
             case .redeem: .redemption
             case .retire: .retirement
             case .offer, .withdrawOffer, .sell: .sale

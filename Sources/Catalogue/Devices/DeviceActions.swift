@@ -2,22 +2,30 @@ package import Wire
 
 /// What owners do with devices.
 package enum DeviceActions {
-    static let register = Fields<ProtoRegisterDevices>("RegisterDevices", "Register devices") {
+    static let register = Action(
+        AnyAction.registerDevices, "Register devices", past: "registered devices"
+    ) {
         Field("devices", "Devices", .list(.record(registration))) { $0.devices }
     }
 
-    static let update = Fields<ProtoUpdateDevice>("UpdateDevice", "Update device") {
+    static let update = Action(AnyAction.updateDevice, "Update device", past: "changed a device") {
         Field("device", "Device", .device) { $0.device }
         Field("effective", "In force from", .time) { $0.effective }
         Field("details", "Details", .record(details)) { $0.details }
     }
 
-    static let close = Fields<ProtoCloseDevice>("CloseDevice", "Close device") {
-        Field("device", "Device", .device) { $0.device }
-        Field("effective", "In force from", .time) { $0.effective }
+    package static let close = Action(
+        AnyAction.closeDevice, "Close device", past: "closed a device"
+    ) {
+        Field("device", "Device", .device, at: \.device, help: "The device.")
+        Field(
+            "effective", "In force from", .time, at: \.effective, or: 0,
+            help: "Day or moment in UTC, not in the future; now if left out.")
     }
 
-    static let handOverMeter = Fields<ProtoHandOverMeter>("HandOverMeter", "Hand over meter") {
+    static let handOverMeter = Action(
+        AnyAction.handOverMeter, "Hand over meter", past: "changed a meter"
+    ) {
         Field("device", "Device", .device) { $0.device }
         Field("meterHash", "Meter’s hash", .hashOrNone) { $0.meterHash }
         Field("meterKey", "Meter’s key", .hashOrNone) { $0.meterKey }
@@ -51,20 +59,22 @@ package enum DeviceActions {
 
 /// What became of devices and projects.
 package enum DeviceEvents {
-    static let registered = Fields<ProtoDevicesRegistered>(
-        "DevicesRegistered", "Devices registered"
+    static let registered = Event<ProtoDevicesRegistered>(
+        .devicesRegistered, "Devices registered", .registration
     ) {
         Field("first", "First device", .device) { $0.first }
         Field("count", "Devices", .small) { $0.count }
     }
 
-    static let changed = Fields<ProtoDeviceChanged>("DeviceChanged", "Device changed") {
+    static let changed = Event<ProtoDeviceChanged>(.deviceChanged, "Device changed", .change) {
         Field("device", "Device", .device) { $0.device }
         Field("effective", "In force from", .time) { $0.effective }
         Field("status", "Status", .choice) { $0.status }
     }
 
-    static let projectCreated = Fields<ProtoProjectCreated>("ProjectCreated", "Project created") {
+    static let projectCreated = Event<ProtoProjectCreated>(
+        .projectCreated, "Project created", .registration
+    ) {
         Field("project", "Project", .project) { $0.project }
         Field("owner", "Owner", .account) { $0.owner }
         Field("country", "Country", .country) { $0.country }

@@ -29,7 +29,7 @@ package struct Choice: Sendable {
     package init(_ action: ActionName) {
         number = Int(action.rawValue)
         name = "\(action)"
-        label = action.type.label
+        label = action.described.type.label
         tone = .plain
     }
 }

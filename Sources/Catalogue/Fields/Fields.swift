@@ -2,6 +2,7 @@
 package struct Field<Record>: Sendable {
     package let description: FieldDescription
     let read: @Sendable (Record) -> FieldValue
+    var input: Input<Record>?
 
     /// - Parameters:
     ///   - name: in JSON, and as a column; frozen once it is released.
@@ -40,6 +41,9 @@ package struct Fields<Record>: Sendable {
         all = fields()
         type = RecordType(schema: schema, label: label, fields: all.map(\.description))
     }
+
+    /// Those that people fill in.
+    package var inputs: [Input<Record>] { all.compactMap(\.input) }
 
     package func values(of record: Record) -> [FieldValue] { all.map { $0.read(record) } }
 

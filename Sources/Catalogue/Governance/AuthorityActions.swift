@@ -3,26 +3,31 @@ package import Wire
 
 /// Who votes, and how that changes.
 package enum AuthorityActions {
-    static let propose = Fields<ProtoProposeAuthorityChange>(
-        "ProposeAuthorityChange", "Propose other authorities"
+    static let propose = Action(
+        AnyAction.proposeAuthorityChange, "Propose other authorities",
+        past: "proposed other authorities"
     ) {
         Field("effective", "Not before", .time) { $0.effective }
         Field("changes", "Seats", .list(.record(change))) { $0.changes }
     }
 
-    static let approve = Fields<ProtoApproveAuthorityChange>(
-        "ApproveAuthorityChange", "Approve other authorities"
+    static let approve = Action(
+        AnyAction.approveAuthorityChange, "Approve other authorities",
+        past: "agreed to other authorities"
     ) {
         Field("change", "Change", .entry) { $0.change }
     }
 
-    static let withdraw = Fields<ProtoWithdrawAuthorityChange>(
-        "WithdrawAuthorityChange", "Withdraw an authority change"
+    package static let withdraw = Action(
+        AnyAction.withdrawAuthorityChange, "Withdraw an authority change",
+        past: "withdrew a proposal of authorities"
     ) {
-        Field("change", "Change", .entry) { $0.change }
+        Field("change", "Change", .entry, at: \.change, help: "Its number in drec authority list.")
     }
 
-    static let join = Fields<ProtoJoinAuthorities>("JoinAuthorities", "Show an authority’s keys") {
+    static let join = Action(
+        AnyAction.joinAuthorities, "Show an authority’s keys", past: "joined the authorities"
+    ) {
         Field("authority", "Authority", .text, about: "A name.") { $0.name }
         Field("voteKey", "Vote key", .hash) { $0.voteKey }
         Field("tlsKey", "TLS key", .hash) { $0.tlsKey }
@@ -31,8 +36,9 @@ package enum AuthorityActions {
         Field("blockHash", "That block’s hash", .hash) { $0.blockHash }
     }
 
-    static let reportDoubleVote = Fields<ProtoReportDoubleVote>(
-        "ReportDoubleVote", "Report a double vote"
+    static let reportDoubleVote = Action(
+        AnyAction.reportDoubleVote, "Report a double vote",
+        past: "reported an authority that signed twice"
     ) {
         Field("first", "One vote", .record(vote)) { $0.first }
         Field("second", "The other", .record(vote)) { $0.second }
@@ -67,8 +73,8 @@ package enum AuthorityActions {
 
 /// What became of authorities.
 package enum AuthorityEvents {
-    static let changeMoved = Fields<ProtoAuthorityChangeMoved>(
-        "AuthorityChangeMoved", "Authority change moved"
+    static let changeMoved = Event<ProtoAuthorityChangeMoved>(
+        .authorityChangeMoved, "Authority change moved", .governance
     ) {
         Field("change", "Change", .entry) { $0.change }
         Field("status", "Status", .choice) { $0.status }
@@ -77,13 +83,15 @@ package enum AuthorityEvents {
         Field("quorum", "Approvals needed", .small) { $0.quorum }
     }
 
-    static let joined = Fields<ProtoAuthorityJoined>("AuthorityJoined", "Authority’s keys shown") {
+    static let joined = Event<ProtoAuthorityJoined>(
+        .authorityJoined, "Authority’s keys shown", .governance
+    ) {
         Field("account", "Account", .account) { $0.account }
         Field("authority", "Authority", .text, about: "A name.") { $0.name }
     }
 
-    static let doubleVoteReported = Fields<ProtoDoubleVoteReported>(
-        "DoubleVoteReported", "Double vote reported"
+    static let doubleVoteReported = Event<ProtoDoubleVoteReported>(
+        .doubleVoteReported, "Double vote reported", .governance
     ) {
         Field("epoch", "Epoch", .number) { $0.epoch }
         Field("seat", "Seat", .small) { $0.seat }

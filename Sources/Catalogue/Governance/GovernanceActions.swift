@@ -2,19 +2,23 @@ package import Wire
 
 /// What the initiative decides.
 package enum GovernanceActions {
-    static let setParameters = Fields<ProtoSetParameters>("SetParameters", "Set parameters") {
+    static let setParameters = Action(
+        AnyAction.setParameters, "Set parameters", past: "changed the network’s rules"
+    ) {
         Field("effective", "In force from", .time) { $0.effective }
         Field("parameters", "Parameters", .record(parameters)) { $0.parameters }
     }
 
-    static let setYield = Fields<ProtoSetYield>("SetYield", "Set a country’s yield") {
+    static let setYield = Action(
+        AnyAction.setYield, "Set a country’s yield", past: "set a country’s yield"
+    ) {
         Field("country", "Country", .country) { $0.country }
         yield.of { $0.yield }
         Field("effective", "In force from", .time) { $0.effective }
     }
 
-    static let cancelPending = Fields<ProtoCancelPending>(
-        "CancelPending", "Cancel a pending change"
+    static let cancelPending = Action(
+        AnyAction.cancelPending, "Cancel a pending change", past: "cancelled a change"
     ) {
         Field("country", "Country", .countryOrNone, about: "Of a yield; null for parameters.") {
             $0.country
@@ -77,7 +81,9 @@ package enum GovernanceActions {
 
 /// What governance changed.
 package enum GovernanceEvents {
-    static let changed = Fields<ProtoGovernanceChanged>("GovernanceChanged", "Rules changed") {
+    static let changed = Event<ProtoGovernanceChanged>(
+        .governanceChanged, "Rules changed", .governance
+    ) {
         Field("country", "Country", .countryOrNone, about: "Of a yield; null for parameters.") {
             $0.country
         }

@@ -125,6 +125,14 @@ package struct ListQuery<Item: Listed>: Hashable, Sendable {
         set { conditions[facet] = newValue }
     }
 
+    /// The series that is asked for, where the vintage that is asked for is not its year.
+    package var seriesOfAnotherVintage: SeriesID? {
+        guard case .series(let series) = self[.lotSeries], let vintage = self[.lotVintage] else {
+            return nil
+        }
+        return vintage == .number(UInt64(series.vintage)) ? nil : series
+    }
+
     /// Whether an index has all items that are wanted and no other.
     package var isExact: Bool {
         Item.list.filters.allSatisfy { $0.isExact || conditions[$0.facet] == nil }

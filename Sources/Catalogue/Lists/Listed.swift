@@ -34,13 +34,15 @@ package struct ListDescription<Item>: Sendable {
     package let title: String
     package let one: String
     package let many: String
-    /// What lists them on the command line: `retirement list`; empty where nothing does.
+    /// What lists them on the command line: `retirement list`.
     package let verb: String
     /// What has to be known to read it.
     package let note: String
     /// Whether it is a part of the history, of which a node may hold the end alone.
     package let isHistory: Bool
     package let filters: [Filter<Item>]
+    /// Of its JSON and CSV.
+    package var path: String { "/v1/" + name }
 
     package init(
         _ name: String, _ title: String, one: String, many: String, verb: String? = nil,

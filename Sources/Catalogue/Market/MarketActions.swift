@@ -4,8 +4,9 @@ package import Wire
 
 /// Certificates of official registries.
 package enum RegistryActions {
-    static let request = Fields<ProtoRequestCertificates>(
-        "RequestCertificates", "Request certificates"
+    static let request = Action(
+        AnyAction.requestCertificates, "Request certificates",
+        past: "asked a registry for certificates"
     ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
@@ -13,8 +14,9 @@ package enum RegistryActions {
         Field("programme", "Programme", .number) { $0.programme }
     }
 
-    static let anchor = Fields<ProtoAnchorCertificates>(
-        "AnchorCertificates", "Anchor certificates"
+    static let anchor = Action(
+        AnyAction.anchorCertificates, "Anchor certificates",
+        past: "recorded a registry’s certificates"
     ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
@@ -26,8 +28,9 @@ package enum RegistryActions {
         Field("document", "Registry’s document", .hashOrNone) { $0.document }
     }
 
-    static let anchorRetirement = Fields<ProtoAnchorRetirement>(
-        "AnchorRetirement", "Anchor a registry’s retirement"
+    static let anchorRetirement = Action(
+        AnyAction.anchorRetirement, "Anchor a registry’s retirement",
+        past: "recorded a retirement at its registry"
     ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
@@ -37,7 +40,9 @@ package enum RegistryActions {
         Field("document", "Registry’s document", .hash) { $0.document }
     }
 
-    static let moved = Fields<ProtoCertificatesMoved>("CertificatesMoved", "Certificates") {
+    static let moved = Event<ProtoCertificatesMoved>(
+        .certificatesMoved, "Certificates", .certificate
+    ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
         }
@@ -48,31 +53,41 @@ package enum RegistryActions {
 
 /// Offers, purchases and units of account.
 package enum MarketActions {
-    static let offer = Fields<ProtoOffer>("Offer", "Offer") { terms.of { $0 } }
-
-    static let withdraw = Fields<ProtoWithdrawOffer>("WithdrawOffer", "Withdraw an offer") {
-        Field("offer", "Offer", .offer) { $0.offer }
-    }
-
-    static let buy = Fields<ProtoBuy>("Buy", "Buy") {
-        Field("offer", "Offer", .offer) { $0.offer }
-        Field("units", "Units", .number) { $0.units }
-        Field("atMost", "Pays at most", .units) { $0.atMost }
-    }
-
-    static let transfer = Fields<ProtoTransferUnits>("TransferUnits", "Transfer units of account") {
-        Field("to", "To", .account) { $0.to }
-        Field("amount", "Amount", .units) { $0.micro }
-    }
-
-    static let terms = Fields<ProtoOffer> {
-        Field("range", "D-RECs", .drecs) { $0.range }
-        Field("price", "Price of a unit", .units) { $0.price }
-        Field("least", "Units at least", .number) { $0.least }
-        Field("until", "Until", .time) { $0.until }
+    package static let offer = Action(AnyAction.offer, "Offer", past: "offered certificates") {
+        Field(
+            "range", "D-RECs", .drecs, at: \.range,
+            help: "One range, such as EAC104-2026-1..2 or DREC104-2026-5001..6000.")
+        Field(
+            "price", "Price of a unit", .units, at: \.price,
+            help: "EDM for 1 MWh where a registry has issued them, else for 1 kWh.")
+        Field(
+            "least", "Units at least", .number, at: \.least, or: 1,
+            help: "Units that a buyer takes at least; 1 if left out.")
+        Field("until", "Until", .time, at: \.until, help: "When the offer ends.")
         Field("quote", "Elsewhere", .optional(.record(quote)), about: "For display.") {
             $0.hasQuote ? $0.quote : nil
         }
+    }
+
+    package static let withdraw = Action(
+        AnyAction.withdrawOffer, "Withdraw an offer", past: "ended an offer"
+    ) {
+        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
+    }
+
+    package static let buy = Action(AnyAction.buy, "Buy", past: "bought certificates") {
+        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
+        Field("units", "Units", .number, at: \.units, help: "How many.")
+        Field(
+            "atMost", "Pays at most", .units, at: \.atMost,
+            help: "EDM that you pay at most, fee included.")
+    }
+
+    package static let transfer = Action(
+        AnyAction.transferUnits, "Transfer units of account", past: "transferred units of account"
+    ) {
+        Field("to", "To", .account, at: \.to, help: "The account that gets them.")
+        Field("amount", "Amount", .units, at: \.micro, help: "EDM, such as 173.4.")
     }
 
     private static let quote = Fields<ProtoQuote>("Quote") {
@@ -80,7 +95,7 @@ package enum MarketActions {
         Field("micro", "Price", .number, scale: .millionths) { $0.micro }
     }
 
-    static let sold = Fields<ProtoSold>("Sold", "Sold") {
+    static let sold = Event<ProtoSold>(.sold, "Sold", .sale) {
         Field("offer", "Offer", .offer) { $0.offer }
         Field("seller", "Seller", .account) { $0.seller }
         Field("buyer", "Buyer", .account) { $0.buyer }
@@ -90,15 +105,15 @@ package enum MarketActions {
         Field("sellerFee", "Seller’s fee", .units) { $0.sellerFee }
         Field("burnt", "Burnt", .units) { $0.burnt }
         Field("treasury", "To the treasury", .units) { $0.treasury }
-    }
+    }.inHistories { [$0.seller] }
 
-    static let unitsMoved = Fields<ProtoUnitsMoved>("UnitsMoved", "Units of account moved") {
+    static let unitsMoved = Event<ProtoUnitsMoved>(.unitsMoved, "Units of account moved", .sale) {
         Field("from", "From", .accountOrNone, about: "Null where they came into being.") {
             $0.from
         }
         Field("to", "To", .account) { $0.to }
         Field("amount", "Amount", .units) { $0.micro }
-    }
+    }.inHistories { [$0.to] }
 }
 
 extension ProtoRange {

@@ -19,7 +19,7 @@ extension OfferRecord: NumberedItem {
         Field("seller", "Seller", .account) { $0.value.seller }
         Field("unit", "Unit", .word(["EAC", "DREC"])) { $0.value.whole ? "EAC" : "DREC" }
         Field("units", "Units left", .number) { $0.value.units }
-        MarketActions.terms.of { $0.value.terms }
+        MarketActions.offer.fields.of { $0.value.terms }
     }
 
     package static let list = ListDescription<OfferRecord>(

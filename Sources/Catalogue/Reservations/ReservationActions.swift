@@ -4,12 +4,12 @@ package import Wire
 
 /// Energy that is promised before it is generated.
 package enum ReservationActions {
-    static let reserve = Fields<ProtoReserve>("Reserve", "Reserve energy") {
+    static let reserve = Action(AnyAction.reserve, "Reserve energy", past: "reserved energy") {
         terms.of { $0 }
     }
 
-    static let answer = Fields<ProtoAnswerReservation>(
-        "AnswerReservation", "Answer a reservation"
+    static let answer = Action(
+        AnyAction.answerReservation, "Answer a reservation", past: "answered a reservation"
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
         Field("devices", "Devices", .list(.deviceRange)) { $0.devices }
@@ -18,8 +18,8 @@ package enum ReservationActions {
         }
     }
 
-    static let change = Fields<ProtoChangeReservation>(
-        "ChangeReservation", "Change a reservation"
+    static let change = Action(
+        AnyAction.changeReservation, "Change a reservation", past: "changed a reservation"
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
         Field("add", "Asked for too", .list(.deviceRange)) { $0.add }
@@ -48,14 +48,14 @@ package enum ReservationActions {
 
 /// What became of reservations.
 package enum ReservationEvents {
-    static let changed = Fields<ProtoReservationChanged>(
-        "ReservationChanged", "Reservation changed"
+    static let changed = Event<ProtoReservationChanged>(
+        .reservationChanged, "Reservation changed", .reservation
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
         Field("buyer", "Buyer", .account) { $0.buyer }
         Field("given", "Devices given so far", .number) { $0.given }
         Field("declined", "Devices declined now", .number) { $0.declined }
-    }
+    }.inHistories { [$0.buyer] }
 }
 
 extension Kind where Value == ProtoDeviceRange {

@@ -29,7 +29,7 @@ extension ReviewRecord: NumberedItem {
     }
 
     package static let list = ListDescription<ReviewRecord>(
-        "reviews", "Reviews", one: "review", many: "reviews", verb: "",
+        "reviews", "Reviews", one: "review", many: "reviews",
         filters: [
             Filter(.reviewStatus, "status", "Review", .choice(ProtoReviewStatus.self)) {
                 [.choice($0.value.review)]
@@ -53,16 +53,20 @@ extension ReviewRecord: NumberedItem {
 
 /// Letting readings pass that the sun does not explain, or not.
 package enum ReviewActions {
-    static let review = Fields<ProtoReviewEvidence>("ReviewEvidence", "Review readings") {
+    static let review = Action(
+        AnyAction.reviewEvidence, "Review readings", past: "reviewed readings"
+    ) {
         Field("evidence", "Readings", .entry) { $0.evidence }
         Field("verdict", "Verdict", .choice) { $0.verdict }
     }
 
-    static let reviewed = Fields<ProtoEvidenceReviewed>("EvidenceReviewed", "Readings reviewed") {
+    static let reviewed = Event<ProtoEvidenceReviewed>(
+        .evidenceReviewed, "Readings reviewed", .reads
+    ) {
         Field("evidence", "Readings", .entry) { $0.evidence }
         Field("owner", "Account", .account) { $0.owner }
         Field("status", "Review", .choice) { $0.status }
-    }
+    }.inHistories { [$0.owner] }
 }
 
 extension ProtoReviewStatus: Labelled {

@@ -4,19 +4,25 @@ package import Wire
 
 /// What the initiative decides about verified energy.
 package enum RouteActions {
-    static let setPolicy = Fields<ProtoSetRoutePolicy>("SetRoutePolicy", "Set quorum and fees") {
+    static let setPolicy = Action(
+        AnyAction.setRoutePolicy, "Set quorum and fees", past: "set the quorum and the fees"
+    ) {
         Field("effective", "In force from", .timeOrNone) { $0.effective }
         Field("policy", "Quorum and fees", .record(policy)) { $0.policy }
         Field("units", "Founded units", .list(.record(share))) { $0.units }
     }
 
-    static let setProgramme = Fields<ProtoSetProgramme>("SetProgramme", "Set a programme") {
+    static let setProgramme = Action(
+        AnyAction.setProgramme, "Set a programme", past: "set a programme"
+    ) {
         Field("number", "Programme", .number) { $0.number }
         Field("effective", "In force from", .timeOrNone) { $0.effective }
         Field("programme", "As it is then", .record(programme)) { $0.programme }
     }
 
-    static let setAttestor = Fields<ProtoSetAttestor>("SetAttestor", "List or ban an attestor") {
+    static let setAttestor = Action(
+        AnyAction.setAttestor, "List or ban an attestor", past: "listed or banned an attestor"
+    ) {
         Field("account", "Account", .account) { $0.account }
         Field("until", "Listed until", .timeOrNone) { $0.until }
         Field("banned", "Banned for good", .flag) { $0.banned }
@@ -61,7 +67,9 @@ package enum RouteActions {
         Field("registrars", "Registrars", .list(.account)) { $0.registrars }
     }
 
-    static let changed = Fields<ProtoRouteChanged>("RouteChanged", "Rules of verification set") {
+    static let changed = Event<ProtoRouteChanged>(
+        .routeChanged, "Rules of verification set", .governance
+    ) {
         Field("programme", "Programme", .numberOrNone) { $0.programme }
         Field("attestor", "Attestor", .accountOrNone) { $0.attestor }
         Field("effective", "In force from", .time) { $0.effective }
@@ -70,13 +78,24 @@ package enum RouteActions {
 
 /// Readings that attestors vouch for.
 package enum VerificationActions {
-    static let openProject = Fields<ProtoOpenProject>("OpenProject", "Open an attested project") {
-        Field("programme", "Programme", .number) { $0.programme }
-        Field("region", "Region", .textOrNone) { $0.region }
-        Field("facility", "Facility at the registry", .text) { $0.facility }
+    package static let openProject = Action(
+        AnyAction.openProject, "Open an attested project",
+        past: "opened a project of verified energy"
+    ) {
+        Field(
+            "programme", "Programme", .number, at: \.programme,
+            help: "Its number in drec programme list.")
+        Field(
+            "region", "Region", .textOrNone, at: \.region, or: "",
+            help: "ISO 3166-2, such as US-NJ.")
+        Field(
+            "facility", "Facility at the registry", .text, at: \.facility,
+            help: "What the registry calls the facility.")
     }
 
-    static let assignDevices = Fields<ProtoAssignDevices>("AssignDevices", "Assign devices") {
+    static let assignDevices = Action(
+        AnyAction.assignDevices, "Assign devices", past: "assigned devices to a project"
+    ) {
         Field("project", "Project", .optional(.project), about: "Null for none.") {
             $0.project == 0 ? nil : $0.project
         }
@@ -84,7 +103,9 @@ package enum VerificationActions {
         Field("devices", "Devices", .list(.device)) { $0.devices }
     }
 
-    static let replaceMeter = Fields<ProtoReplaceMeter>("ReplaceMeter", "Replace a meter") {
+    static let replaceMeter = Action(
+        AnyAction.replaceMeter, "Replace a meter", past: "replaced a meter"
+    ) {
         Field("device", "Device", .device) { $0.device }
         Field("at", "At", .time) { $0.at }
         Field("meterHash", "Meter’s hash", .hash) { $0.meterHash }
@@ -92,12 +113,14 @@ package enum VerificationActions {
         Field("firstCounter", "New meter began at", .wattHours) { $0.firstCounter }
     }
 
-    static let submitEvidence = Fields<ProtoSubmitEvidence>("SubmitEvidence", "Submit evidence") {
+    static let submitEvidence = Action(
+        AnyAction.submitEvidence, "Submit evidence", past: "sent readings to be verified"
+    ) {
         Field("corrects", "In place of", .entryOrNone) { $0.corrects }
         Field("correctedReads", "Rows taken back", .small) { $0.corrected.device.count }
     }
 
-    static let attest = Fields<ProtoAttest>("Attest", "Attest readings") {
+    static let attest = Action(AnyAction.attest, "Attest readings", past: "vouched for readings") {
         Field("items", "Readings", .list(.record(attested))) { $0.items }
     }
 
@@ -106,30 +129,34 @@ package enum VerificationActions {
         Field("readsRoot", "Root of the reads", .hash) { $0.readsRoot }
     }
 
-    static let revoke = Fields<ProtoRevokeAttestation>("RevokeAttestation", "Revoke an attestation")
-    {
+    static let revoke = Action(
+        AnyAction.revokeAttestation, "Revoke an attestation",
+        past: "took back its word for readings"
+    ) {
         Field("attestor", "Attestor", .account) { $0.attestor }
         Field("verifications", "Readings", .list(.verification)) { $0.verifications }
         Field("reason", "Reason", .choice) { $0.reason }
     }
 
-    static let issue = Fields<ProtoIssue>("Issue", "Issue verified energy") {
+    static let issue = Action(
+        AnyAction.issue, "Issue verified energy", past: "had verified energy certified"
+    ) {
         Field("verification", "Readings", .verification) { $0.verification }
     }
 }
 
 /// What became of readings that are attested.
 package enum VerificationEvents {
-    static let moved = Fields<ProtoEvidenceMoved>("EvidenceMoved", "Evidence") {
+    static let moved = Event<ProtoEvidenceMoved>(.evidenceMoved, "Evidence", .verification) {
         Field("verification", "Readings", .verification) { $0.verification }
         Field("owner", "Account", .account) { $0.owner }
         Field("step", "What happened", .choice) { $0.step }
         Field("attestor", "Attestor", .accountOrNone) { $0.attestor }
         Field("reason", "Reason", .choice) { $0.reason }
         Field("wattHours", "Energy", .wattHours) { $0.wattHours }
-    }
+    }.inHistories { $0.attestor > 0 ? [$0.owner, $0.attestor] : [$0.owner] }
 
-    static let issued = Fields<ProtoEnergyIssued>("EnergyIssued", "Verified energy issued") {
+    static let issued = Event<ProtoEnergyIssued>(.energyIssued, "Verified energy issued", .mint) {
         Field("verification", "Readings", .verification) { $0.verification }
         Field("placementsRoot", "Root of the placements", .hash) { $0.placementsRoot }
         Field("placementsCount", "Placements", .small) { $0.placementsCount }
@@ -137,12 +164,14 @@ package enum VerificationEvents {
         Field("issues", "Issued", .list(.record(CertificateEvents.issue))) { $0.issues }
     }
 
-    static let frozen = Fields<ProtoEnergyFrozen>("EnergyFrozen", "Energy frozen") {
+    static let frozen = Event<ProtoEnergyFrozen>(.energyFrozen, "Energy frozen", .freeze) {
         Field("verification", "Readings", .verification) { $0.verification }
         Field("intervals", "Lacks evidence", .list(.record(interval))) { $0.intervals }
     }
 
-    static let assigned = Fields<ProtoDevicesAssigned>("DevicesAssigned", "Devices assigned") {
+    static let assigned = Event<ProtoDevicesAssigned>(
+        .devicesAssigned, "Devices assigned", .verification
+    ) {
         Field("project", "Project", .optional(.project)) { $0.project == 0 ? nil : $0.project }
         Field("from", "From", .time) { $0.from }
         Field("count", "Devices", .small) { $0.count }

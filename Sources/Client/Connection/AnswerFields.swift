@@ -26,22 +26,6 @@ extension CanonicalJSON {
     }
 }
 
-extension AccountID {
-    /// As people and answers write it: `A5`.
-    package init?(argument: String) {
-        guard case .account(let id) = Identifier(argument) else { return nil }
-        self = id
-    }
-}
-
-extension DeviceID {
-    /// As people and answers write it: `D5`.
-    package init?(argument: String) {
-        guard case .device(let id) = Identifier(argument) else { return nil }
-        self = id
-    }
-}
-
 extension KeyRoles {
     /// The role that people and answers call by this word.
     package init?(word: String) {

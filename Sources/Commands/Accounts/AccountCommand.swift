@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Ledger
@@ -101,61 +102,45 @@ struct AccountCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = AccountRecord
         static let configuration = CommandConfiguration(
             abstract: "List accounts.",
             discussion: """
                 Example: drec account list --kind aggregator --country KEN --status pending
                 """)
         @OptionGroup var options: ListOptions
-        @Option(help: "developer, aggregator, buyer, …") var kind: String?
-        @Option(help: "ISO 3166-1 alpha-3, such as KEN.") var country: CountryCode?
-        @Option(help: "pending, active or suspended.") var status: String?
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var address = ListAddress("/v1/accounts")
-                try address.add("kind", kind, of: ProtoAccountKind.self)
-                address.add("country", country)
-                try address.add("status", status, of: ProtoAccountStatus.self)
-                try await Listing.show(address.text, options) { item in
-                    "\(item.text("id"))  \(item.text("status"))  \(item.text("kind"))  "
-                        + "\(item.text("country"))  \(item.text("legalName"))"
-                }
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            "\(item.text("id"))  \(item.text("status"))  \(item.text("kind"))  "
+                + "\(item.text("country"))  \(item.text("legalName"))"
         }
     }
 
-    struct Approve: AsyncParsableCommand {
+    struct Approve: ActionVerb {
+        static let action = AccountActions.approve
         static let configuration = CommandConfiguration(
             abstract: "Approve or reinstate an account, as the initiative.",
             discussion: "Example: drec account approve A7 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The account.") var id: AccountID
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var action = ProtoApproveAccount()
-                action.account = id.rawValue
-                signing.report(try await signing.submit(.approveAccount(action)), "\(id) active")
-            }
+        func sentence(_ action: ProtoApproveAccount, _ receipt: FinalReceipt) -> String {
+            "\(AccountID(action.account)) active"
         }
     }
 
-    struct Suspend: AsyncParsableCommand {
+    struct Suspend: ActionVerb {
+        static let action = AccountActions.suspend
         static let configuration = CommandConfiguration(
             abstract: "Suspend an account at once, as the initiative.",
             discussion: "Example: drec account suspend A7 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The account.") var id: AccountID
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var action = ProtoSuspendAccount()
-                action.account = id.rawValue
-                signing.report(
-                    try await signing.submit(.suspendAccount(action)), "\(id) suspended")
-            }
+        func sentence(_ action: ProtoSuspendAccount, _ receipt: FinalReceipt) -> String {
+            "\(AccountID(action.account)) suspended"
         }
     }
 }

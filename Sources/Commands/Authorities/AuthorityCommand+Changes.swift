@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Ledger
@@ -119,7 +120,8 @@ extension AuthorityCommand {
         }
     }
 
-    struct Withdraw: AsyncParsableCommand {
+    struct Withdraw: ActionVerb {
+        static let action = AuthorityActions.withdraw
         static let configuration = CommandConfiguration(
             abstract: "Withdraw a change of the authorities, as the initiative.",
             discussion: """
@@ -128,14 +130,10 @@ extension AuthorityCommand {
                 Example: drec authority withdraw '#12' --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The change, as authority list tells it.") var change: LogIndex
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                let receipt = try await signing.submit(
-                    .withdrawAuthorityChange(.with { $0.change = change.rawValue }))
-                AuthorityCommand.report(receipt, signing)
-            }
+        func sentence(_ action: ProtoWithdrawAuthorityChange, _ receipt: FinalReceipt) -> String {
+            "change #\(action.change)  withdrawn"
         }
     }
 
@@ -143,9 +141,7 @@ extension AuthorityCommand {
         let event = receipt.event("authorityChangeMoved")
         let status = event?.text("status") ?? ""
         let count = "\(event?.text("approvals") ?? "") of \(event?.text("quorum") ?? "")"
-        let progress =
-            status == "withdrawn"
-            ? "" : "  \(count) approvals, not before \(event?.text("effective") ?? "")"
+        let progress = "  \(count) approvals, not before \(event?.text("effective") ?? "")"
         signing.report(receipt, "change #\(event?.text("change") ?? "")  \(status)\(progress)")
     }
 }

@@ -1,6 +1,6 @@
 import ArgumentParser
+import Catalogue
 import Client
-import Ledger
 import Primitives
 
 struct RedemptionCommand: AsyncParsableCommand {
@@ -23,7 +23,8 @@ struct RedemptionCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = RedemptionRecord
         static let configuration = CommandConfiguration(
             abstract: "List redemptions, newest first.",
             discussion: """
@@ -31,34 +32,12 @@ struct RedemptionCommand: AsyncParsableCommand {
                 --location DEU --vintage 2021 --year 2022
                 """)
         @OptionGroup var options: ListOptions
-        @Option(help: "Only this account's, such as A3.") var account: AccountID?
-        @Option(help: "On whose behalf, letter by letter, at most 200 bytes.")
-        var beneficiary: String?
-        @Option(help: "Where the energy was claimed, ISO 3166-1 alpha-3, such as DEU.")
-        var location: CountryCode?
-        @Option(help: "The year of generation, 1970 to 9999.") var vintage: YearArgument?
-        @Option(help: "The year of the redemption (UTC), 1970 to 9999.") var year: YearArgument?
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                if let beneficiary,
-                    !(1...LedgerLimits.nameBytes).contains(beneficiary.utf8.count)
-                {
-                    throw ValidationError(
-                        "--beneficiary takes a name of 1 to \(LedgerLimits.nameBytes) bytes")
-                }
-                var address = ListAddress("/v1/redemptions")
-                address.add("account", account)
-                address.add("beneficiary", beneficiary)
-                address.add("location", location)
-                address.add("vintage", vintage)
-                address.add("year", year)
-                try await Listing.show(address.text, options) { item in
-                    "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
-                        + "\(item.text("kilowattHours")) kWh  \(item.text("ranges"))  "
-                        + "for \(item.text("beneficiary"))"
-                }
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
+                + "\(item.text("kilowattHours")) kWh  \(item.text("ranges"))  "
+                + "for \(item.text("beneficiary"))"
         }
     }
 }

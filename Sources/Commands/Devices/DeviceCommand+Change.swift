@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Intake
@@ -49,7 +50,8 @@ extension DeviceCommand {
         }
     }
 
-    struct Close: AsyncParsableCommand {
+    struct Close: ActionVerb {
+        static let action = DeviceActions.close
         static let configuration = CommandConfiguration(
             abstract: "Close a device for good: reads of windows after that are refused.",
             discussion: """
@@ -57,19 +59,11 @@ extension DeviceCommand {
                 --account A2
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The device.") var id: DeviceID
-        @Option(help: "Day or moment in UTC, not in the future; now where it is not given.")
-        var effective: Moment?
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var action = ProtoCloseDevice()
-                action.device = id.rawValue
-                action.effective = effective?.timestamp.rawValue ?? 0
-                let receipt = try await signing.submit(.closeDevice(action))
-                let time = receipt.event("deviceChanged")?.text("effective") ?? ""
-                signing.report(receipt, "\(id) closed from \(time)")
-            }
+        func sentence(_ action: ProtoCloseDevice, _ receipt: FinalReceipt) -> String {
+            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
+            return "\(DeviceID(action.device)) closed from \(time)"
         }
     }
 

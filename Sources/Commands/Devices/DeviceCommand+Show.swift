@@ -1,9 +1,9 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Intake
 import Ledger
 import Primitives
-import Wire
 
 extension DeviceCommand {
     struct Show: AsyncParsableCommand {
@@ -23,7 +23,8 @@ extension DeviceCommand {
         }
     }
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = DeviceRecord
         static let configuration = CommandConfiguration(
             abstract: "List devices.",
             discussion: """
@@ -31,37 +32,19 @@ extension DeviceCommand {
                 --off-taker school --commissioned 2021 --status active
                 """)
         @OptionGroup var options: ListOptions
-        @Option(help: "Only this account's, such as A2.") var owner: AccountID?
-        @Option(help: "Only the one that --owner calls so.") var externalId: String?
-        @Option(help: "ISO 3166-1 alpha-3, such as KEN.") var country: CountryCode?
-        @Option(help: "rooftop, mini-grid, solar-home-system, …") var kind: String?
-        @Option(help: "Who uses the energy: school, residential, health-facility, …")
-        var offTaker: String?
-        @Option(help: "active or closed.") var status: String?
-        @Option(help: "The year of commissioning, 1970 to 9999.") var commissioned: YearArgument?
+        @OptionGroup var given: DescribedOptions<Self>
+        @Option(help: "Only the device with this name of --owner's.") var externalId: String?
 
-        func run() async throws {
-            try await Output.run {
-                var address = try address()
-                address.add("country", country)
-                try address.add("kind", kind, of: ProtoDeviceKind.self)
-                try address.add("offTaker", offTaker, of: ProtoOffTaker.self)
-                try address.add("status", status, of: ProtoDeviceStatus.self)
-                address.add("commissioned", commissioned)
-                try await Listing.show(address.text, options) { item in
-                    "\(item.text("id"))  \(item.text("owner"))  \(item.text("status"))  "
-                        + "\(item.text("country"))  \(item.text("kind"))  "
-                        + "\(item.text("capacityWatts")) W  \(item.text("wattHours")) Wh in "
-                        + "\(item.text("readCount")) reads"
-                }
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            "\(item.text("id"))  \(item.text("owner"))  \(item.text("status"))  "
+                + "\(item.text("country"))  \(item.text("kind"))  "
+                + "\(item.text("capacityWatts")) W  \(item.text("wattHours")) Wh in "
+                + "\(item.text("readCount")) reads"
         }
 
-        private func address() throws -> ListAddress {
-            guard let externalId else {
-                return ListAddress(owner.map { "/v1/accounts/\($0)/devices" } ?? "/v1/devices")
-            }
-            guard let owner else {
+        func address(of query: inout ListQuery<Item>) throws -> ListAddress {
+            guard let externalId else { return address(of: &query, below: .deviceOwner) }
+            guard case .number(let owner) = query[.deviceOwner] else {
                 throw ValidationError("--external-id needs --owner, whose id it is")
             }
             guard let id = ExternalID(written: externalId) else {
@@ -69,8 +52,9 @@ extension DeviceCommand {
                     "--external-id: 1 to 64 letters a to z, digits, _, - or blanks, not "
                         + externalId)
             }
-            var address = ListAddress("/v1/devices")
-            address.add("externalIdHash", DeviceNaming.hash(of: id, owner: owner))
+            query[.deviceOwner] = nil
+            var address = ListAddress(Item.list.path)
+            address.add("externalIdHash", DeviceNaming.hash(of: id, owner: AccountID(owner)))
             return address
         }
     }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Ledger
@@ -17,23 +18,18 @@ struct EACCommand: AsyncParsableCommand {
             Retired.self,
         ])
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = CertificateRecord
         static let configuration = CommandConfiguration(
             abstract: "List what was requested and issued.", discussion: "Example: drec eac list")
         @OptionGroup var options: ListOptions
-        @Option(help: "Only of this series, such as 104-2026.") var series: String?
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var address = ListAddress("/v1/eacs")
-                address.add("series", series)
-                try await Listing.show(address.text, options) { item in
-                    "\(item.text("eacs"))  "
-                        + (item["issued"] == .null
-                            ? "requested" : "issued as number \(item.text("number")) on")
-                        + "  \(item.text("retirement"))"
-                }
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            "\(item.text("eacs"))  "
+                + (item["issued"] == .null
+                    ? "requested" : "issued as number \(item.text("number")) on")
+                + "  \(item.text("retirement"))"
         }
     }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Ledger
 import Primitives
@@ -14,28 +15,22 @@ struct MarketCommand: AsyncParsableCommand {
             """,
         subcommands: [List.self, Sell.self, Withdraw.self, Buy.self])
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = OfferRecord
         static let configuration = CommandConfiguration(
             abstract: "List what is for sale.", discussion: "Example: drec market list")
         @OptionGroup var options: ListOptions
-        @Option(help: "Only what this account sells.") var seller: AccountID?
-        @Option(help: "The year of generation.") var vintage: UInt32?
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var address = ListAddress("/v1/offers")
-                address.add("seller", seller)
-                address.add("vintage", vintage)
-                try await Listing.show(address.text, options) { item in
-                    "#\(item.text("entry"))  \(item.text("units")) \(item.text("unit"))  "
-                        + "\(item.text("price")) EDM each  \(item.text("range"))  "
-                        + "by \(item.text("seller"))"
-                }
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            "#\(item.text("entry"))  \(item.text("units")) \(item.text("unit"))  "
+                + "\(item.text("price")) EDM each  \(item.text("range"))  "
+                + "by \(item.text("seller"))"
         }
     }
 
-    struct Sell: AsyncParsableCommand {
+    struct Sell: ActionVerb {
+        static let action = MarketActions.offer
         static let configuration = CommandConfiguration(
             abstract: "Offer certificates.",
             discussion: """
@@ -43,70 +38,40 @@ struct MarketCommand: AsyncParsableCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "One range, such as EAC104-2026-1..2 or DREC104-2026-5001..6000.")
-        var range: String
-        @Option(help: "EDM for an EAC that a registry has issued, else for a D-REC.")
-        var price: UnitsArgument
-        @Option(help: "Units that a buyer takes at least.") var least: UInt64 = 1
-        @Option(help: "The last day.") var until: Moment
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                guard let range = DRECRange(range) else {
-                    throw ValidationError("\(range) is no range of certificates")
-                }
-                var action = ProtoOffer()
-                action.range = ProtoRange(range)
-                action.price = price.micro
-                action.least = least
-                action.until = until.timestamp.rawValue
-                let receipt = try await signing.submit(.offer(action))
-                signing.report(receipt, "offer \(receipt.index.rawValue): \(range)")
-            }
+        func sentence(_ action: ProtoOffer, _ receipt: FinalReceipt) -> String {
+            "offer \(receipt.index.rawValue): \(DRECRange(action.range)?.description ?? "")"
         }
     }
 
-    struct Withdraw: AsyncParsableCommand {
+    struct Withdraw: ActionVerb {
+        static let action = MarketActions.withdraw
         static let configuration = CommandConfiguration(
             abstract: "End an offer of yours.",
             discussion: "Example: drec market withdraw 123 --key developer.key --account A2")
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The offer's number.") var offer: LogIndex
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var action = ProtoWithdrawOffer()
-                action.offer = offer.rawValue
-                signing.report(
-                    try await signing.submit(.withdrawOffer(action)), "offer \(offer) is over")
-            }
+        func sentence(_ action: ProtoWithdrawOffer, _ receipt: FinalReceipt) -> String {
+            "offer #\(action.offer) is over"
         }
     }
 
-    struct Buy: AsyncParsableCommand {
+    struct Buy: ActionVerb {
+        static let action = MarketActions.buy
         static let configuration = CommandConfiguration(
             abstract: "Buy units of an offer.",
             discussion: """
                 Example: drec market buy 123 --units 2 --at-most 174 --key buyer.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The offer's number.") var offer: LogIndex
-        @Option(help: "How many.") var units: UInt64
-        @Option(help: "EDM that you pay at most, fee included.") var atMost: UnitsArgument
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var action = ProtoBuy()
-                action.offer = offer.rawValue
-                action.units = units
-                action.atMost = atMost.micro
-                let receipt = try await signing.submit(.buy(action))
-                let sold = receipt.event("sold")
-                signing.report(
-                    receipt,
-                    "\(sold?.text("range") ?? "") for \(sold?.text("gross") ?? "") EDM and a fee "
-                        + "of \(sold?.text("buyerFee") ?? "")")
-            }
+        func sentence(_ action: ProtoBuy, _ receipt: FinalReceipt) -> String {
+            let sold = receipt.event("sold") ?? [:]
+            return "\(sold.text("range")) for \(sold.text("gross")) EDM and a fee of "
+                + sold.text("buyerFee")
         }
     }
 }
@@ -131,23 +96,17 @@ struct UnitsCommand: AsyncParsableCommand {
         }
     }
 
-    struct Send: AsyncParsableCommand {
+    struct Send: ActionVerb {
+        static let action = MarketActions.transfer
+        static let subject: Int? = 1
         static let configuration = CommandConfiguration(
             abstract: "Send units to another account.",
             discussion: "Example: drec units send 200 --to A3 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "EDM, such as 173.4.") var amount: UnitsArgument
-        @Option(help: "The account that gets them.") var to: AccountID
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var action = ProtoTransferUnits()
-                action.to = to.rawValue
-                action.micro = amount.micro
-                signing.report(
-                    try await signing.submit(.transferUnits(action)),
-                    "\(amount.micro.millionth) EDM sent to \(to)")
-            }
+        func sentence(_ action: ProtoTransferUnits, _ receipt: FinalReceipt) -> String {
+            "\(action.micro.millionth) EDM sent to \(AccountID(action.to))"
         }
     }
 

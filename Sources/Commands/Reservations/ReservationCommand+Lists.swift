@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Primitives
 
@@ -23,22 +24,16 @@ extension ReservationCommand {
         }
     }
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = ReservationRecord
         static let configuration = CommandConfiguration(
             abstract: "List reservations, newest first.",
             discussion: "Example: drec reservation list --owner A2")
         @OptionGroup var options: ListOptions
-        @Option(help: "Only this buyer's, such as A3.") var buyer: AccountID?
-        @Option(help: "Only those that ask for devices of this account, such as A2.")
-        var owner: AccountID?
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var address = ListAddress("/v1/reservations")
-                address.add("buyer", buyer)
-                address.add("owner", owner)
-                try await Listing.show(address.text, options, line: ReservationCommand.line)
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            ReservationCommand.line(item)
         }
     }
 

@@ -11,20 +11,12 @@ import SwiftProtobuf
 extension Moment: ExpressibleByArgument {}
 extension AccountID: ExpressibleByArgument {}
 extension DeviceID: ExpressibleByArgument {}
+extension LogIndex: ExpressibleByArgument {}
 
 extension ProjectID: ExpressibleByArgument {
     init?(argument: String) {
         guard case .project(let id) = Identifier(argument) else { return nil }
         self = id
-    }
-}
-
-extension LogIndex: ExpressibleByArgument {
-    /// `#1234` or `1234`.
-    init?(argument: String) {
-        let digits = argument.hasPrefix("#") ? argument.dropFirst() : argument[...]
-        guard let number = UInt64(decimal: digits) else { return nil }
-        self.init(number)
     }
 }
 
@@ -86,13 +78,15 @@ enum Choice {
     static func named<Value>(
         _ text: String, _ option: String, among choices: [Value]
     ) throws -> Value {
-        let asked = text.lowercased()
-        let found = choices.first { name(of: $0) == asked || "\($0)".lowercased() == asked }
-        guard let value = found else {
+        guard let value = first(text, among: choices) else {
             let names = choices.map { name(of: $0) }.joined(separator: ", ")
             throw ValidationError("\(option): \(text) is none of \(names)")
         }
         return value
+    }
+
+    static func first<Value>(_ text: String, among choices: [Value]) -> Value? {
+        choices.first { [name(of: $0), "\($0)".lowercased()].contains(text.lowercased()) }
     }
 
     private static func name(of value: Any) -> String { hyphenated("\(value)") }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Primitives
 import Wire
@@ -8,19 +9,17 @@ struct AttestorCommand: AsyncParsableCommand {
         commandName: "attestor", abstract: "Who may vouch for readings, as the initiative decides.",
         subcommands: [List.self, Allow.self, Ban.self])
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = AttestorRecord
         static let configuration = CommandConfiguration(
             abstract: "List attestors.", discussion: "Example: drec attestor list")
         @OptionGroup var options: ListOptions
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                try await Listing.show("/v1/attestors", options) { item in
-                    "\(item.text("account"))  "
-                        + (item["bannedByEntry"] == .null
-                            ? "until \(item.text("until"))" : "banned")
-                }
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            "\(item.text("account"))  "
+                + (item["bannedByEntry"] == .null
+                    ? "until \(item.text("until"))" : "banned")
         }
     }
 

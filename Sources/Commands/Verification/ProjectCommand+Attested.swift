@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Ledger
@@ -7,7 +8,9 @@ import Primitives
 import Wire
 
 extension ProjectCommand {
-    struct Open: AsyncParsableCommand {
+    struct Open: ActionVerb {
+        static let action = VerificationActions.openProject
+        static let subject: Int? = nil
         static let configuration = CommandConfiguration(
             abstract: "Open a project whose energy attestors vouch for.",
             discussion: """
@@ -15,20 +18,10 @@ extension ProjectCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
-        @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64
-        @Option(help: "ISO 3166-2, such as US-NJ.") var region = ""
-        @Option(help: "What the registry calls the facility.") var facility: String
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var action = ProtoOpenProject()
-                action.programme = programme
-                action.region = region
-                action.facility = facility
-                let receipt = try await signing.submit(.openProject(action))
-                let id = receipt.event("projectCreated")?.text("project") ?? ""
-                signing.report(receipt, "\(id)  \(facility)")
-            }
+        func sentence(_ action: ProtoOpenProject, _ receipt: FinalReceipt) -> String {
+            "\(receipt.event("projectCreated")?.text("project") ?? "")  \(action.facility)"
         }
     }
 

@@ -18,35 +18,21 @@ struct VerificationCommand: AsyncParsableCommand {
             """,
         subcommands: [List.self, Attest.self, Revoke.self, Issue.self])
 
-    struct List: AsyncParsableCommand {
+    struct List: ListVerb {
+        typealias Item = VerificationRecord
         static let configuration = CommandConfiguration(
             abstract: "List submissions: who vouches for them, and whether they are issued.",
             discussion: "Example: drec verification list --account A2")
         @OptionGroup var options: ListOptions
-        @Option(help: "Only this account's.") var account: AccountID?
-        @Option(help: "Only what this account has attested.") var attestor: AccountID?
-        @Option(help: "open, issued, frozen or corrected.") var status: String?
+        @OptionGroup var given: DescribedOptions<Self>
 
-        func run() async throws {
-            try await Output.run {
-                var address = ListAddress("/v1/verifications")
-                address.add("account", account)
-                address.add("attestor", attestor)
-                address.add(
-                    "status",
-                    try status.map {
-                        try Choice.named($0, "--status", among: VerificationStatus.allCases)
-                            .rawValue
-                    })
-                try await Listing.show(address.text, options) { item in
-                    let attestors = item.standingAttestors
-                    return "#\(item.text("entry"))  \(item.text("account"))  "
-                        + "\(item.text("wattHours")) Wh  \(item.text("status"))  "
-                        + (attestors.isEmpty
-                            ? "nobody vouches for it"
-                            : "attested by \(attestors.joined(separator: ", "))")
-                }
-            }
+        func line(_ item: CanonicalJSON) -> String {
+            let attestors = item.standingAttestors
+            return "#\(item.text("entry"))  \(item.text("account"))  "
+                + "\(item.text("wattHours")) Wh  \(item.text("status"))  "
+                + (attestors.isEmpty
+                    ? "nobody vouches for it"
+                    : "attested by \(attestors.joined(separator: ", "))")
         }
     }
 

@@ -90,7 +90,7 @@ struct TransactionPage: Sendable {
         if case .proposeAuthorityChange(let proposal) = action {
             return try await AuthorityWords.proposal(proposal, names: &names)
         }
-        return try await HTML.facts(ActionName(action).type, action.values, names: &names)
+        return try await HTML.facts(action.described.type, action.described.values(), names: &names)
     }
 
     /// What clients of transparency logs take, and what the entry is made of.

@@ -74,7 +74,7 @@ struct ActivityFeed {
         let account = AccountID(record.body.account)
         let who = try await names.plain(account)
         var icon = Icon.scales
-        let deed = record.body.action.map { ActionName($0).past } ?? "did something"
+        let deed = record.body.action?.described.past ?? "did something"
         var sentence: HTML = "\(who) \(deed)"
         var energy = HTML.empty
         for event in record.receipt.events {

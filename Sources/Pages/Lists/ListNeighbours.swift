@@ -3,11 +3,12 @@ import Markup
 
 /// Lists that somebody on one of them may look for: they share an entry of the menu.
 enum ListNeighbours {
-    private static let groups: [[any Listed.Type]] = [
+    /// Every list that has a page.
+    static let groups: [[any Told.Type]] = [
         [LotRecord.self, OfferRecord.self, CertificateRecord.self],
         [RedemptionRecord.self, RetirementRecord.self, ReservationRecord.self],
         [DeviceRecord.self, ProjectRecord.self, ReviewRecord.self, VerificationRecord.self],
-        [AccountRecord.self, AttestorRecord.self],
+        [AccountRecord.self, AttestorRecord.self], [TransactionRecord.self],
     ]
 
     /// Links to the others; nothing for a list that stands alone.

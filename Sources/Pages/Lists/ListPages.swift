@@ -21,7 +21,7 @@ struct ListPages: Sendable {
         var list = ListView(
             asked, "/" + description.name, description.title, one: description.one,
             many: description.many)
-        if !description.verb.isEmpty { list.verb = "drec \(description.verb)" }
+        list.verb = "drec \(description.verb)"
         list.note = HTML(description.note)
         list.neighbours = ListNeighbours.links(of: description.name)
         let query = list.query(Item.self)

@@ -83,20 +83,8 @@ package struct PageRoutes: Sendable {
     }
 
     private func addLists(to router: Router<some RequestContext>) {
-        list(DeviceRecord.self, router)
-        list(AccountRecord.self, router)
-        list(ProjectRecord.self, router)
-        list(LotRecord.self, router)
-        list(RedemptionRecord.self, router)
-        list(RetirementRecord.self, router)
-        list(ReservationRecord.self, router)
-        list(ReviewRecord.self, router)
-        list(VerificationRecord.self, router)
-        list(AttestorRecord.self, router)
-        list(OfferRecord.self, router)
-        list(CertificateRecord.self, router)
+        for type in ListNeighbours.groups.joined() { list(type, router) }
         page("/devices/{id}/reads", router) { try await ListPages(gateway: gateway).reads($0) }
-        list(TransactionRecord.self, router)
         for (name, list) in [
             ("/drecs", "/lots"), ("/certificates", "/lots"), ("/statements", "/redemptions"),
             ("/participants", "/accounts"),

@@ -70,9 +70,9 @@ struct EventSentences {
         case .some(let event):
             // Its label and its fields say it.
             """
-            \(HTML(event.described.name.type.label)).
+            \(HTML(event.described.type.label)).
             \(try await HTML.facts(
-                event.described.name.type, event.described.values, names: &names))
+                event.described.type, event.described.values(), names: &names))
             """
         }
     }

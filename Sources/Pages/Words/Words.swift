@@ -108,6 +108,6 @@ enum Words {
 
     /// What a transaction does, in two or three words.
     static func action(_ action: ProtoTransactionBody.OneOf_Action?) -> String {
-        action.map { ActionName($0).type.label } ?? "Unknown action"
+        action?.described.type.label ?? "Unknown action"
     }
 }

@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import HTTPTypes
 import Ledger
@@ -47,7 +48,7 @@ struct MarketPage: Sendable {
                         ? .empty : HTML.section("Your verified readings", list(evidence)))\
                     \(isTrader
                         ? form(values, problems, try await offerable())
-                            + PaymentForm.html(values, problems) : .empty)
+                            + paymentForm(values, problems) : .empty)
                     """, status: problems.isEmpty ? .ok : .unprocessableContent,
                 place: MarketPage.place))
     }
@@ -115,15 +116,15 @@ struct MarketPage: Sendable {
             [.text("Sent"), .number("kWh"), .number("Vouch for it"), .text("State")], rows)
     }
 
-    private static let fields = [
-        HTML.FormField(
-            "range", "Which certificates",
-            hint: "One range, such as EAC104-2026-1..2 or DREC104-2026-5001..6000."),
-        HTML.FormField(
-            "price", "Price each, EDM",
-            hint: "For 1 MWh where a registry has issued them, else for 1 kWh."),
-        HTML.FormField("until", "Until", .input("date")),
-    ]
+    /// EDM that one account sends another: what the initiative does before anybody can buy.
+    private func paymentForm(_ values: FormValues, _ problems: [String: String]) -> HTML {
+        let fields = values.filling(MarketActions.transfer.formFields, problems)
+        let form = HTML.form(
+            MarketPage.place, "Send them",
+            PortalRoutes.number + HTML.hidden("do", "pay") + HTML.fields(fields, of: "pay"))
+        let folded = HTML.folded("Send EDM to somebody", isOpen: values["do"] == "pay", form)
+        return "<section>\(folded)</section>\n"
+    }
 
     /// What the account could offer, as the form takes it.
     private func offerable() async throws -> [String] {
@@ -149,7 +150,7 @@ struct MarketPage: Sendable {
     private func form(
         _ values: FormValues, _ problems: [String: String], _ offerable: [String]
     ) -> HTML {
-        var fields = values.filling(MarketPage.fields, problems)
+        var fields = values.filling(MarketActions.offer.formFields, problems)
         fields[0].suggestions = offerable
         if fields[0].value.isEmpty { fields[0].value = offerable.first ?? "" }
         return """
@@ -192,10 +193,9 @@ struct MarketPage: Sendable {
     }
 
     private func pay(_ values: FormValues) async throws -> PortalAnswer {
-        let (action, problems) = try await PaymentForm(values: values, client: routes.client)
-            .action()
-        guard let action else { return try await page(values, problems: problems) }
-        if !LastLook.isTaken(values), case .transferUnits(let payment) = action {
+        let (payment, problems) = try await MarketActions.transfer.read(values, routes.client)
+        guard problems.isEmpty else { return try await page(values, problems: problems) }
+        guard LastLook.isTaken(values) else {
             let name = try await routes.client.name(of: "\(AccountID(payment.to))")
             return LastLook.page(
                 "<strong>\(decimal: payment.micro.millionth) EDM</strong> go to \(user: name).",
@@ -203,41 +203,27 @@ struct MarketPage: Sendable {
                 back: values.address(MarketPage.place, ["do", "to", "amount"]))
         }
         return try await tried(values) {
-            _ = try await signed(action)
+            _ = try await signed(.transferUnits(payment))
             return "They are sent."
         }
     }
 
     private func sell(_ values: FormValues) async throws -> PortalAnswer {
-        var problems: [String: String] = [:]
-        let range = DRECRange(values["range"].filter { !$0.isWhitespace })
-        let price = values.millionths("price")
-        let until = Moment(argument: values["until"])
-        if range == nil { problems["range"] = "One range, such as EAC104-2026-1..2, please." }
-        if price ?? 0 == 0 { problems["price"] = "A number, such as 85 or 0.25, please." }
-        if let until {
-            let days = Entrance.now...Entrance.now + LedgerLimits.offerSeconds
-            if !days.contains(until.timestamp.rawValue) {
-                problems["until"] = "A day within a year from now, please."
-            }
-        } else {
-            problems["until"] = "A day, such as 2027-01-31."
+        var (offer, problems) = try await MarketActions.offer.read(values, routes.client)
+        if !(Entrance.now...Entrance.now + LedgerLimits.offerSeconds).contains(offer.until) {
+            problems["until"] = "A day within a year from now, please."
         }
-        guard problems.isEmpty, let range, let price, let until else {
+        guard problems.isEmpty, let range = DRECRange(offer.range) else {
             return try await page(values, problems: problems)
         }
         guard LastLook.isTaken(values) else {
             return LastLook.page(
-                try await total(of: range, price, until.timestamp), values, to: MarketPage.place,
+                try await total(of: range, offer.price, Timestamp(offer.until)), values,
+                to: MarketPage.place,
                 "Yes, offer them", place: MarketPage.place,
                 back: values.address(MarketPage.place, ["do", "range", "price", "until"]))
         }
         return try await tried(values) {
-            var offer = ProtoOffer()
-            offer.range = ProtoRange(range)
-            offer.price = price
-            offer.least = 1
-            offer.until = until.timestamp.rawValue
             _ = try await signed(.offer(offer))
             return "\(range.shortName) are for sale."
         }

@@ -53,7 +53,7 @@ struct EntrySentences {
             return "\(try await name(entry.text("account"))) changed what you may do for it"
         case let other:
             if let sale = try await sale(entry) { return sale }
-            return HTML((other?.past ?? action.text("name")).beginningSentence)
+            return HTML((other?.described.past ?? action.text("name")).beginningSentence)
         }
     }
 

@@ -1,3 +1,4 @@
+import Catalogue
 import Foundation
 import GRDB
 import Ledger
@@ -118,26 +119,11 @@ extension ChainAccess {
     /// The accounts whose history an entry belongs to, each once.
     private func accounts(of applied: AppliedTransaction) -> [UInt64] {
         var accounts = [applied.transaction.body.account]
-        func add(_ account: UInt64) {
-            // Mostly two or three of them.
-            if !accounts.contains(account) { accounts.append(account) }
-        }
         for event in applied.receipt.events {
-            switch event.event {
-            case .accountRegistered(let event): add(event.account)
-            case .accountStatusChanged(let event): add(event.account)
-            case .delegationChanged(let event): add(event.delegate)
-            case .lotsMoved(let event): for lot in event.created { add(lot.owner) }
-            case .reservationChanged(let event): add(event.buyer)
-            case .evidenceReviewed(let event): add(event.owner)
-            case .evidenceMoved(let event):
-                add(event.owner)
-                if event.attestor > 0 { add(event.attestor) }
-            case .sold(let event): add(event.seller)
-            case .unitsMoved(let event): add(event.to)
-            case .energyPlaced(let event):
-                for issue in event.issues where issue.reservation > 0 { add(issue.owner) }
-            default: break
+            // Mostly two or three of them.
+            for account in event.event?.described.histories ?? [] where !accounts.contains(account)
+            {
+                accounts.append(account)
             }
         }
         return accounts

@@ -1,7 +1,5 @@
-package import Primitives
-
 /// A moment in UTC: `2026-01-31`, `2026-01-31T12:00:00Z`, or with an offset `+05:30`.
-package struct Moment: CustomStringConvertible {
+package struct Moment: CustomStringConvertible, Sendable {
     package let timestamp: Timestamp
 
     package init?(argument text: String) {

@@ -1,0 +1,72 @@
+import ArgumentParser
+import Catalogue
+import Primitives
+
+/// A verb that prints a list of the catalogue, with an option for each of its filters.
+protocol ListVerb: DescribedVerb {
+    associatedtype Item: Listed
+
+    var options: ListOptions { get }
+    var given: DescribedOptions<Self> { get }
+    /// Where the list is asked for. A filter that the path stands for is taken out of the query.
+    func address(of query: inout ListQuery<Item>) throws -> ListAddress
+    /// An item for people.
+    func line(_ item: CanonicalJSON) -> String
+}
+
+extension ListVerb {
+    static var described: [DescribedOption] {
+        Item.list.filters.map { filter in
+            let about = filter.about.isEmpty ? "" : " " + filter.about
+            return DescribedOption(
+                name: filter.name, help: "\(filter.label): \(filter.domain.typed).\(about)")
+        }
+    }
+
+    func address(of query: inout ListQuery<Item>) -> ListAddress { ListAddress(Item.list.path) }
+
+    /// The list below the account that a filter names, so that an unknown account is refused.
+    func address(of query: inout ListQuery<Item>, below facet: Facet) -> ListAddress {
+        guard case .number(let account) = query[facet] else { return ListAddress(Item.list.path) }
+        query[facet] = nil
+        return ListAddress("/v1/accounts/\(AccountID(account))/\(Item.list.name)")
+    }
+
+    func run() async throws {
+        try await Output.run {
+            var query = ListQuery<Item>()
+            var texts: [Facet: String] = [:]
+            for (filter, option) in zip(Item.list.filters, Self.described) {
+                guard let typed = given.texts[filter.name] else { continue }
+                let text = filter.domain.parameter(typed)
+                guard let value = filter.domain.read(text) else {
+                    throw option.error(typed, isNot: filter.domain.typed)
+                }
+                (query[filter.facet], texts[filter.facet]) = (value, text)
+            }
+            if let series = query.seriesOfAnotherVintage {
+                throw ValidationError("--vintage is not the year of \(series)")
+            }
+            var address = try address(of: &query)
+            for filter in Item.list.filters where query[filter.facet] != nil {
+                address.add(filter.name, texts[filter.facet])
+            }
+            try await Listing.show(address.text, options, line: line)
+        }
+    }
+}
+
+extension FilterDomain {
+    /// What may be typed.
+    fileprivate var typed: String {
+        if case .year = self { return "a year from 1970 to 9999" }
+        guard case .choice(let choices) = self else { return wanted }
+        return "one of " + choices.compactMap(\.name).map(Choice.hyphenated).joined(separator: ", ")
+    }
+
+    /// What was typed, as a node takes it.
+    fileprivate func parameter(_ text: String) -> String {
+        guard case .choice(let choices) = self else { return text }
+        return Choice.first(text, among: choices.compactMap(\.name)) ?? text
+    }
+}

@@ -1,0 +1,24 @@
+import ArgumentParser
+import Catalogue
+import Client
+import Primitives
+
+struct ReviewCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "review", abstract: "List readings that were held for a review.",
+        subcommands: [List.self])
+
+    struct List: ListVerb {
+        typealias Item = ReviewRecord
+        static let configuration = CommandConfiguration(
+            abstract: "List reviews, newest first; drec reads review decides one.",
+            discussion: "Example: drec review list --account A2 --status held")
+        @OptionGroup var options: ListOptions
+        @OptionGroup var given: DescribedOptions<Self>
+
+        func line(_ item: CanonicalJSON) -> String {
+            "#\(item.text("entry"))  \(item.text("submitted"))  \(item.text("account"))  "
+                + "\(item.text("readsCount")) reads  \(item.text("status"))"
+        }
+    }
+}

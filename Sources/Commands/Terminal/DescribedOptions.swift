@@ -1,0 +1,66 @@
+import ArgumentParser
+
+/// An option or argument that the catalogue describes.
+struct DescribedOption {
+    enum Form { case optional, required, positional }
+
+    /// As in JSON: `offTaker` is `--off-taker`.
+    let name: String
+    let help: String
+    var form = Form.optional
+
+    /// A usage error that names it.
+    func error(_ text: String, isNot wanted: String) -> ValidationError {
+        let word = Choice.hyphenated(name)
+        let shown = form == .positional ? "<\(word)>" : "--\(word)"
+        return ValidationError("\(shown): “\(text.prefix(80))” is not \(wanted)")
+    }
+}
+
+/// A verb with such options.
+protocol DescribedVerb: AsyncParsableCommand, SendableMetatype {
+    static var described: [DescribedOption] { get }
+}
+
+/// What was typed for a verb's described options.
+///
+/// ArgumentParser finds options by `Mirror` and fills them by `Decodable`. Both are answered from
+/// the descriptions here, so help and completions are those of any other verb.
+struct DescribedOptions<Verb: DescribedVerb>: ParsableArguments, CustomReflectable {
+    private(set) var texts: [String: String] = [:]
+
+    init() {}
+
+    init(from decoder: any Decoder) throws {
+        let given = try decoder.container(keyedBy: Key.self)
+        for option in Verb.described {
+            let key = Key(stringValue: option.name)
+            texts[option.name] =
+                switch option.form {
+                case .optional: try given.decode(Option<String?>.self, forKey: key).wrappedValue
+                case .required: try given.decode(Option<String>.self, forKey: key).wrappedValue
+                case .positional: try given.decode(Argument<String>.self, forKey: key).wrappedValue
+                }
+        }
+    }
+
+    var customMirror: Mirror {
+        let children = Verb.described.map { option -> Mirror.Child in
+            let help = ArgumentHelp(option.help)
+            return switch option.form {
+            case .optional: (option.name, Option<String?>(help: help))
+            case .required: (option.name, Option<String>(help: help))
+            case .positional: (option.name, Argument<String>(help: help))
+            }
+        }
+        return Mirror(self, children: children)
+    }
+
+    private struct Key: CodingKey {
+        let stringValue: String
+        var intValue: Int? { nil }
+
+        init(stringValue: String) { self.stringValue = stringValue }
+        init?(intValue: Int) { nil }
+    }
+}
