@@ -205,7 +205,7 @@ class CertificateTests(unittest.TestCase):
         other = Authority(os.path.join(self.folder, "other ca"))
         self.assert_told(
             self.ask(f"https://127.0.0.1:{server.port}", SSL_CERT_FILE=other.file),
-            "signed by nobody whom this machine trusts")
+            "not from an issuer this machine trusts")
 
     def test_a_machine_without_roots_of_trust_is_told(self):
         server = Server(self, self.here)

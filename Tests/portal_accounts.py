@@ -119,7 +119,7 @@ class PortalAccountTests(PortalNetwork):
         order = {"deed": "use", "share": "50", "beneficiary": "The Otieno family", "location": "KEN",
                  "purpose": "Our own electricity", "number": "1f" * 16}
         for changes, says in (({"beneficiary": ""}, "Please say it"), ({"location": "Atlantis"}, "No country"),
-                              ({"deed": "transfer", "to": "Nobody"}, "Nobody here")):
+                              ({"deed": "transfer", "to": "Nobody"}, "No account has")):
             answer = home.ask("POST", "/my/orders", {**order, **changes})
             self.assertEqual(answer[0], 422)
             self.assertIn(says, answer[2])
@@ -217,7 +217,7 @@ class PortalAccountTests(PortalNetwork):
         key = re.search(r'name="end" value="([0-9a-f]{64})"', fay.ask("GET", "/my/orders")[2]).group(1)
         self.assertIn("It has ended", fay.ask("POST", "/my/orders", {"end": key})[2])
         # What has ended has ended for whoever is there.
-        self.assertIn("It is so", fay.ask("POST", "/my/people", {"delegate": "A2"})[2])
+        self.assertIn("The change is saved", fay.ask("POST", "/my/people", {"delegate": "A2"})[2])
         self.assertNotIn("Back to A2", agent.ask("GET", "/my")[2])
         self.assertEqual(fay.ask("POST", "/my/people", {"delegate": "A999", "lent": "site"})[0], 422)
 
@@ -349,7 +349,7 @@ class PortalAccountTests(PortalNetwork):
 
         processes.poll("the letter is there", lambda: "/my\n" in said())
         text = said()
-        self.assertIn("To: amir@hill.example\nSubject: Your account is there\n", text)
+        self.assertIn("To: amir@hill.example\nSubject: Your account is ready\n", text)
         self.assertIn(f"{self.home}/my\n", text)
 
     def test_yesterdays_file_brings_nobody_back(self):

@@ -32,10 +32,10 @@ class ReservationWalkTests(PortalWalk):
             form = page.locator("form:has([name=amount])")
             self.fill(form, country="Atlantis", amount="50", **{"from": f"{year - 1}-01-01"},
                       to=f"{year}-12-31")
-            page.click("text=Look for it")
+            page.click("text=Find devices")
             page.wait_for_selector("text=No country has this")
             self.fill(form, country=country, offTaker="school")
-            page.click("text=Look for it")
+            page.click("text=Find devices")
             self.assertIn("3 devices", page.inner_text("main"))
             self.look(page)
             page.click("text=Yes, ask for it")
@@ -56,7 +56,7 @@ class ReservationWalkTests(PortalWalk):
             self.enter(page, f"Bob{mark}", self.buyer)
             page.click("nav >> text=Reservations")
             page.click("tbody tr:first-child a")
-            for words in ("50 kWh have come", "yes, 3 devices", "All that you wanted is there"):
+            for words in ("50 kWh have come", "yes, 3 devices", "Your target is met"):
                 self.assertIn(words, page.inner_text("main"))
             self.look(page)
             page.click("nav >> text=Certificates")

@@ -33,7 +33,7 @@ class ReviewWalkTests(PortalWalk):
             self.enter(page, f"Hana{mark}", owner)
             self.look(page)
             page.click("nav >> text=Certificates")
-            page.click("text=Have it done each month")
+            page.click("text=Monthly orders")
             self.fill(page.locator("form:has([name=share])"), beneficiary="The Otieno family",
                       location="Kenya", purpose="Our own electricity")
             page.click("text=Look at it")

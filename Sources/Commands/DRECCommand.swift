@@ -21,7 +21,7 @@ struct DRECCommand: AsyncParsableCommand {
             Exit codes: 0 done, 1 refused by the ledger or partly refused, 2 a failure (no \
             connection, unreadable file), 64 wrong usage.
 
-            A node's address with https is believed by the system's certificates or those of \
+            A node's address with https is verified by the system's certificates or those of \
             SSL_CERT_FILE, and reached through https_proxy unless no_proxy names it.
 
             Example: drec provenance DREC101-2021-42

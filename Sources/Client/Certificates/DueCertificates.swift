@@ -48,7 +48,7 @@ package struct DueCertificates {
         }
         guard !programmes.isEmpty else {
             throw ClientFailure.refused(
-                "there is no such programme; drec programme list has those that there are")
+                "there is no such programme; see drec programme list")
         }
         for (range, owner) in try await DueCertificates.held(by: owner, client) {
             let size = WattHours.drecsPerEAC

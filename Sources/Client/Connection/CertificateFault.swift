@@ -37,7 +37,7 @@ enum CertificateFault {
                     + "machine's clock right?"
             }
         }
-        return "its certificate is signed by nobody whom this machine trusts; SSL_CERT_FILE may "
+        return "its certificate is not from an issuer this machine trusts; SSL_CERT_FILE may "
             + "name a file of others"
     }
 

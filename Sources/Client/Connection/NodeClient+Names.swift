@@ -23,7 +23,7 @@ extension NodeClient {
         let one = found.count == 1 ? found : exact
         if one.count == 1, let id = AccountID(argument: one[0].text("id")) { return id }
         guard !found.isEmpty else {
-            throw UnclearName(description: "Nobody here is called so. Is it another name?")
+            throw UnclearName(description: "No account has this name. Check the spelling.")
         }
         let names = found.prefix(5).map { account in
             let country = Country.named(account.text("country"))?.name ?? ""
@@ -31,7 +31,7 @@ extension NodeClient {
         }
         throw UnclearName(
             description:
-                "Several are called so: \(names.joined(separator: "; ")). Write the number.")
+                "Several accounts match: \(names.joined(separator: "; ")). Write the number.")
     }
 
     /// An address with those of some values that there are.

@@ -37,7 +37,7 @@ package struct DevicePreview {
 
     /// What is likely wrong, with what to do.
     package var doubt: String? {
-        guard let device else { return "no device of the account is called so" }
+        guard let device else { return "the account has no device of this name" }
         if let double { return "the very values of \(double): is it the same meter?" }
         guard let tenths, best > 0 else { return nil }
         if tenths > 120 {

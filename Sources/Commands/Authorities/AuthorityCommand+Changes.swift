@@ -12,7 +12,7 @@ extension AuthorityCommand {
         static let configuration = CommandConfiguration(
             abstract: "Propose a change of the authorities, as the initiative.",
             discussion: """
-                Who comes must have shown its keys before; a name that several accounts have \
+                Newcomers must have shown its keys before; a name that several accounts have \
                 shown is written with the account: A5/south. Options may be repeated, as far as \
                 so many seats may change at once.
 
@@ -78,7 +78,7 @@ extension AuthorityCommand {
                 Example: drec authority approve '#12' --key keys/account.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The change, as authority list tells it.") var change: LogIndex
+        @Argument(help: "The change, as authority list shows it.") var change: LogIndex
 
         func run() async throws {
             try await Output.run {

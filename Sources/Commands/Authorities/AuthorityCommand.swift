@@ -101,7 +101,7 @@ struct AuthorityCommand: AsyncParsableCommand {
                 let status = try await signing.client.json("/v1/status")
                 guard let height = status.number("height"),
                     let hash = [UInt8](hex: status.text("headHash"))
-                else { throw ClientFailure.failed("the node tells no newest block") }
+                else { throw ClientFailure.failed("the node reports no newest block") }
                 var action = ProtoJoinAuthorities()
                 action.name = name
                 action.voteKey = Data(keys[0].publicKey.bytes)
@@ -120,7 +120,7 @@ struct AuthorityCommand: AsyncParsableCommand {
     static func present(_ client: NodeClient) async throws -> CanonicalJSON {
         let page = try await client.json("/v1/authorities?limit=1")
         guard let set = page["items"]?.array?.first else {
-            throw ClientFailure.failed("the node tells no authorities")
+            throw ClientFailure.failed("the node reports no authorities")
         }
         return set
     }

@@ -7,7 +7,7 @@ import Wire
 
 struct TradeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "trade", abstract: "Pass D-RECs on to another account.",
+        commandName: "trade", abstract: "Transfer D-RECs to another account.",
         discussion: """
             Example: drec trade DREC101-2021-1..250 --to A3 --key developer.key --account A2
             """)

@@ -6,7 +6,7 @@ import Primitives
 struct ProvenanceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "provenance",
-        abstract: "Tell where a D-REC came from, who owned it, and whether it is spent.",
+        abstract: "Show where a D-REC came from, who owned it, and whether it is spent.",
         discussion: """
             With --proof the answer is a file that anybody can check offline: see drec verify.
 
@@ -132,7 +132,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
         if cut.contains("history") {
             Output.line(
                 "\nA part of the history lies before the blocks that this node holds; "
-                    + "another member's node tells it.")
+                    + "ask another member's node.")
         }
     }
 }

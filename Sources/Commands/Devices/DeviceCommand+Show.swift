@@ -12,7 +12,7 @@ extension DeviceCommand {
             discussion: "Example: drec device show D5 --revisions")
         @OptionGroup var node: NodeOptions
         @Argument(help: "The device.") var id: DeviceID
-        @Flag(help: "Show what held, holds and will hold, latest first.") var revisions = false
+        @Flag(help: "Show all revisions, latest first.") var revisions = false
 
         func run() async throws {
             try await Output.run {
@@ -82,7 +82,7 @@ extension DeviceCommand {
 
     struct Months: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List a device's generation by month beside the ceilings of now.",
+            abstract: "List a device's generation by month with its current ceilings.",
             discussion: "Example: drec device months D5")
         @OptionGroup var node: NodeOptions
         @Argument(help: "The device.") var id: DeviceID

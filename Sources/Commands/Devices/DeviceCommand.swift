@@ -37,7 +37,7 @@ struct DeviceCommand: AsyncParsableCommand {
         @Option(help: "Who uses the energy.") var offTaker = ""
         @Option(
             help: """
-                Where its energy is told from, such as inverter; payment-event for a device that \
+                Source of its readings, such as inverter; payment-event for a device that \
                 measures nothing.
                 """)
         var source = ""

@@ -165,7 +165,7 @@ struct ParameterOptions: ParsableArguments {
     var minimumBlockIntervalMilliseconds: UInt64?
     @Option(help: "Most time between two blocks without work; 0: no block without work.")
     var heartbeatMilliseconds: UInt64?
-    @Option(help: "Up to which number the ledger's rules hold; never switched off again.")
+    @Option(help: "Enable ledger rules up to this number; cannot be undone.")
     var rules: UInt64?
     @Option(
         help: """

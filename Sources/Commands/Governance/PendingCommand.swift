@@ -7,7 +7,7 @@ import Wire
 struct PendingCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pending",
-        abstract: "List what waits for its time or for the initiative, and cancel changes.",
+        abstract: "List pending changes and accounts, and cancel changes.",
         subcommands: [List.self, Cancel.self])
 
     struct List: AsyncParsableCommand {

@@ -8,7 +8,7 @@ import Verifier
 struct ExportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write the log and the proofs of all that there is as static files.",
+        abstract: "Write the log and all proofs as static files.",
         discussion: """
             The files have the paths of a node's public addresses, so any web server can serve \
             them: the genesis document, the log's checkpoint, tiles, entries and what these are \
@@ -66,7 +66,7 @@ struct ExportCommand: AsyncParsableCommand {
         let path = ExportCommand.genesisPath
         let bytes = try await client.get(path)
         guard let document = try? FoundingDocument(parsing: bytes) else {
-            throw ClientFailure.failed("the node's genesis document is none")
+            throw ClientFailure.failed("the node's genesis document is invalid")
         }
         if let genesis {
             let own = try KeyFile.readFile(genesis, limit: FoundingDocument.byteLimit)

@@ -87,7 +87,7 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "EACs that were requested, from the first on.") var eacs: EACArgument
         @Option(help: "The registry's number of the first; the others follow.") var number: UInt64
-        @Option(help: "Within what the registry's numbers are unique.") var block = ""
+        @Option(help: "The block in which these numbers are unique.") var block = ""
         @Option(help: "The day on which the registry issued them.") var issued: Moment
         @Option(help: "The registry's document, of which the hash is kept.") var document: String
 

@@ -112,7 +112,7 @@ struct UnitsCommand: AsyncParsableCommand {
 
     struct Found: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Bring the units into being, once, as the initiative.",
+            abstract: "Create the supply of EDM, once, as the initiative.",
             discussion: """
                 They go to the initiative's account; quorum and fees are those of new networks.
 

@@ -12,7 +12,7 @@ extension NetworkCommand {
                 initiative makes a request of its own, with --initiative.
 
                 Example: drec network join south --network solar --name south \
-                --legal-name "Southern Grid" --country ZAF --address node.south.example:8082
+                --legal-name "Southern Grid" --country ZAF --address node.south.example:7600
                 """)
         @Argument(help: "The directory; it must not exist.") var directory: String
         @Option(help: "Name of the network that is to be founded: a-z, 0-9 and -.")

@@ -44,7 +44,7 @@ struct NetworkCommand: AsyncParsableCommand {
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show how a network is, as one of its nodes sees it, or all of them.",
+            abstract: "Show a network's health, as seen by one node or by all.",
             discussion: """
                 With the directory of a local network all its nodes are asked, and whether they \
                 agree at the height that all have reached. Ends with 2 where a node is not ready, \

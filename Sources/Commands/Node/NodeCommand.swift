@@ -171,7 +171,7 @@ struct NodeCommand: AsyncParsableCommand {
                 Example: drec node status --all
                 """)
         @OptionGroup var member: MemberOptions
-        @Flag(help: "Show everything that the node tells.") var all = false
+        @Flag(help: "Show all details.") var all = false
 
         func run() async throws {
             try await Output.run {

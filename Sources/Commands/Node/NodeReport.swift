@@ -68,7 +68,7 @@ package struct NodeReport: Sendable {
         }
         if let silence { lines.append(headline("signsNothing", silence, "")) }
         if lines.isEmpty, let warning = status["warning"]?.string {
-            lines.append(headline("", warning, "The member port tells more: see --member."))
+            lines.append(headline("", warning, "The member port shows more: see --member."))
         }
         return lines
     }

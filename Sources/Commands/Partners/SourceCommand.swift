@@ -8,7 +8,7 @@ import Primitives
 struct SourceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "source",
-        abstract: "Partners' databases that a node asks for readings by itself.",
+        abstract: "Fetch readings from partners' databases on a schedule.",
         discussion: """
             Any program that prints a table will do, such as a database's own client. It finds in \
             $DREC_SINCE from when on readings are wanted.
@@ -85,7 +85,7 @@ struct Span: ExpressibleByArgument {
 extension SourceCommand {
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Have a partner's database asked again and again.",
+            abstract: "Poll a partner's database for readings.",
             discussion: """
                 The program runs once now, and you see what was understood; nothing is added where \
                 that fails. Later the node runs it, with the node's environment and in the folder \
@@ -100,7 +100,7 @@ extension SourceCommand {
         @OptionGroup var reading: ReadFileOptions
         @Argument(help: "What to call it.") var name: String
         @Option(help: "How often, such as 15m, 1h or 1d.") var every = Span.hour
-        @Option(help: "How long readings may be on their way: they are asked for that much longer.")
+        @Option(help: "How far each run looks back for late readings.")
         var late = Span.week
         @Option(help: "Leave out what is older, such as 2025-01-01.") var since: Moment?
         @Argument(parsing: .postTerminator, help: "The program and its arguments.")
@@ -156,7 +156,7 @@ extension SourceCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show who is asked, and what came of the last time.",
+            abstract: "List sources with their last result.",
             discussion: "Example: drec node source list --config node-0/node.json")
         @OptionGroup var place: Place
         @Flag(help: "Answer in JSON.") var json = false
@@ -188,7 +188,7 @@ extension SourceCommand {
 
     struct Ask: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Have a source asked now, also for readings that came very late.",
+            abstract: "Fetch from a source now, optionally older readings too.",
             discussion: """
                 Example: drec node source ask meters --since 2025-01-01 --config node-0/node.json
                 """)
@@ -211,7 +211,7 @@ extension SourceCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Ask a source no longer, and take its key away.",
+            abstract: "Remove a source and revoke its key.",
             discussion: """
                 Example: drec node source remove meters --config node-0/node.json --account A2 \
                 --key developer.key
@@ -227,7 +227,7 @@ extension SourceCommand {
                 try await entrance.end(source, by: try signing.signer())
                 try await SourceCommand.change(files) { $0.removeAll { $0.name == name } }
                 try await entrance.store.forget(source: name)
-                if !signing.node.json { Output.line("\(name) is asked no longer.") }
+                if !signing.node.json { Output.line("\(name) was removed.") }
             }
         }
     }

@@ -6,7 +6,7 @@ import Synchronization
 import Verifier
 import Wire
 
-/// Copies the proofs of all that there is into a directory, each of them checked.
+/// Copies all proofs into a directory, each of them checked.
 ///
 /// A proof is kept that is of the block that the export began at, or of a later one.
 struct ProofExport: Sendable {

@@ -8,7 +8,7 @@ import Primitives
 
 struct PreviewReadsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "preview", abstract: "Show what a file of reads is understood to say.",
+        commandName: "preview", abstract: "Preview how a file of reads will be imported.",
         discussion: """
             Nothing is recorded, and no key is needed. For each device: the first and the last \
             time, the energy, and the best day in hours at full power, which the sun gives for 3 \

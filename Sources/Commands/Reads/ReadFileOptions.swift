@@ -27,7 +27,7 @@ struct ReadFileOptions: ParsableArguments {
     @Option(help: "Read only rows that have this text in a column, as Direction=export.")
     var only: [String] = []
     @Option(help: "dmy or mdy: whether the day or the month comes first.") var dates: String?
-    @Option(help: "comma or point: what stands before a fraction.") var decimal: String?
+    @Option(help: "comma or point: the decimal separator.") var decimal: String?
     @Option(help: "Sheet of a workbook; default the first with a table.") var sheet: String?
     @Option(
         name: .customLong("as"), help: "Options that drec reads preview --save kept by this name.")

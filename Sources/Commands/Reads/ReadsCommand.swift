@@ -40,7 +40,7 @@ struct ReadsCommand: AsyncParsableCommand {
         var carry: String?
         @Flag(name: .customLong("defer"), help: "Record the reads now, mint them later.")
         var isDeferred = false
-        @Flag(help: "Ask the node what it would say of each row, and record nothing.")
+        @Flag(help: "Check each row with the node, and record nothing.")
         var dryRun = false
         @Flag(
             help: """

@@ -6,7 +6,7 @@ import Wire
 struct ReviewReadsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "review",
-        abstract: "Judge readings that are more than the sun explains.",
+        abstract: "Review unexpectedly high readings.",
         discussion: """
             Without a verdict it lists what waits. --release needs a key of an auditor, a metering \
             operator or the initiative that has nothing to do with the owner; then the owner mints \

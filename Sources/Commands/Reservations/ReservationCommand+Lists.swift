@@ -6,7 +6,7 @@ import Primitives
 extension ReservationCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show a reservation and what came to it by month.",
+            abstract: "Show a reservation and its monthly deliveries.",
             discussion: "Example: drec reservation show 123")
         @OptionGroup var node: NodeOptions
         @Argument(help: "The reservation's number.") var reservation: UInt64

@@ -35,7 +35,7 @@ struct ReservationCommand: AsyncParsableCommand {
         @Option(help: "Devices of at least so many kW.") var fromKw: Double?
         @Option(help: "Devices of at most so many kW.") var toKw: Double?
         @Option(help: "Devices that were commissioned on that day or later.") var since: Moment?
-        @Option(help: "How much is wanted; all there is where it is not given.") var kwh: UInt64 = 0
+        @Option(help: "Target in kWh; default all of the devices' energy.") var kwh: UInt64 = 0
         @OptionGroup var period: ClaimedPeriod
         @Option(help: "How fine readings must be: hourly, daily, weekly, monthly or quarterly.")
         var readings = "monthly"
@@ -118,7 +118,7 @@ struct ReservationCommand: AsyncParsableCommand {
 
     struct Decline: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Tell a buyer that devices are not given.",
+            abstract: "Decline a reservation for your devices.",
             discussion: "Example: drec reservation decline 123 --key developer.key --account A2")
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The reservation's number.") var reservation: UInt64

@@ -6,7 +6,7 @@ import Wire
 
 struct ProgrammeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "programme", abstract: "Under which official registries issue certificates.",
+        commandName: "programme", abstract: "Certificate programmes of official registries.",
         subcommands: [List.self, Change.self])
 
     struct List: AsyncParsableCommand {

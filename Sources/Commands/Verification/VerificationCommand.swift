@@ -10,7 +10,7 @@ import Wire
 struct VerificationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verification",
-        abstract: "Vouch for readings, take that back, and issue what is vouched for.",
+        abstract: "Attest readings, revoke attestations, and issue certificates.",
         discussion: """
             Readings of devices that an attested project has become certificates when an auditor \
             and an operator of meters or of the grid have attested them. They come by drec reads \
@@ -76,7 +76,7 @@ struct VerificationCommand: AsyncParsableCommand {
 
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Take an attestation back; what it stood for is frozen.",
+            abstract: "Revoke an attestation; its certificates are frozen.",
             discussion: """
                 Example: drec verification revoke '#1234' --reason data-mismatch --key auditor.key \
                 --account A9

@@ -77,7 +77,7 @@ extension NodeCommand.Webhook {
 
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Tell an address of events.",
+            abstract: "Send events to a URL.",
             discussion: """
                 The address must be public: what is on the node's machine or in a private network \
                 is refused, now and whenever it is to be sent to, whatever its name stands for then.
@@ -203,7 +203,7 @@ extension NodeCommand.Webhook {
 
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Let a webhook go on that was given up, where it was.",
+            abstract: "Resume a failed webhook where it stopped.",
             discussion: """
                 Example: drec node webhook resume 0011223344556677 --config node-0/node.json
                 """)
@@ -222,7 +222,7 @@ extension NodeCommand.Webhook {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Tell an address no longer.",
+            abstract: "Remove a webhook.",
             discussion: """
                 Example: drec node webhook remove 0011223344556677 --config node-0/node.json
                 """)

@@ -33,7 +33,7 @@ struct ReservationPage: Sendable {
                 \(Words.count(value.devices.count, "device", "devices")), generated \
                 \(Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end))). \
                 \(grouped: value.completed) kWh have come.</p>
-                \(HTML.section("What came", months.isEmpty ? "<p>Nothing yet.</p>\n" : table))
+                \(HTML.section("Deliveries", months.isEmpty ? "<p>Nothing yet.</p>\n" : table))
                 \(HTML.folded(
                     "Its terms in full",
                     try await HTML.facts(

@@ -41,7 +41,7 @@ struct EvidencePage: Sendable {
         case .open: " There are no certificates for them yet."
         case .issued: " The certificates can be sold and used."
         case .frozen:
-            " Somebody took back his word: the certificates cannot be sold or used until others "
+            " An attestation was revoked: the certificates cannot be sold or used until others "
                 + "vouch for the readings."
         case .corrected:
             """

@@ -209,7 +209,7 @@ struct AttestationsPage: Sendable {
         <p>You vouch for them. If you take that back, and nobody else stands in for you, their
         certificates are frozen, whoever has them.</p>
         \(HTML.form(
-            "\(AttestationsPage.place)/\(entry)", "Take my word back", isGrave: true,
+            "\(AttestationsPage.place)/\(entry)", "Revoke attestation", isGrave: true,
             PortalRoutes.number
                 + HTML.field(.init("reason", "Why", .choice(AttestationsPage.reasons)))))
         """

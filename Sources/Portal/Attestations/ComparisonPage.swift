@@ -133,7 +133,7 @@ struct ComparisonPage: Sendable {
         let advice: HTML =
             compared.rows.allSatisfy { $0.own == nil }
             ? """
-            <p>Your file has nothing of these devices and times. It tells of \
+            <p>Your file has nothing of these devices and times. It covers \
             \(user: names.prefix(5).joined(separator: ", ")): is it another plant’s, or of another
             month?</p>
 

@@ -50,7 +50,7 @@ struct CredentialFields {
     static func problem(_ refusal: Entrance.Refusal) -> [String: String] {
         switch refusal {
         case .loginTaken: ["login": "Somebody has this name already."]
-        case .busy: ["password": "Many come now. Try again at once."]
+        case .busy: ["password": "The portal is busy. Try again."]
         case .codeUnknown: ["code": "That is not the code of this account’s newest sheet."]
         }
     }

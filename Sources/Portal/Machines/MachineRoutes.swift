@@ -82,7 +82,7 @@ struct MachineRoutes: Sendable {
                 throw MachineAnswer.problem(
                     .unauthorized,
                     "Send a token: Authorization: Bearer drec_…. An administrator makes one below "
-                        + "People; one that was ended is worth nothing.")
+                        + "People; a revoked token no longer works.")
             }
             return try await make(machine).response
         } catch let answer as MachineAnswer {
@@ -109,7 +109,7 @@ struct MachineRoutes: Sendable {
         let answer = try await store.once(number) { "\(mark) \(try await make())" }
         guard let parts = answer?.split(separator: " ") else {
             throw MachineAnswer.problem(
-                .conflict, "A request with this Idempotency-Key is in work. Ask again.")
+                .conflict, "A request with this Idempotency-Key is running. Try again.")
         }
         guard parts.count == 2, parts[0] == mark else {
             throw MachineAnswer.problem(

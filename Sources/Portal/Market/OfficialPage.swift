@@ -159,7 +159,7 @@ struct OfficialPage: Sendable {
             return try await page(notice: PortalPage.refusal(reason))
         }
         return try await page(
-            notice: "<p class=\"notice\" role=\"status\">The registry is asked for them.</p>\n")
+            notice: "<p class=\"notice\" role=\"status\">Your request is recorded.</p>\n")
     }
 
     // MARK: What can be done with them
@@ -183,10 +183,10 @@ struct OfficialPage: Sendable {
         }
         return """
             <section><h2>Use them</h2>
-            \(form(.use, "Look at the statement", CertificateDeed.fieldsOfUse))
+            \(form(.use, "Preview the statement", CertificateDeed.fieldsOfUse))
             \(HTML.folded(
                 "Transfer them", isOpen: values["deed"] == CertificateDeed.Kind.transfer.rawValue,
-                form(.transfer, "Look at the transfer", CertificateDeed.fieldsOfTransfer)))\
+                form(.transfer, "Preview the transfer", CertificateDeed.fieldsOfTransfer)))\
             </section>
 
             """

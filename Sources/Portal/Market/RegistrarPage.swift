@@ -55,7 +55,7 @@ struct RegistrarPage: Sendable {
                 title: "Registry", heading: "Registry",
                 body: """
                     \(notice)\(HTML.section(
-                        "The registry is asked for these",
+                        "Requests to the registry",
                         work.asked.isEmpty
                             ? "<p>Nothing waits.</p>\n" : try await table(work.asked)))\(used)
                     """, place: RegistrarPage.place))

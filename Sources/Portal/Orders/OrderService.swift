@@ -52,7 +52,7 @@ package struct OrderService: Service {
                 try await act(order, month)
             }
             isDone = done != nil
-            note = done ?? "Nobody knows what came of it: look at Activity."
+            note = done ?? "The outcome is unknown: check Activity."
         } catch ClientFailure.refused(let reason) {
             note = "not done. \(reason)"
         } catch let failure as ClientFailure {

@@ -53,7 +53,7 @@ struct CertificateDeed {
         case .transfer: try await transfer()
         case .use: use()
         case .retire: retire()
-        case nil: problems["amount"] = "What is to happen?"
+        case nil: problems["amount"] = "Choose an action."
         }
     }
 

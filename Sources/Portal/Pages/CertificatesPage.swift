@@ -59,7 +59,7 @@ struct CertificatesPage: Sendable {
                     \(rows.isEmpty ? .empty : HTML.section("What you hold", table + more))\
                     \(visitor.roles.contains(.trading) ? forms : CertificatesPage.readOnly)\
                     <p><a href="/my/statements">Statements of use</a> ·
-                    <a href="/my/orders">Have it done each month</a> ·
+                    <a href="/my/orders">Monthly orders</a> ·
                     <a href="\(OfficialPage.place)">Official certificates</a></p>
 
                     """, status: problems.isEmpty ? .ok : .unprocessableContent,
@@ -159,10 +159,10 @@ struct CertificatesPage: Sendable {
             <div class="grid">
             <section class="w6"><h2>Use them</h2>
             <p class="note">For a company’s own electricity: a public statement, for good.</p>
-            \(form(.use, "Look at the statement", use))</section>
+            \(form(.use, "Preview the statement", use))</section>
             <section class="w6"><h2>Transfer them</h2>
-            <p class="note">To who has bought them from you.</p>
-            \(form(.transfer, "Look at the transfer", CertificateDeed.fieldsOfTransfer))
+            <p class="note">To the buyer's account.</p>
+            \(form(.transfer, "Preview the transfer", CertificateDeed.fieldsOfTransfer))
             \(HTML.folded(
                 "Take them out of circulation", isOpen: asked == .retire,
                 form(.retire, "Look at it", [])))</section></div>
@@ -232,7 +232,7 @@ struct CertificatesPage: Sendable {
                 .problem(
                     "It was sent before",
                     """
-                    <p>Nobody knows yet what came of it. Look at
+                    <p>The outcome is not known yet. Look at
                     <a href="/my/certificates">what you hold</a> before you do it again.</p>
                     """, .conflict))
         } catch let wrong as CertificateDeed.Wrong {

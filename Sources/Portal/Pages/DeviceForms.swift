@@ -12,7 +12,7 @@ struct DeviceForms {
         <section class="w6"><h2>Change it</h2>
         \(form("change", "Change it", changes))</section>
         <section class="w6"><h2>A new meter</h2>
-        <p class="note">Its counter begins anew.</p>
+        <p class="note">Its counter restarts.</p>
         \(form("meter", "It is in place", [
             field("meter", "Serial number", hint: "Only a hash of it is published.")
         ]))
@@ -31,7 +31,7 @@ struct DeviceForms {
             field("capacity", "Size in kW", hint: "Empty: stays as it is."),
             field("deviceDescription", "Kind", choice(DevicesPage.kinds)),
             field("offTaker", "Who uses its energy", choice(DevicesPage.users)),
-            day("effective", "The first day on which it holds; empty: now."),
+            day("effective", "The day it takes effect; empty: now."),
         ]
     }
 

@@ -82,7 +82,7 @@ struct DeviceList: Sendable {
 
     private func list(_ devices: [CanonicalJSON]) -> HTML {
         guard !devices.isEmpty else {
-            return "<p>Nothing is called so. <a href=\"/my/devices\">Show all</a></p>\n"
+            return "<p>No devices match. <a href=\"/my/devices\">Show all</a></p>\n"
         }
         return HTML.feed(
             devices.map { device in

@@ -34,7 +34,7 @@ struct DevicesPage: Sendable {
         ("countryCode", "Country", "Its code or name: KEN or Kenya."),
         (
             "latitude", "Latitude",
-            "Degrees, north positive: -1.28. Homes are told to half a degree."
+            "Degrees, north positive: -1.28. Homes are shown to half a degree."
         ),
         ("longitude", "Longitude", "Degrees, east positive: 36.82."),
         ("capacity", "Size in kW", "Of the inverter: 27.6; a 200 W home system has 0.2."),

@@ -88,7 +88,7 @@ struct EntrancePages: Sendable {
         case .right: return KeptForm(in: values).map { .page($0.page) } ?? .redirect("/my")
         case .wrong:
             return .page(
-                code(values, problem: "That is not the code of this moment. Take the next one."))
+                code(values, problem: "That code is wrong or expired. Try the next one."))
         case .wait(let seconds):
             return .page(
                 code(values, problem: "Too many attempts. Wait \(seconds) s, and try again."))

@@ -20,7 +20,7 @@ extension EntrySentences {
         case .submitEvidence:
             let energy = EntrySentences.event("readsAccepted", of: entry)?.number("wattHours") ?? 0
             return "Sent readings of \(decimal: energy.thousandth) kWh to be vouched for"
-        case .revokeAttestation: return "Took back the word for readings"
+        case .revokeAttestation: return "Revoked an attestation"
         case .issue:
             let issues = EntrySentences.event("energyIssued", of: entry)?["issues"]?.array ?? []
             let energy = issues.reduce(0) { $0 + ($1.number("wattHours") ?? 0) }

@@ -88,7 +88,7 @@ struct OrdersPage: Sendable {
     private func form(_ values: FormValues, _ problems: [String: String]) -> HTML {
         let origin = values.filling(CertificatesPage.origin(of: Country.all), problems)
         return """
-            <section><h2>Have something done each month</h2>
+            <section><h2>New monthly order</h2>
             <p class="note">On the fifth, with what the account holds then. It goes on until you end
             it.</p>
             \(HTML.form(

@@ -218,7 +218,7 @@ struct ReadsPreview: Sendable {
                 [("aggregate", "a counter that only rises"), ("history", "energy of each time")]),
             text(
                 "column", "Column of energy", choices.columns.first,
-                "The name above what the device has generated."),
+                "The header of the generation column."),
             text(
                 "device", "Device", choices.device,
                 "Where the file names none, or calls it otherwise."),

@@ -75,7 +75,7 @@ struct ReservationsPage: Sendable {
             <p class="note">Say which solar energy you want. Its owners decide; what they then
             generate becomes yours by itself.</p>
             \(HTML.form(
-                "/my/reservations/review", "Look for it", isQuestion: true,
+                "/my/reservations/review", "Find devices", isQuestion: true,
                 PortalRoutes.number
                     + HTML.fields(values.filling(ReservationWish.fields, problems))))
             """
@@ -249,7 +249,7 @@ struct ReservationsPage: Sendable {
     private func end(_ entry: UInt64, isMet: Bool) -> HTML {
         if isMet {
             return """
-                <p>All that you wanted is there. <a class="button" href="/my/certificates">Use or
+                <p>Your target is met. <a class="button" href="/my/certificates">Use or
                 transfer it</a></p>
 
                 """

@@ -32,9 +32,9 @@ struct YouPage: Sendable {
                 body: """
                     \(notice)<div class="grid">
                     <section class="w6"><h2>Password</h2>
-                    <p class="note">Whoever is logged in as you elsewhere is out then.</p>
+                    <p class="note">Changing it ends your other sessions.</p>
                     \(password)</section>
-                    <section class="w6"><h2>Codes of an app</h2>
+                    <section class="w6"><h2>Two-factor login</h2>
                     \(visitor.hasSecond ? off : on(problems["code"], secret))</section></div>
                     <p class="note">This member’s machine can sign for whoever is logged in. Who
                     does not want that keeps a key file, and uses the command line.</p>
@@ -45,7 +45,7 @@ struct YouPage: Sendable {
     private var off: HTML {
         """
         <p>Each login asks for a code of your app.</p>
-        \(HTML.form("/my/you", "Ask for no code any more", HTML.hidden("do", "off")))
+        \(HTML.form("/my/you", "Turn off login codes", HTML.hidden("do", "off")))
         """
     }
 
@@ -78,7 +78,7 @@ struct YouPage: Sendable {
                 try await entrance.ask(forCodesOf: secret, values["code"], cookie)
             else {
                 return page(
-                    ["code": "That is not the code of this moment. Take the next one."],
+                    ["code": "That code is wrong or expired. Try the next one."],
                     secret: secret.count == SecondFactor.byteCount ? secret : nil)
             }
             return .redirect("/my/you")

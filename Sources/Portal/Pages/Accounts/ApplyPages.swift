@@ -115,7 +115,7 @@ struct ApplyPages: Sendable {
                     "Your account was declined",
                     """
                     <p>\(user: name), asked for on \(day): \(user: reason)</p>
-                    \(HTML.button("Ask anew", "/my/leave", ["again": "yes"], isMain: true))\
+                    \(HTML.button("Reapply", "/my/leave", ["again": "yes"], isMain: true))\
                     \(HTML.button("Log out", "/my/leave"))
                     """, .ok))
         }

@@ -89,7 +89,7 @@ struct ClientsPage: Sendable {
                     "/my/clients", "Decline",
                     id + HTML.hidden("answer", "decline")
                         + HTML.fields(
-                            [.init("reason", "Why? They read it")],
+                            [.init("reason", "Reason (they see it)")],
                             of: "a\(application.id)")))
                 </details></section>
 
@@ -238,11 +238,11 @@ struct ClientsPage: Sendable {
             return .page(
                 .problem(
                     "Somebody has answered already",
-                    "<p><a href=\"/my/clients\">Who else asks</a></p>", .conflict))
+                    "<p><a href=\"/my/clients\">Other requests</a></p>", .conflict))
         }
         if values["answer"] == "accept" {
             let account = try await routes.entrance.accept(application, by: signer)
-            await tell(application, "Your account is there")
+            await tell(application, "Your account is ready")
             return try await page(
                 notice: """
                     <p class="notice" role="status">\(user: application.applicant) can work now, \

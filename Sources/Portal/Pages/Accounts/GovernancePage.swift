@@ -113,7 +113,7 @@ struct GovernancePage: Sendable {
             \(HTML.form(
                 "/my/network", "Set it",
                 HTML.hidden("do", "yield") + fields.map { HTML.field($0) }.joined(by: .empty)))
-            <p><a href="/network">What holds where a country has none, and all other limits</a></p>
+            <p><a href="/network">The default yield and all other limits</a></p>
             </section>
 
             """

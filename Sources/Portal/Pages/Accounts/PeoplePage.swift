@@ -126,7 +126,7 @@ struct PeoplePage: Sendable {
             let problem = try await Delegates(routes: routes, visitor: visitor).change(values)
             guard let problem else {
                 return try await page(
-                    notice: "<p class=\"notice\" role=\"status\">It is so from now on.</p>\n")
+                    notice: "<p class=\"notice\" role=\"status\">The change is saved.</p>\n")
             }
             return try await page(values, problems: ["delegate": problem])
         }
