@@ -92,7 +92,8 @@ struct EnergySum {
                     device: DeviceID(read.device), start: Timestamp(read.start),
                     end: Timestamp(read.end),
                     share: WattHours(share.upperBound - share.lowerBound),
-                    entry: LogIndex(read.entry), isWithdrawn: read.isWithdrawn))
+                    entry: LogIndex(read.entry), isWithdrawn: read.isWithdrawn,
+                    isDerived: entries[read.entry]?.body.channel == .paymentEvent))
         }
         next = fillings[next] ?? next
         guard

@@ -63,6 +63,8 @@ package struct ProofStatement: Sendable {
         package let entry: LogIndex
         /// Whether the reading was taken back later.
         package let isWithdrawn: Bool
+        /// Whether its entry says that it was derived from payments, and not measured.
+        package let isDerived: Bool
     }
 
     /// What an entry did to some D-RECs.

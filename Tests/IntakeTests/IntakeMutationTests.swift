@@ -1,5 +1,6 @@
 import Intake
 import Mutations
+import Primitives
 import Testing
 import Wire
 
@@ -88,6 +89,27 @@ struct IntakeMutationTests {
                 #expect(read.start.map { $0 < read.end } ?? true)
                 #expect(read.nanoWattHours <= .maximum && read.line > 1)
             }
+        }
+        #expect(rows > 1_000)
+    }
+
+    @Test("the payments of a damaged file never overlap, and each becomes its own line's read")
+    func payments() throws {
+        let text =
+            "device,paidAt,paidDays\na,2023-01-01,14\na,05.01.2023 09:30,\nb,1/22/2023,7.00\n"
+        var mutator = Mutator(seed: 5, corpus: [Array(text.utf8)])
+        var rows = 0
+        for _ in 0..<2_000 {
+            guard var file = try? PaymentFile(TableFile(bytes: mutator.next()), ReadOptions())
+            else { continue }
+            for (one, next) in zip(file.payments, file.payments.dropFirst()) {
+                #expect(one.device != next.device || one.end <= next.start)
+            }
+            for payment in file.payments { file.derive(WattHours(1), from: payment) }
+            var reads = try ReadRows(ReadFile(file), batchSize: 100)
+            let lines = try reads.nextBatch()?.compactMap(\.value?.line) ?? []
+            #expect(lines == file.payments.map(\.line).sorted())
+            rows += lines.count
         }
         #expect(rows > 1_000)
     }

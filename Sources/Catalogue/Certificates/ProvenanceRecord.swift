@@ -154,3 +154,8 @@ package struct ProvenanceStep: Sendable {
         self.channel = channel
     }
 }
+
+extension ProvenanceRecord {
+    /// Whether some of it was minted for payments, and not for what a meter measured.
+    package var hasDerivedEnergy: Bool { steps.contains { $0.channel == .paymentEvent } }
+}

@@ -119,10 +119,10 @@ extension RecordedReads {
         _ table: TableFile, _ options: ReadOptions
     ) async throws -> ReadFile {
         var options = options
-        var table = table
-        if let payments = try PaymentTable(table) {
-            table = try TableFile(name: table.name, bytes: try await payments.readings(&self))
+        if var payments = try PaymentFile(table, options) {
+            try await PaymentEnergy(client).derive(&payments, &self)
             isDerived = true
+            return try ReadFile(payments)
         }
         do throws(IntakeError) {
             return try ReadFile(table, options)

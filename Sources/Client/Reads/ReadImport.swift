@@ -144,7 +144,7 @@ package struct ReadImport {
     }
 
     /// Tells the sum of it; whether every row with a value is recorded.
-    package func finish(_ file: ReadFile) -> Bool { report.finish(blankRows: file.blankRows) }
+    package func finish(_ file: ReadFile) -> Bool { report.finish(file) }
 
     // MARK: Which rows can be accepted
 

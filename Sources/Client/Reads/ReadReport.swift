@@ -213,14 +213,14 @@ package struct ReadReport {
         return reasons.count
     }
 
-    /// - Parameter blankRows: those that had a time and no value.
     /// - Returns: whether no row was refused.
-    func finish(blankRows: Int) -> Bool {
+    func finish(_ file: ReadFile) -> Bool {
+        let blankRows = file.blankRows
         var text =
             "\(accepted) accepted (\(wattHours) Wh), \(known) already recorded, \(refused) refused"
         if held > unattested { text += ", \(held - unattested) wait for a review" }
         if unattested > 0 { text += ", \(unattested) wait for attestors" }
-        if blankRows > 0 { text += ", \(blankRows) without a value" }
+        if blankRows > 0 { text += ", \(blankRows) \(file.blankWords)" }
         if codes.count > 1 {
             for (code, count) in codes.sorted(by: { ($1.value, $0.key) < ($0.value, $1.key) }) {
                 let title = UInt16(exactly: code).flatMap { RefusalCode(rawValue: $0) }?.sentence

@@ -21,7 +21,9 @@ package struct ReadSummary {
             Self.count(rows, "row") + " of " + Self.count(reads.series.count, "device")
         ]
         if let period { parts.append(period) }
-        parts.append("\(energy.thousandth) kWh in \(names.joined(separator: ", "))")
+        let source =
+            reads.isDerived ? "derived from payments" : "in \(names.joined(separator: ", "))"
+        parts.append("\(energy.thousandth) kWh \(source)")
         switch reads.kind {
         case .energy:
             if let length = reads.windowLength { parts.append("each row \(length)") }
@@ -29,7 +31,7 @@ package struct ReadSummary {
         case .counterOfDay: parts.append("a counter that starts again each day")
         }
         if reads.blankRows > 0 {
-            parts.append(Self.count(reads.blankRows, "row") + " without a value")
+            parts.append(Self.count(reads.blankRows, "row") + " " + reads.blankWords)
         }
         if reads.problemRows > 0 {
             let reason = reads.firstProblem.map { " (\($0))" } ?? ""
@@ -73,4 +75,9 @@ package struct ReadSummary {
             "devices": .array(devices),
         ]
     }
+}
+
+extension ReadFile {
+    /// Why some rows have no energy.
+    var blankWords: String { isDerived ? "not over yet (send again later)" : "without a value" }
 }

@@ -92,7 +92,8 @@ struct ProvenanceCommand: AsyncParsableCommand {
             let from = isFirst ? "" : "from \(step.text("from")) "
             Output.line(
                 "  \(step.text("time"))  \(step.text("kind"))  \(step.text("range"))  "
-                    + "\(from)to \(step.text("to"))  (entry #\(step.text("entry")))")
+                    + "\(from)to \(step.text("to"))  (entry #\(step.text("entry")))"
+                    + (step.text("channel") == "paymentEvent" ? "  derived from payments" : ""))
         }
         for redemption in object["redemptions"] as? [[String: Any]] ?? [] {
             let beneficiary = redemption.text("beneficiary")

@@ -24,6 +24,7 @@ extension ProofStatement {
             Output.line(
                 "  \(source.device)  \(source.start) to \(source.end)  \(source.share.rawValue) Wh"
                     + "  (entry \(source.entry))"
+                    + (source.isDerived ? "  derived from payments" : "")
                     + (source.isWithdrawn ? "  withdrawn later" : ""))
         }
         tellEvidence()
@@ -61,7 +62,7 @@ extension ProofStatement {
                         "end": .string($0.end.description),
                         "shareWattHours": .unsigned($0.share.rawValue),
                         "entry": .unsigned($0.entry.rawValue),
-                        "withdrawn": .boolean($0.isWithdrawn),
+                        "withdrawn": .boolean($0.isWithdrawn), "derived": .boolean($0.isDerived),
                     ]
                 }),
             "steps": .array(

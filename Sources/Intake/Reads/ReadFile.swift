@@ -54,6 +54,16 @@ package struct ReadFile: Sendable {
         try findLengths(options)
     }
 
+    /// Payments whose energy was derived. Lines and refused rows stay those of their own file.
+    package init(_ payments: PaymentFile) throws(IntakeError) {
+        (table, columns, reader) = (payments.table, payments.reader.columns, payments.reader)
+        try survey(reader.options)
+        // Lanterns of one size that are paid for alike are many lanterns all the same.
+        doubles = [:]
+    }
+
+    package var isDerived: Bool { reader.derived != nil }
+
     /// Whether the rows must be put in order first: a counter counts from the one before it, and
     /// portals like to begin with today.
     var isSorted: Bool { kind != .energy && series.values.contains(where: \.isUnordered) }
@@ -96,8 +106,8 @@ package struct ReadFile: Sendable {
     /// What the whole column says of dates and decimal marks that some of its rows leave open.
     private mutating func findForms(_ options: ReadOptions) throws(IntakeError) {
         var marks: Set<DecimalMark> = []
-        var orders: Set<DateOrder> = []
-        var (openNumber, openDate): (String?, String?)
+        var dates = DateSurvey()
+        var openNumber: String?
         var rows = 0
         try forEachRecord { record in
             rows += 1
@@ -109,17 +119,10 @@ package struct ReadFile: Sendable {
                 if let mark = form.mark { marks.insert(mark) } else { openNumber = text }
             }
             for column in [columns.start?.column, columns.end?.column].compactMap(\.self) {
-                let text = reader.text(column, record)
-                if text.utf8.prefix(5).contains(where: { $0 == 0x2F || $0 == 0x2D }),
-                    let time = LooseTime(text, order: nil)
-                {
-                    if let order = time.shownOrder { orders.insert(order) }
-                    if case .open = time.date { openDate = text }
-                }
+                dates.add(reader.text(column, record))
             }
             // An ordinary file leaves nothing open, which shows at once.
-            return rows < 2_000 || (openNumber != nil && marks.isEmpty)
-                || (openDate != nil && orders.isEmpty)
+            return rows < 2_000 || (openNumber != nil && marks.isEmpty) || dates.isOpen
         }
         if options.decimalMark == nil, let openNumber {
             if let mark = marks.first, marks.count == 1 {
@@ -130,14 +133,7 @@ package struct ReadFile: Sendable {
                         + "before a fraction, as --decimal comma or --decimal point")
             }
         }
-        if reader.order == nil, let openDate {
-            guard orders.count == 1 else {
-                throw .open(
-                    question: "“\(openDate)” can have the day or the month first: say which, as "
-                        + "--dates dmy or --dates mdy")
-            }
-            reader.order = orders.first
-        }
+        reader.order = try dates.order(unless: reader.order)
     }
 
     /// Who writes “1 to 30 November” means all of the last day; most programs write the day after.

@@ -30,9 +30,12 @@ struct RowReader: Sendable {
     var decimal: DecimalRule
     /// Whether a window that ends with a day has all of it.
     var hasWholeEnds = false
+    /// By line, where the file has payments and no energy of its own.
+    var derived: [Int: Result<Outcome, RowProblem>]?
 
     /// Reads a record, a value for each column of energy.
     func read(_ record: TableRecord) throws(RowProblem) -> [Outcome] {
+        if let derived { return [try derived[record.line]?.get() ?? .skipped] }
         guard !columns.conditions.contains(where: { text($0.column, record).nameKey != $0.text })
         else { return [.skipped] }
         if columns.isOwn {
@@ -109,10 +112,10 @@ struct RowReader: Sendable {
         return (String(text.dropLast(letters.count)).trimmed, unit)
     }
 
-    private func device(
-        of record: TableRecord, _ column: ReadColumns.Energy
+    func device(
+        of record: TableRecord, _ column: ReadColumns.Energy? = nil
     ) throws(RowProblem) -> ExternalID {
-        if let device = column.device { return device }
+        if let device = column?.device { return device }
         // Somebody else's file names a plant by the portal's own name.
         if let given = options.deviceExternalID, !columns.isOwn { return given }
         return try told(columns.device, record) { name throws(ValueProblem) in
@@ -158,7 +161,7 @@ struct RowReader: Sendable {
     /// A row without a time that is no read: totals, units below the header, or who made the file.
     ///
     /// In our own layouts a row of a device is one that was meant, and is told what it lacks.
-    private func isRemark(_ record: TableRecord) -> Bool {
+    func isRemark(_ record: TableRecord) -> Bool {
         let times = [columns.start?.column, columns.end?.column].compactMap { $0 }
         guard !times.contains(where: { text($0, record).contains { $0.isNumber } }) else {
             return false
@@ -181,7 +184,7 @@ struct RowReader: Sendable {
             ? text : text.precomposedStringWithCompatibilityMapping
     }
 
-    private func told<Value>(
+    func told<Value>(
         _ column: Int?, _ record: TableRecord,
         _ read: (String) throws(ValueProblem) -> Value
     ) throws(RowProblem) -> Value {

@@ -25,7 +25,7 @@ enum FileKind {
         let text = String(decoding: start.prefix(256), as: UTF8.self).lowercased()
             .drop { $0.isWhitespace || $0 == "\u{FEFF}" }
         if text.hasPrefix("<!doctype html") || text.hasPrefix("<html") {
-            return "is a web page: log in to the portal, and download the file again"
+            return "is a web page: a login or error page may have come instead of the table"
         }
         if text.hasPrefix("<") { return "is XML: export the same data as CSV or .xlsx" }
         guard TextEncoding(start: start) == .utf8 else { return nil }

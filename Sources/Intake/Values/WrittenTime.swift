@@ -20,6 +20,10 @@ struct WrittenTime {
     /// Whether the text is a day without a time: where it begins, whatever clocks show then.
     var isDay: Bool { precision != .moment }
 
+    init(_ moment: Timestamp) {
+        (wallSeconds, offset, precision) = (Int(moment.rawValue), 0, .moment)
+    }
+
     /// - Parameter order: which number is the day where a date alone cannot tell.
     /// - Throws: ``ValueProblem`` when the text is not of the form or no such moment exists.
     init(_ text: String, order: DateOrder? = nil) throws(ValueProblem) {

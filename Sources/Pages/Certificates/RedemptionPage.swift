@@ -41,6 +41,9 @@ struct RedemptionPage: Sendable {
         let proof = await proof(entry)
         let path = "/redemptions/\(entry.rawValue)"
         let address = site.address(askedAt: asked.host)
+        let derived =
+            origins.contains(where: \.hasDerivedEnergy)
+            ? " They include energy derived from payments." : ""
         return Page(
             title: "Statement of use \(entry)", heading: "Statement of use \(entry.description)",
             body: """
@@ -49,7 +52,8 @@ struct RedemptionPage: Sendable {
                     address.map { $0.text + path }, whom(record, countries)))\
                 \(try await facts(record, origins, countries, &names))\(rangeTable(ranges))
                 <p class="note">These certificates are used for good: nobody can sell or claim them
-                again.\(address == nil ? "" : " Anybody can check that, at the address above.")</p>
+                again.\(derived)\
+                \(address == nil ? "" : " Anybody can check that, at the address above.")</p>
                 \(proof)</article>
                 \(downloads(entry, ranges))
                 \(try await history(of: origins, entry, &names))

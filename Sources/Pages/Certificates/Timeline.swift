@@ -72,6 +72,9 @@ struct Timeline {
         let devices = Set(sources.map(\.device))
         var by: HTML = "\(Words.count(UInt64(devices.count), "device", "devices"))"
         if let only = devices.first, devices.count == 1 { by = "device \(HTML.link(only))" }
+        if records.contains(where: \.hasDerivedEnergy) {
+            by += ", with energy derived from payments"
+        }
         return Timeline.item(
             .sun, .empty, "<strong>Generated</strong> by \(by)",
             "\(Words.energy(energy)) \(Words.during(from: start, to: end))", start)

@@ -81,7 +81,11 @@ struct ActivityFeed {
             switch event.event {
             case .readsAccepted(let accepted):
                 icon = .sun
-                let count = Words.count(UInt64(accepted.count), "meter read", "meter reads")
+                let number = UInt64(accepted.count)
+                let count =
+                    record.body.channel == .paymentEvent
+                    ? "energy derived from " + Words.count(number, "payment", "payments")
+                    : Words.count(number, "meter read", "meter reads")
                 sentence = "\(who) reported \(count)"
                 energy = "\(grouped: accepted.wattHours / WattHours.perDREC) kWh"
             case .lotsMoved(let moved):

@@ -121,7 +121,9 @@ export function sentence({ subject, account, device, kilowattHours: total, sourc
   });
   const doubt = sources.some((source) => source.withdrawn)
     ? " Readings behind them were withdrawn later." : "";
-  return [`${origin}, ${clauses.join("; ")}.${doubt}`];
+  const derived = sources.some((source) => source.derived)
+    ? " It includes energy derived from payments, not measured." : "";
+  return [`${origin}, ${clauses.join("; ")}.${doubt}${derived}`];
 }
 
 /** Four levels, apart: what was checked, what failed, and what nobody could check. */

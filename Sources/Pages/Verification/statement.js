@@ -2,6 +2,9 @@
 import { count, isSameSeries } from "./ranges.js";
 import { verifiedOf } from "./verified.js";
 
+/** The channel of readings that were derived from payments. */
+const PAYMENT_EVENT = 5;
+
 export const ACCOUNT_KINDS = [
   "unknown", "initiative", "authority", "developer", "aggregator", "buyer", "intermediary",
   "on-site generator", "auditor", "metering operator", "grid operator", "registry",
@@ -62,6 +65,7 @@ export function statementOf(replay) {
       device: `D${source.device}`, start: timeText(source.start), end: timeText(source.end),
       shareWattHours: told(source.share), entry: told(source.entry),
       withdrawn: source.isWithdrawn,
+      derived: replay.entries.get(source.entry).body.channel === PAYMENT_EVENT,
     })),
     steps: joinedSteps(replay.steps).map(({ entry, action, range, from, to }) => ({
       entry: told(entry.index), time: timeText(entry.receipt.time), kind: action,

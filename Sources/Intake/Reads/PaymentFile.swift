@@ -1,0 +1,126 @@
+package import Primitives
+
+/// Payments for devices that measure nothing (L19): `deviceExternalId,paidAt,paidDays`.
+///
+/// All rows are in memory, since a payment ends with its device's next one wherever that stands.
+package struct PaymentFile: Sendable {
+    /// The time that a payment stands for.
+    package struct Payment: Sendable {
+        package let line: Int
+        package let device: ExternalID
+        package let start: Timestamp
+        /// The device's next payment, and no later than was paid for.
+        package fileprivate(set) var end: Timestamp
+    }
+
+    /// What a payment is for where it does not say so.
+    private static let usualDays: UInt64 = 31
+    private static let rowLimit = 1_000_000
+
+    let table: TableFile
+    /// Knows the columns, and what became of the rows so far.
+    private(set) var reader: RowReader
+    /// By device and time.
+    package private(set) var payments: [Payment] = []
+
+    /// Nil for a table of another kind.
+    package init?(_ table: TableFile, _ options: ReadOptions) throws(IntakeError) {
+        guard let (header, rows) = try PaymentFile.rows(of: table) else { return nil }
+        let names = header.fields.map(\.nameKey)
+        guard let time = names.firstIndex(of: "paidat") else { return nil }
+        var columns = ReadColumns(
+            headerLine: header.line, names: Header(header).names, start: .init(column: time),
+            hasWindows: true, isOwn: true)
+        columns.device = names.firstIndex(of: "deviceexternalid") ?? names.firstIndex(of: "device")
+        guard columns.device != nil || options.deviceExternalID != nil else { throw .noDevice }
+        self.table = table
+        reader = RowReader(columns: columns, options: options, decimal: .plain, derived: [:])
+        var dates = DateSurvey()
+        for row in rows { dates.add(reader.text(time, row)) }
+        reader.order = try dates.order(unless: options.dateOrder)
+        let days = names.firstIndex(of: "paiddays")
+        for row in rows where !reader.isRemark(row) {
+            do {
+                payments.append(try payment(row, time: time, days: days))
+            } catch {
+                reader.derived?[row.line] = .failure(error)
+            }
+        }
+        endWithTheNext()
+    }
+
+    /// A title may stand above the header.
+    private static func rows(
+        of table: TableFile
+    ) throws(IntakeError) -> (header: TableRecord, rows: [TableRecord])? {
+        var (header, rows): (TableRecord?, [TableRecord]) = (nil, [])
+        var records = try table.records()
+        while let batch = try records.next() {
+            for case .success(let record) in batch where !record.isEmpty {
+                rows.append(record)
+                guard header == nil else { continue }
+                if record.fields.contains(where: { $0.nameKey == "paidat" }) {
+                    (header, rows) = (record, [])
+                }
+                if rows.count >= 20 { return nil }
+            }
+            guard rows.count <= rowLimit else {
+                throw .unsuitable(
+                    path: table.name, reason: "has over a million payments: split it by devices")
+            }
+        }
+        return header.map { ($0, rows) }
+    }
+
+    private func payment(_ row: TableRecord, time: Int, days: Int?) throws(RowProblem) -> Payment {
+        let device = try reader.device(of: row)
+        let start = try reader.told(time, row) { text throws(ValueProblem) in
+            try WrittenTime(text, order: reader.order).moment(in: reader.options.timeZone)
+        }
+        let count = try reader.told(days, row) { text throws(ValueProblem) -> UInt64 in
+            if text.isEmpty { return PaymentFile.usualDays }
+            // Spreadsheets like to write 14.00; three zeros could be thousands.
+            let digits = text.withPlainDigits.prefix(while: \.isNumber)
+            guard ["", ".0", ",0", ".00", ",00"].contains(text.dropFirst(digits.count)),
+                let count = UInt64(digits), (1...366).contains(count)
+            else { throw ValueProblem("\(ValueProblem.shown(text)) is not 1 to 366 days") }
+            return count
+        }
+        return Payment(
+            line: row.line, device: device, start: start,
+            end: Timestamp(start.rawValue + count * Timestamp.secondsPerDay))
+    }
+
+    private mutating func endWithTheNext() {
+        var kept: [Payment] = []
+        for payment in payments.sorted(by: {
+            ($0.device, $0.start, $0.line) < ($1.device, $1.start, $1.line)
+        }) {
+            if let last = kept.last, last.device == payment.device {
+                guard last.start < payment.start else {
+                    refuse(
+                        payment, "line \(last.line) is paid at the same time: add the days there")
+                    continue
+                }
+                kept[kept.count - 1].end = min(last.end, payment.start)
+            }
+            kept.append(payment)
+        }
+        payments = kept
+    }
+
+    package mutating func refuse(_ payment: Payment, _ reason: String) {
+        reader.derived?[payment.line] = .failure(RowProblem(line: payment.line, message: reason))
+    }
+
+    /// - Parameter energy: nil while the payment's time is not over.
+    package mutating func derive(_ energy: WattHours?, from payment: Payment) {
+        let value = energy.flatMap { NanoWattHours(.init($0.rawValue) * 1_000_000_000) }.map {
+            RowReader.Value(
+                device: payment.device, start: WrittenTime(payment.start),
+                end: WrittenTime(payment.end),
+                energy: $0, kind: reader.options.kind, zone: .utc)
+        }
+        reader.derived?[payment.line] = .success(value.map { .value($0) } ?? .blank)
+    }
+}

@@ -1,0 +1,29 @@
+/// Whether the day or the month comes first, which often only some of a file's dates show.
+struct DateSurvey {
+    private var orders: Set<DateOrder> = []
+    /// One that can be read both ways.
+    private var open: String?
+
+    var isOpen: Bool { open != nil && orders.isEmpty }
+
+    mutating func add(_ text: String) {
+        guard text.utf8.prefix(5).contains(where: { $0 == 0x2F || $0 == 0x2D }),
+            let time = LooseTime(text, order: nil)
+        else { return }
+        if let order = time.shownOrder { orders.insert(order) }
+        if case .open = time.date { open = text }
+    }
+
+    /// Nil where no date needs one.
+    ///
+    /// - Throws: ``IntakeError/open(question:)``.
+    func order(unless given: DateOrder?) throws(IntakeError) -> DateOrder? {
+        guard given == nil, let open else { return given }
+        guard orders.count == 1 else {
+            throw .open(
+                question: "“\(open)” can have the day or the month first: say which, as "
+                    + "--dates dmy or --dates mdy")
+        }
+        return orders.first
+    }
+}

@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+"""Energy that is derived from payments, from files as people save them. Standard library only."""
+
+import datetime
+import unittest
+
+from portal_client import PortalNetwork
+
+HEADER = "deviceExternalId,paidAt,paidDays\n"
+
+
+class PaymentTests(PortalNetwork):
+    def lantern(self, kilowatts):
+        """A new account with the device LANTERN."""
+        self.account, self.owner = self.register("developer")
+        return self.rows(
+            "device", "register", "--external-id", "LANTERN", "--capacity-kw", kilowatts, "--country", "NGA",
+            "--commissioned", "2022-10-01", "--latitude", "6.5", "--longitude", "3.5", "--kind", "Solar Lantern",
+            "--off-taker", "Residential", "--source", "payment-event", *self.owner)["registered"][0]["device"]
+
+    def submit(self, text, *options, **expected):
+        return self.rows("reads", "submit", self.write("payments.csv", text), *self.owner, *options, **expected)
+
+    def test_it_is_minted_once_and_shown_as_derived(self):
+        device = self.lantern("0.05")
+        text = HEADER + "LANTERN,2022-11-21,14\nLANTERN,2022-12-05 09:30,30\n"
+        rows = self.submit(text)["accepted"]
+        self.assertEqual([row["wattHours"] > 1_000 for row in rows], [True, True])
+        self.assertEqual(self.submit(text)["accepted"], [])
+        lot = self.json("lot", "list", "--owner", self.account)["items"][0]
+        self.assertGreater(lot["kilowattHours"], 2)
+        use = self.json("redeem", lot["range"], "--beneficiary", "Acme", "--location", "DEU", "--purpose", "Light",
+                        "--year", "2022", *self.owner)
+        visitor = self.member("lights", self.owner)
+        for path in f"/devices/{device}", f"/drecs/{lot['range']}", f"/redemptions/{use['entry']}":
+            self.assertIn("derived from payments", visitor.ask("GET", path)[2], path)
+        self.assertIn("derived from 2 payments", visitor.ask("GET", f"/entries/{lot['entry']}")[2])
+        self.drec("provenance", lot["range"], "--proof", self.path("proof.json"))
+        for verb in (["provenance", lot["range"]],
+                     ["verify", self.path("proof.json"), "--genesis", self.path("net/genesis.json")],
+                     ["reads", "preview", self.path("payments.csv"), "--account", self.account]):
+            self.drec(*verb, says="derived from payments")
+
+    def test_a_spreadsheet_says_the_same(self):
+        self.lantern("0.005")
+        rows = self.submit(HEADER + "LANTERN,2022-11-21,14\nLANTERN,2023-01-02,7\n")["accepted"]
+        self.assertEqual(len(rows), 2)
+        for text, *options in (
+                ("\ufeffPayments\r\n\r\nDevice;Paid at;Paid days\r\nLANTERN;02.01.2023;7,00\r\n"
+                 "LANTERN;21.11.2022;14\r\n;;\r\nTotal;;21\r\n",),
+                (HEADER + "LANTERN,11/21/2022,14\nLANTERN,1/2/2023,7\n",),
+                ("paidAt,paidDays\n2022-11-21 01:00,14\n2023-01-02 01:00,7\n",
+                 "--time-zone", "Africa/Lagos", "--device", "LANTERN")):
+            self.assertEqual(len(self.submit(text, *options)["known"]), 2, text)
+        self.drec("reads", "submit", self.write("open.csv", HEADER + "LANTERN,1/2/2023,7\n"), *self.owner, code=1,
+                  says="--dates")
+        self.assertEqual(len(self.submit(HEADER + "LANTERN,1/2/2023,7\n", "--dates", "mdy")["known"]), 1)
+
+    def test_a_wrong_row_is_named_and_comes_back_as_it_was(self):
+        self.lantern("0.005")
+        self.device(self.owner, "METERED")
+        wrong = {"LANTERN,2023-02-01,400": "366 days", "METERED,2023-02-01,3": "measures what it generates",
+                 "NOBODY,2023-02-01,3": "NOBODY", "LANTERN,soon,3": "paidAt", "LANTERN,2023-03-01,9": "line 3"}
+        text = "\n".join(["Title", HEADER + "LANTERN,2023-03-01,5", *wrong, f"LANTERN,{datetime.date.today()},9"])
+        rows = self.submit(text, "--refused", self.path("left.csv"), code=1)
+        self.assertEqual(([row["line"] for row in rows["accepted"]], rows["summary"][0]["blank"]), ([3], 1))
+        reasons = {row["line"]: row["reason"] for row in rows["refused"]}
+        with open(self.path("left.csv"), encoding="utf-8") as file:
+            left = file.read()
+        for line, (row, words) in enumerate(wrong.items(), 4):
+            self.assertIn(words, reasons[line])
+            self.assertIn(row, left)
+
+    def test_long_payments_for_a_small_lantern_pass_the_ceiling_of_their_last_day(self):
+        self.lantern("0.005")
+        time, text = datetime.datetime(2023, 1, 15, 9, 30), HEADER
+        for days in 60, 90, 31, 90, 366, 45, 90, 180:
+            text += f"LANTERN,{time},{days}\n"
+            time += datetime.timedelta(days=days)
+        rows = self.submit(text)["accepted"]
+        self.assertEqual(len(rows), 8)
+        self.assertGreater(rows[4]["wattHours"], 366 * 9)
+        self.assertEqual(len(self.submit(text)["known"]), 8)
+
+    def test_a_payment_that_was_missing_replaces_the_one_before(self):
+        device = self.lantern("0.05")
+        text = HEADER + "LANTERN,2023-03-01,30\n"
+        self.submit(text)
+        self.submit(text + "LANTERN,2023-03-16,18\n", code=1)
+        self.submit(text + "LANTERN,2023-03-16,18\n", "--replace")
+        self.assertEqual([read["end"][:10] for read in self.json("device", "reads", device)["items"]],
+                         ["2023-04-03", "2023-03-16"])
+
+
+if __name__ == "__main__":
+    unittest.main()
