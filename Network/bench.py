@@ -3,6 +3,7 @@
 
     Network/bench.py --drec .build/release/drec
     Network/bench.py --drec .build/release/drec --beside
+    Network/bench.py --drec .build/release/drec --against OTHER/drec
 
 Founds the network, mints D-RECs, and then prints: finalised trades a second of 64 clients spread
 over the nodes, one by one and 16 in a request, as a share of V2/4, V2 being the machine's signature
@@ -10,9 +11,13 @@ checks on two threads in the same run; what they cost each node; the time from s
 finality at two transactions a second; processor time of the idle network; what the loss of one
 authority costs; how fast it catches up when it comes back.
 With --beside, etcd and PostgreSQL are measured after it with as many clients, as beside.py says.
+--against compares two programs instead. Their networks run at the same time, so that a machine
+whose speed changes slows both alike; only the ratios mean something then.
 """
 
 import argparse
+import concurrent.futures
+import contextlib
 import datetime
 import json
 import os
@@ -35,6 +40,12 @@ AUTHORITIES = 4
 CLIENTS = beside.CLIENTS
 #: Trades that a client has in one request, where it has several.
 IN_FLIGHT = 16
+#: The loads by their titles: clients, and trades in a request.
+LOADS = {
+    f"{CLIENTS} clients, spread over four authorities, one trade at a time": (CLIENTS, 1),
+    f"{CLIENTS} clients with {IN_FLIGHT} trades in a request": (CLIENTS, IN_FLIGHT),
+    "one client: blocks of one trade": (1, 1),
+}
 
 
 def run(*command, check=True, **options):
@@ -56,9 +67,9 @@ def until(what, seconds, condition):
     sys.exit(f"not within {seconds} s: {what}")
 
 
-def ports():
+def ports(number):
     """Ports for `drec network new`, below those that systems give to clients."""
-    base = 15_000 + os.getpid() % 15_000
+    base = 15_000 + os.getpid() % 15_000 + 300 * number
     return ["--public-port", base, "--member-port", base + 100, "--peer-port", base + 200]
 
 
@@ -134,18 +145,16 @@ def load(drec, seller, buyer, nodes, *options):
                "--member", nodes[0].member, *also, *options)
 
 
-def measure_load(drec, seller, buyer, nodes, seconds, *options):
-    """As many trades as the network takes; what they and their blocks cost each node."""
+def measure_load(drec, seller, buyer, nodes, seconds, clients, in_flight):
+    """As many trades as the network takes; says what they and their blocks cost each node."""
     ticks = sum(node.ticks() for node in nodes)
     height = nodes[0].status()["height"]
-    said = load(drec, seller, buyer, nodes, "--clients", CLIENTS, "--seconds", seconds, *options)
+    said = load(drec, seller, buyer, nodes, "--seconds", seconds, "--clients", clients, "--in-flight", in_flight)
     trades = int(re.search(r"\((\d+) in", said).group(1))
     ticks = (sum(node.ticks() for node in nodes) - ticks) / AUTHORITIES
     blocks = nodes[0].status()["height"] - height
-    print(said, end="")
-    print(f"processor time of a node  {1e6 * ticks / trades:.0f} µs a trade, "
-          f"{1e3 * ticks / blocks:.1f} ms a block, {trades / blocks:.0f} trades a block")
-    return said
+    return (f"{said}processor time of a node  {1e6 * ticks / trades:.0f} µs a trade, "
+            f"{1e3 * ticks / blocks:.2f} ms a block, {trades / blocks:.0f} trades a block")
 
 
 def agree(nodes):
@@ -161,26 +170,42 @@ def figures(name, said):
     return beside.Figures(name, *map(float, found.groups()))
 
 
-def measure_network(drec, seconds, work):
-    """Gives the figures of 64 clients, one by one and in bulk."""
+@contextlib.contextmanager
+def network(drec, work, number=0):
+    """Four authorities that run: the seller, the buyer and the nodes."""
     net = work / "net"
-    run(drec, "network", "new", net, "--name", "bench", "--authorities", AUTHORITIES, *ports())
+    run(drec, "network", "new", net, "--name", "bench", "--authorities", AUTHORITIES, *ports(number))
     nodes = [Node(drec, net / f"node-{index}") for index in range(AUTHORITIES)]
     try:
         for node in nodes:
             node.start()
         for node in nodes:
             until("a node answers", 30, lambda: (node.status() or {}).get("ready"))
-        seller, buyer = found(drec, work, nodes)
+        yield *found(drec, work, nodes), nodes
+    finally:
+        for node in nodes:
+            node.end()
+
+
+def compare(programs, seconds, work):
+    with contextlib.ExitStack() as stack, concurrent.futures.ThreadPoolExecutor() as pool:
+        networks = [(drec, *stack.enter_context(network(drec, work / str(number), number)))
+                    for number, drec in enumerate(programs)]
+        for title, size in LOADS.items():
+            runs = [pool.submit(measure_load, *one, seconds, *size) for one in networks]
+            for drec, done in zip(programs, runs):
+                print(f"== {title}: {drec}\n{done.result()}")
+
+
+def measure_network(drec, seconds, work):
+    """Gives the figures of 64 clients, one by one and in bulk."""
+    with network(drec, work) as (seller, buyer, nodes):
         measured = []
-        for title, *options in (
-                (f"{CLIENTS} clients, spread over four authorities, one trade at a time",),
-                (f"{CLIENTS} clients with {IN_FLIGHT} trades in a request", "--in-flight",
-                 IN_FLIGHT)):
-            print(f"== {title}")
-            said = measure_load(drec, seller, buyer, nodes, seconds, *options)
-            measured.append(figures(f"drec, four authorities, {options[-1] if options else 1} a "
-                                    "request", said))
+        for title, (clients, in_flight) in LOADS.items():
+            said = measure_load(drec, seller, buyer, nodes, seconds, clients, in_flight)
+            print(f"== {title}\n{said}")
+            if clients == CLIENTS:
+                measured.append(figures(f"drec, four authorities, {in_flight} a request", said))
         print("== one transaction every half second")
         print(load(drec, seller, buyer, nodes[:1], "--clients", 8, "--rate", "2",
                    "--seconds", max(15, seconds)), end="")
@@ -234,9 +259,6 @@ def measure_network(drec, seconds, work):
         rate = next(line for line in said.splitlines() if line.startswith("executed"))
         print("replay of that chain      " + rate.split(None, 1)[1])
         return measured
-    finally:
-        for node in nodes:
-            node.end()
 
 
 def main():
@@ -244,6 +266,7 @@ def main():
     parser.add_argument("--drec", default=".build/release/drec", help="the program, release build")
     parser.add_argument("--seconds", type=int, default=15, help="of each load")
     parser.add_argument("--beside", action="store_true", help="measure etcd and PostgreSQL, too")
+    parser.add_argument("--against", type=pathlib.Path, help="compare with this program instead")
     options = parser.parse_args()
     drec = pathlib.Path(options.drec).resolve()
     if not drec.exists():
@@ -252,6 +275,8 @@ def main():
     work = pathlib.Path(processes.folder("drec-bench."))
     print(f"fsync of 4 KiB            {beside.syncs_per_second(work):.0f}/s")
     try:
+        if options.against:
+            return compare([drec, options.against.resolve()], options.seconds, work)
         ours = measure_network(drec, options.seconds, work)
     finally:
         shutil.rmtree(work, ignore_errors=True)
