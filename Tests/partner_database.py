@@ -110,6 +110,7 @@ class PartnerDatabaseTests(PortalNetwork):
         self.database.stop()
         self.source("ask", "meters")
         processes.poll("that the database is away is told", lambda: "psql ended with" in self.note())
+        self.assertIn("could not be fetched", self.member("dana", self.developer).ask("GET", "/my")[2])
         self.database.start()
         self.insert(8, 4_000)
         self.source("ask", "meters")

@@ -27,7 +27,9 @@ class ReservationWalkTests(PortalWalk):
                 self.device(self.developer, f"school-{mark}{number}", "--country", code,
                             "--latitude", "1.3", "--longitude", "34")
             self.enter(page, f"Bea{mark}", self.buyer)
-            page.click("nav >> text=Reservations")
+            page.goto(f"{self.home}/find?country={country}")
+            self.look(page)
+            page.click("text=Reserve the selection")
             self.look(page)
             form = page.locator("form:has([name=amount])")
             self.fill(form, country="Atlantis", amount="50", **{"from": f"{year - 1}-01-01"},
@@ -46,6 +48,8 @@ class ReservationWalkTests(PortalWalk):
             page.click("text=A buyer asks for")
             self.look(page)
             page.click("text=Give them")
+            self.look(page)
+            page.click("text=Yes, give them")
             page.wait_for_selector("text=You have given 3 devices")
             self.assertNotIn("not yet", page.inner_text("main"))
             path = self.write("year.csv", "device,start,end,wh\n" + "".join(
@@ -56,7 +60,7 @@ class ReservationWalkTests(PortalWalk):
             self.enter(page, f"Bob{mark}", self.buyer)
             page.click("nav >> text=Reservations")
             page.click("tbody tr:first-child a")
-            for words in ("50 kWh have come", "yes, 3 devices", "Your target is met"):
+            for words in ("50 kWh have come", "yes, 3 devices", "The target is met"):
                 self.assertIn(words, page.inner_text("main"))
             self.look(page)
             page.click("nav >> text=Certificates")

@@ -36,7 +36,7 @@ class ReviewWalkTests(PortalWalk):
             page.click("text=Monthly orders")
             self.fill(page.locator("form:has([name=share])"), beneficiary="The Otieno family",
                       location="Kenya", purpose="Our own electricity")
-            page.click("text=Look at it")
+            page.click("text=Preview the order")
             page.click("text=Yes, do it each month")
             page.wait_for_selector("text=each month from now on")
             self.look(page)
@@ -51,9 +51,13 @@ class ReviewWalkTests(PortalWalk):
             page.click("text=They are right")
             page.wait_for_selector("text=on the ledger")
             page.click("text=Log out")
-            # Sent by the command line, they are minted there.
-            waiting = self.json("reads", "deferred", "--account", home)["items"][0]["entry"]
-            self.drec("mint", str(waiting), *owner)
+            # Sent by the command line, so the portal has no key that could mint them by itself.
+            self.assertEqual(len(self.json("reads", "deferred", "--account", home)["items"]), 1)
+            self.enter(page, f"Hugo{mark}", owner)
+            page.click("text=Readings were released")
+            page.click("text=Make certificates")
+            page.wait_for_selector("text=have become certificates")
+            page.click("text=Log out")
 
 
 if __name__ == "__main__":

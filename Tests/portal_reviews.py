@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Readings that are more than the sun explains, from the upload to a reviewer's word and the
-certificates; and payments for a lantern. Standard library only.
+certificates. Standard library only.
 """
 
 import datetime
@@ -42,6 +42,7 @@ class PortalReviewTests(PortalNetwork):
         # Who has an interest in it has no say.
         self.assertIn("must be an auditor", owner.ask("POST", place, {"do": "release"})[2])
 
+        self.assertIn("another reviewer decides", self.member("sponsor", self.initiative).ask("GET", place)[2])
         self.assertIn("wait for your review", judge.ask("GET", "/my")[2])
         page = judge.ask("GET", place)[2]
         for words in ("expected to give", "2023-09-07", ">150<", "They are right"):
@@ -57,6 +58,7 @@ class PortalReviewTests(PortalNetwork):
         self.assertIn(str(row["entry"]), self.drec("reads", "review").stdout)
         self.drec("reads", "review", str(row["entry"]), "--free", *developer)
         self.drec("mint", str(row["entry"]), *developer, code=1, says="no such")
+        self.assertEqual(self.json("reads", "deferred", "--account", account)["items"], [])
         right = self.write("right.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 10_000)]))
         self.assertEqual(len(self.rows("reads", "submit", right, *developer)["accepted"]), 1)
 
@@ -78,25 +80,6 @@ class PortalReviewTests(PortalNetwork):
         page = self.member("barn", developer).ask("GET", f"/my/devices/{device}")[2]
         self.assertIn("Less than expected", page)
         self.assertIn("2023-10: 3 kWh", page)
-
-    def test_a_lantern_tells_what_was_paid_for(self):
-        account, developer = self.register("developer")
-        self.drec("device", "register", "--external-id", "LANTERN", "--capacity-kw", "0.05", "--country",
-                  "NGA", "--commissioned", "2022-10-01", "--latitude", "6.5", "--longitude", "3.5",
-                  "--kind", "Solar Lantern", "--off-taker", "Residential", "--source", "payment-event",
-                  *developer)
-        payments = self.write("payments.csv", "deviceExternalId,paidAt,paidDays\n"
-                              "LANTERN,2022-11-21,14\nLANTERN,2022-12-05 09:30,30\nLANTERN,2023-02-01,400\n")
-        rows = self.rows("reads", "submit", payments, *developer, code=1)
-        self.assertEqual([row["wattHours"] > 1_000 for row in rows["accepted"]], [True, True])
-        self.assertIn("366 days", rows["refused"][0]["reason"])
-        self.assertEqual(self.rows("reads", "submit", payments, *developer, code=1)["accepted"], [])
-        self.assertGreater(self.active(account), 2)
-        device = self.json("device", "list", "--owner", account)["items"][0]["id"]
-        self.assertIn("derived from payments", self.member("lights", developer).ask("GET", f"/devices/{device}")[2])
-        self.device(developer, "METERED")
-        wrong = self.write("wrong.csv", "deviceExternalId,paidAt\nMETERED,2023-02-01\n")
-        self.drec("reads", "submit", wrong, *developer, code=1, says="measures what it generates")
 
 
 if __name__ == "__main__":

@@ -133,10 +133,10 @@ package struct PortalRoutes: Sendable {
             try await ReservationsPage(self, visitor).ask(form)
         }
         get("/my/reservations/{id}", router) { visitor, _, id in
-            try await ReservationsPage(self, visitor).page(of: id)
+            try await ReservationPage(routes: self, visitor: visitor).page(of: id)
         }
         post("/my/reservations/{id}", router) { visitor, form, id in
-            try await ReservationsPage(self, visitor).change(id, form)
+            try await ReservationPage(routes: self, visitor: visitor).change(id, form)
         }
     }
 

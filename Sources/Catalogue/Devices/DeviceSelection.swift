@@ -74,19 +74,27 @@ package struct DeviceSelection: Sendable {
             self.count = count
             self.isCut = isCut
         }
+
+        /// `3 of other sizes`
+        package var words: String {
+            let others = [
+                "country": "in other countries", "kind": "of other kinds",
+                "offTaker": "for other users",
+                "size": "of other sizes", "commissionedFrom": "that are older",
+                "free": "whose energy is promised already in that time",
+            ]
+            return "\(isCut ? "over " : "")\(count) \(others[without] ?? without)"
+        }
     }
 
     package init() {}
-
-    /// `D5..9, D12`
-    package var text: String {
-        DeviceRanges(devices).messages.map(\.text).joined(separator: ", ")
-    }
 }
 
 extension DeviceSelection: Described {
     package static let fields = Fields<DeviceSelection>("Selection") {
-        Field("devices", "Devices", .text, about: "Their numbers: `D5..9, D12`.") { $0.text }
+        Field("devices", "Devices", .text, about: "Their numbers: `D5..9, D12`.") {
+            DeviceRanges($0.devices).text
+        }
         Field("count", "Number of them", .number) { UInt64($0.devices.count) }
         Field("owners", "Owners", .number) { UInt64($0.owners.count) }
         Field("capacityWatts", "Capacity", .watts) { $0.capacity }

@@ -47,4 +47,17 @@ extension Labelled {
     package static var choices: [Choice] {
         allCases.filter { $0.rawValue != 0 }.map { Choice($0) }
     }
+
+    /// The same for a form, after one that stands for all.
+    package static func options(or all: String) -> [(value: String, name: String)] {
+        [("", all)] + choices.map { ($0.name ?? "", $0.label) }
+    }
+}
+
+extension SwiftProtobuf.Enum where Self: CaseIterable {
+    /// The case that answers call by this word.
+    package init?(word: String) {
+        guard let value = Self.allCases.first(where: { "\($0)" == word }) else { return nil }
+        self = value
+    }
 }

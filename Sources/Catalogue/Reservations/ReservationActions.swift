@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 import Primitives
 package import Wire
 
@@ -68,6 +68,11 @@ extension Kind where Value == ProtoDeviceRange {
 extension ProtoDeviceRange {
     /// `D5`, `D5..9`.
     package var text: String { first == last ? "D\(first)" : "D\(first)..\(last)" }
+}
+
+extension DeviceRanges {
+    /// `D5..9, D12`
+    package var text: String { messages.map(\.text).joined(separator: ", ") }
 }
 
 extension ProtoFrequency: Labelled {

@@ -79,8 +79,11 @@ package struct ReservedDevice: Described {
     package let device: DeviceRecord
     /// Whether its owner gives its energy.
     package let isGiven: Bool
+    /// Whether another reservation has it in that time, so that it cannot be given.
+    package let isPromised: Bool
 
-    package init(_ device: DeviceRecord, isGiven: Bool) {
+    package init(_ device: DeviceRecord, isGiven: Bool, isPromised: Bool = false) {
+        self.isPromised = isPromised
         self.device = device
         self.isGiven = isGiven
     }
@@ -93,5 +96,6 @@ package struct ReservedDevice: Described {
         Field("offTaker", "Used by", .choice) { $0.device.value.details.offTaker }
         Field("capacityWatts", "Capacity", .watts) { $0.device.value.details.capacityWatts }
         Field("given", "Given", .flag) { $0.isGiven }
+        Field("promised", "Promised to another buyer", .flag) { $0.isPromised }
     }
 }

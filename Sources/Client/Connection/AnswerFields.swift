@@ -1,6 +1,5 @@
 package import Ledger
 package import Primitives
-package import SwiftProtobuf
 
 // How the members of an answer are read.
 
@@ -31,14 +30,6 @@ extension KeyRoles {
     package init?(word: String) {
         guard let bit = KeyRoles.all.names.firstIndex(of: word) else { return nil }
         self.init(rawValue: 1 << UInt32(bit))
-    }
-}
-
-extension SwiftProtobuf.Enum where Self: CaseIterable {
-    /// The case that answers call by this word.
-    package init?(word: String) {
-        guard let value = Self.allCases.first(where: { "\($0)" == word }) else { return nil }
-        self = value
     }
 }
 

@@ -12,7 +12,12 @@ extension NodeClient {
     ///
     /// - Throws: ``UnclearName``, which says what would be right.
     package func account(called text: String) async throws -> AccountID {
-        if let id = AccountID(argument: text.uppercased()) { return id }
+        if let id = AccountID(argument: text.uppercased()) {
+            guard try await find("/v1/accounts/\(id)") != nil else {
+                throw UnclearName(description: "There is no account \(id).")
+            }
+            return id
+        }
         guard text.contains(where: \.isLetter), let query = NodeClient.query(text) else {
             throw UnclearName(description: "A number such as A17, or a name.")
         }

@@ -1,6 +1,7 @@
 package import Catalogue
 package import Ledger
 package import Primitives
+import Wire
 
 /// Devices that a buyer can ask for, as the node finds them.
 package struct FoundDevices: Sendable {
@@ -32,9 +33,10 @@ package struct FoundDevices: Sendable {
         count = found.number("count") ?? 0
         guard count > 0, let devices = DeviceRanges(found.text("devices")) else {
             let nearest = (found["nearest"]?.array ?? []).map { item in
-                let name = FoundDevices.words[item.text("without")] ?? item.text("without")
-                let more = item["isCut"] == true ? "over " : ""
-                return "\(more)\(item.text("count")) \(name)"
+                DeviceSelection.Nearest(
+                    without: item.text("without"), count: item.number("count") ?? 0,
+                    isCut: item["isCut"] == true
+                ).words
             }
             throw ClientFailure.refused(
                 "there are no such devices"
@@ -50,12 +52,6 @@ package struct FoundDevices: Sendable {
         yearKilowattHours = (found.number("expectedWattHours") ?? 0) / WattHours.perDREC
         promised = found.number("promised") ?? 0
     }
-
-    private static let words = [
-        "country": "in other countries", "kind": "of other kinds", "offTaker": "for other users",
-        "size": "of other sizes", "commissionedFrom": "that are older",
-        "free": "whose energy is promised already in that time",
-    ]
 }
 
 extension DeviceRanges {
@@ -66,17 +62,25 @@ extension DeviceRanges {
 
     /// `D5..9, D12`; nil for what is none.
     package init?(_ text: String) {
-        var devices: [ClosedRange<UInt64>] = []
-        for part in text.split(separator: ",") {
-            let ends = part.filter { $0 != " " }.uppercased().replacing("D", with: "")
-                .split(separator: "..", omittingEmptySubsequences: false)
-                .map { UInt64(decimal: $0) }
-            guard let first = ends.first ?? nil, let last = ends.last ?? nil, ends.count <= 2,
-                first > 0, first <= last, last - first < LedgerLimits.devicesPerReservation
-            else { return nil }
-            devices.append(first...last)
-        }
-        guard !devices.isEmpty else { return nil }
-        self.init(devices.joined().map { DeviceID($0) })
+        let parts = text.split(separator: ",")
+        let written = DeviceRanges(kept: parts.compactMap { ProtoDeviceRange($0) })
+        // Each device is listed to sort them, so a short text must not name millions.
+        guard !parts.isEmpty, written.runs.count == parts.count,
+            written.count <= 10 * LedgerLimits.devicesPerReservation
+        else { return nil }
+        self.init(written.devices)
+    }
+}
+
+extension ProtoDeviceRange {
+    /// `D5..9`, `D12`
+    init?(_ text: Substring) {
+        let ends = text.filter { $0 != " " }.uppercased().replacing("D", with: "")
+            .split(separator: "..", omittingEmptySubsequences: false).map { UInt64(decimal: $0) }
+        guard let first = ends.first ?? nil, let last = ends.last ?? nil, ends.count <= 2,
+            first > 0, first <= last, last - first < LedgerLimits.devicesPerReservation
+        else { return nil }
+        self.init()
+        (self.first, self.last) = (first, last)
     }
 }

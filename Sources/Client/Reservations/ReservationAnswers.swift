@@ -1,3 +1,4 @@
+import Catalogue
 import Foundation
 package import Ledger
 package import Primitives
@@ -21,6 +22,37 @@ package struct ReservationAnswers: Sendable {
             limit: Int(LedgerLimits.devicesPerReservation))
     }
 
+    /// The devices that an answer is about.
+    ///
+    /// - Throws: a refusal before any of several transactions is signed. The ledger itself takes a
+    ///   no for a device that was given, and changes nothing.
+    package func checked(_ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool) async throws
+        -> DeviceRanges
+    {
+        let meant = try await asked(by: entry).filter { item in
+            guard let chosen else { return item["given"] != true }
+            return DeviceID(argument: item.text("device")).map(chosen.contains) ?? false
+        }
+        func those(_ flag: String, _ value: Bool = true) -> DeviceRanges {
+            DeviceRanges(meant.filter { ($0[flag] == true) == value }, named: "device")
+        }
+        guard chosen != nil || !meant.isEmpty else {
+            throw ClientFailure.refused(
+                "it asks for no device of \(signer.account) that was not given already")
+        }
+        if declined, those("given").count > 0 {
+            throw ClientFailure.refused(
+                "already given, and only the buyer can release them: \(those("given").text)")
+        }
+        if !declined, those("promised").count > 0 {
+            let free = those("promised", false).text
+            throw ClientFailure.refused(
+                "promised to another buyer in that time: \(those("promised").text)"
+                    + (free.isEmpty ? "" : ". You can give \(free)"))
+        }
+        return chosen ?? DeviceRanges(meant, named: "device")
+    }
+
     /// Gives devices, or declines: in several transactions where they are more than go into one.
     ///
     /// - Parameter chosen: nil for all that are asked for and were not given yet.
@@ -28,16 +60,7 @@ package struct ReservationAnswers: Sendable {
     package func answer(
         _ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool
     ) async throws -> UInt64 {
-        var devices = chosen
-        if devices == nil {
-            let open = try await asked(by: entry).filter { $0["given"] != true }
-            guard !open.isEmpty else {
-                throw ClientFailure.refused(
-                    "it asks for no device of \(signer.account) that was not given already")
-            }
-            devices = DeviceRanges(open, named: "device")
-        }
-        let all = Array(devices?.devices ?? DeviceRanges([DeviceID]()).devices)
+        let all = Array(try await checked(entry, chosen, declined: declined).devices)
         let step = LedgerLimits.devicesPerTransaction
         for start in stride(from: 0, to: all.count, by: step) {
             let part = DeviceRanges(all[start..<min(start + step, all.count)])

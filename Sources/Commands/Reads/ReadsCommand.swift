@@ -105,8 +105,12 @@ struct ReadsCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await Output.run {
+                // Those that were taken back wait for nothing. Older nodes know no reviews.
+                let reviews =
+                    all ? nil : try? await options.node.client.all("/v1/reviews?status=freed")
+                let freed = Set((reviews ?? []).map { $0.text("entry") })
                 let isWanted: (CanonicalJSON) -> Bool = { item in
-                    (all || item["mintedByEntry"] == .null)
+                    (all || item["mintedByEntry"] == .null) && !freed.contains(item.text("entry"))
                         && (account.map { item.text("account") == "\($0)" } ?? true)
                 }
                 let isWhole = all && account == nil

@@ -2,6 +2,7 @@ import ArgumentParser
 import Catalogue
 import Client
 import Primitives
+import Wire
 
 extension ReservationCommand {
     struct Show: AsyncParsableCommand {
@@ -20,6 +21,9 @@ extension ReservationCommand {
                 for month in try await node.client.all(path + "/months") {
                     Output.line("\(month.text("month"))  \(month.text("wattHours")) Wh")
                 }
+                let value = ProtoReservationValue(item)
+                Output.note(value.state(at: Timestamp(SystemClock.milliseconds() / 1_000)))
+                value.terms.conditions.forEach(Output.note)
             }
         }
     }

@@ -48,13 +48,16 @@ struct ReservationCommand: AsyncParsableCommand {
         func run() async throws {
             try await Output.run {
                 let period = try period.moments()
+                guard !allOrNone || answerBy != nil else {
+                    throw ClientFailure.refused("--all-or-none needs --answer-by, when it lapses")
+                }
                 let (asked, yearly) = try await chosen(free: period)
                 let terms = ProtoReserve.with {
                     $0.devices = asked.messages
                     $0.target = kwh
                     $0.start = period.start.rawValue
                     $0.end = period.end.rawValue
-                    $0.lateSeconds = UInt64(max(0, lateDays)) * Timestamp.secondsPerDay
+                    $0.lateSeconds = UInt64(UInt32(clamping: lateDays)) * Timestamp.secondsPerDay
                     $0.answerBy = answerBy?.timestamp.rawValue ?? 0
                     $0.allOrNone = allOrNone
                 }
@@ -152,13 +155,13 @@ struct ReservationCommand: AsyncParsableCommand {
             discussion: """
                 What was generated before stays due.
 
-                Example: drec reservation change 123 --end 2027-06-30 --key buyer.key --account A3
+                Example: drec reservation change 123 --end 2027-07-01 --key buyer.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The reservation's number.") var reservation: UInt64
         @Option(help: "Devices that are asked for too, such as D5..9,D12.") var add: String?
         @Option(help: "Devices that are not wanted any more.") var release: String?
-        @Option(help: "A new, earlier end, YYYY-MM-DD; a day of the past ends it now.")
+        @Option(help: "The first day that no longer counts, YYYY-MM-DD; a past one ends it now.")
         var end: Moment?
 
         func run() async throws {

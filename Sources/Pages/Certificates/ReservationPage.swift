@@ -1,4 +1,5 @@
 import Catalogue
+import Foundation
 import Gateway
 import Ledger
 import Markup
@@ -13,6 +14,7 @@ struct ReservationPage: Sendable {
         guard let number = UInt64(decimal: asked.id),
             let record: ReservationRecord = try await gateway.item(number)
         else { return Notices.notFound("Reservation \(asked.id)") }
+        let now = Timestamp(UInt64(max(0, Date.now.timeIntervalSince1970)))
         var names = AccountNames(gateway)
         let (terms, value) = (record.value.terms, record.value)
         let target = terms.target == 0 ? "all energy" : "\(Words.grouped(terms.target)) kWh"
@@ -32,7 +34,8 @@ struct ReservationPage: Sendable {
                 <p class="lead">\(try await names.link(AccountID(value.buyer))) wants \(target) of \
                 \(Words.count(value.devices.count, "device", "devices")), generated \
                 \(Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end))). \
-                \(grouped: value.completed) kWh have come.</p>
+                \(grouped: value.completed) kWh have come. \(value.state(at: now))</p>
+                <p>\(terms.conditions.joined(separator: " "))</p>
                 \(HTML.section("Deliveries", months.isEmpty ? "<p>Nothing yet.</p>\n" : table))
                 \(HTML.folded(
                     "Its terms in full",

@@ -129,8 +129,10 @@ struct MonthlyChart {
             let start = x(index)
             let group = x(index + 1) - start
             let width = max(1, min(40, group * 8 / 10 / 3))
-            if let expected = row.expected, scale.shows(expected.upperBound) {
-                let (from, to) = (length(expected.lowerBound), length(expected.upperBound))
+            if let expected = row.expected, scale.shows(expected.lowerBound) {
+                let (from, to) = (
+                    length(expected.lowerBound), length(min(expected.upperBound, scale.top))
+                )
                 result += """
                     <rect class="expected" x="\(start)" y="\(240 - to)" width="\(group)" \
                     height="\(max(1, to - from))"/>

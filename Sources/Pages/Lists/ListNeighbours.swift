@@ -14,8 +14,11 @@ enum ListNeighbours {
     /// Links to the others; nothing for a list that stands alone.
     static func links(of name: String) -> HTML {
         let group = groups.first { $0.contains { address($0).name == name } } ?? []
-        let links = group.map { address($0) }.filter { $0.name != name }
+        var links = group.map { address($0) }.filter { $0.name != name }
             .map { HTML.link("/" + $0.name, HTML($0.title)) }
+        if [DeviceRecord.list.name, ReservationRecord.list.name].contains(name) {
+            links.insert(HTML.link(FindPage.path, "Find energy to reserve"), at: 0)
+        }
         return links.isEmpty
             ? .empty : "<p class=\"screen\">See also: \(links.joined(by: ", "))</p>\n"
     }

@@ -124,7 +124,7 @@ struct ListView {
                 \(isEmpty ? nothing : "<div class=\"card\">\(table)</div>\n")\(rest)\
                 \(isEmpty ? .empty : download)
                 """,
-            json: address("/v1" + path, filters), path: address(path, filters + place),
+            json: Self.address("/v1" + path, filters), path: Self.address(path, filters + place),
             commands: verb.isEmpty ? [] : [command])
     }
 
@@ -180,10 +180,10 @@ struct ListView {
     }
 
     private var nothing: HTML {
-        let isFiltered = !filters.isEmpty
+        let (isFiltered, first) = (!filters.isEmpty, Self.address(path, filters))
         let text: HTML =
             isLater
-            ? "The list ends here. <a href=\"\(address(path, filters))\">Back to its beginning</a>"
+            ? "The list ends here. <a href=\"\(first)\">Back to its beginning</a>"
             : isFiltered
                 ? "No \(nouns.many) match. <a href=\"\(path)\">Show all</a>"
                 : "There are no \(nouns.many) yet."
@@ -193,7 +193,7 @@ struct ListView {
     private func more<Position, Text: CustomStringConvertible>(
         _ position: Position, _ next: (name: String, text: (Position) -> Text), isEmpty: Bool
     ) -> HTML {
-        let target = address(
+        let target = Self.address(
             path, filters + [(next.name, next.text(position).description)])
         let hint: HTML =
             isEmpty ? "<p>No match so far. The search goes on with the next page.</p>\n" : .empty
@@ -204,14 +204,14 @@ struct ListView {
     }
 
     private var download: HTML {
-        let csv = address("/v1" + path, filters + [("format", "spreadsheet")])
+        let csv = Self.address("/v1" + path, filters + [("format", "spreadsheet")])
         return """
             <p class="screen"><a href="\(csv)" download>Download the whole list as CSV</a></p>
 
             """
     }
 
-    private func address(_ path: String, _ pairs: [(name: String, value: String)]) -> String {
+    static func address(_ path: String, _ pairs: [(name: String, value: String)]) -> String {
         guard !pairs.isEmpty else { return path }
         return path + "?"
             + pairs.map { name, value in

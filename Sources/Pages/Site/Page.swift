@@ -125,7 +125,7 @@ struct Page: Sendable {
     private static let places: [(name: HTML, path: HTML, folders: Set<Substring>)] = [
         ("Certificates", "/lots", ["lots", "drecs", "offers"]),
         ("Statements", "/redemptions", ["redemptions", "retirements", "reservations"]),
-        ("Devices", "/devices", ["devices", "projects", "reviews", "verifications"]),
+        ("Devices", "/devices", ["devices", "find", "projects", "reviews", "verifications"]),
         ("Participants", "/accounts", ["accounts", "attestors"]),
         ("Ledger", "/network", ["network", "transactions", "entries", "blocks", "numbers"]),
         ("Verify", "/verify", ["verify"]),

@@ -59,6 +59,9 @@ package struct PageRoutes: Sendable {
             page("/operation", router) { _ in try await OperationPage(gateway: gateway).page() }
         }
         page("/", router) { _ in try await HomePage(gateway: gateway).page() }
+        page(RouterPath(FindPage.path), router) {
+            try await FindPage(gateway: gateway, site: site).page($0)
+        }
         page("/numbers", router) { _ in try await NumbersPage(gateway: gateway).page() }
         page("/network", router) { _ in try await NetworkPage(gateway: gateway).page() }
         page("/drecs/{id}", router) { try await DRECPage(gateway: gateway).page($0) }

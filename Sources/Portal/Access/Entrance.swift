@@ -1,3 +1,4 @@
+import Catalogue
 package import Client
 import Foundation
 package import Ledger

@@ -28,6 +28,6 @@ extension FormValues {
 extension HTML.FormField.Control {
     /// One of an enumeration's cases, or none of them in particular.
     static func choice<Value: Labelled>(of type: Value.Type, or all: String) -> Self {
-        .choice([("", all)] + Value.choices.map { ($0.name ?? "", $0.label) })
+        .choice(Value.options(or: all))
     }
 }

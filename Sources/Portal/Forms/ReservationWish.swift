@@ -25,51 +25,49 @@ struct ReservationWish {
         ("quarterly", "quarterly"),
     ]
 
-    static let fields = [
-        HTML.FormField(
-            "country", "Country", hint: "Its code or name; empty for all.", isRequired: false),
-        HTML.FormField(
-            "offTaker", "Who uses the energy", .choice(of: ProtoOffTaker.self, or: "anybody"),
-            isRequired: false),
-        HTML.FormField(
-            "kind", "Kind of device", .choice(of: ProtoDeviceKind.self, or: "any"),
-            isRequired: false),
-        HTML.FormField(
-            "leastKilowatts", "Not smaller than, kW", .input("number"), isRequired: false),
-        HTML.FormField("mostKilowatts", "Not larger than, kW", .input("number"), isRequired: false),
-        HTML.FormField("since", "Not older than the year", .input("number"), isRequired: false),
+    static let fields =
+        DeviceWish.questions.map {
+            HTML.FormField(
+                $0.name, HTML($0.label),
+                $0.choices.isEmpty ? .input(HTML($0.input)) : .choice($0.choices),
+                isRequired: $0.input == "date")
+        } + termFields
+
+    private static let termFields = [
         HTML.FormField("amount", "How many kWh", .input("number")),
-        HTML.FormField("from", "First day", .input("date")),
-        HTML.FormField("to", "Last day", .input("date")),
         HTML.FormField(
             "frequency", "Readings at least", .choice(frequencies),
             hint: "Coarser readings do not count for you."),
+        HTML.FormField(
+            "allBy", "Only if every device is given by", .input("date"),
+            hint: "Leave it empty to take whichever devices are given.", isRequired: false),
     ]
 
     static let names = fields.map(\.name)
 
     init(_ values: FormValues, _ client: NodeClient) async throws {
         self.values = values
-        var search = devicesWanted()
+        let wish = DeviceWish(needsPeriod: true, values.filled(_:))
+        let search = wish.criteria
+        problems = wish.problems
         let amount = UInt64(decimal: values["amount"])
         if amount ?? 0 == 0 { problems["amount"] = "A whole number of kWh, please." }
-        let days = ["from", "to"].map { Moment(argument: values[$0])?.timestamp }
-        for (name, day) in zip(["from", "to"], days) where day == nil {
-            problems[name] = "A day, such as 2027-01-31."
+        let now = Entrance.now
+        let allBy = Moment(argument: values["allBy"]).map {
+            $0.timestamp.rawValue + Timestamp.secondsPerDay
         }
-        if let from = days[0], let to = days[1] {
-            let (end, now) = (to.rawValue + Timestamp.secondsPerDay, Entrance.now)
-            if to < from {
-                problems["to"] = "That is before the first day."
-            } else if end + ReservationWish.lateSeconds <= now {
+        if values.filled("allBy") != nil, allBy ?? 0 <= now {
+            problems["allBy"] = "Today or a later day, please."
+        }
+        if problems["to"] == nil, let end = search.freeUntil?.rawValue {
+            if end + ReservationWish.lateSeconds <= now {
                 problems["to"] = "That time is over: buy its certificates, or choose a later day."
             } else if end > now + LedgerLimits.reservationSeconds {
                 problems["to"] = "At most ten years ahead, please."
             }
         }
-        guard problems.isEmpty, let amount, let from = days[0], let to = days[1] else { return }
-        let end = Timestamp(to.rawValue + Timestamp.secondsPerDay)
-        (search.freeFrom, search.freeUntil) = (from, end)
+        guard problems.isEmpty, let amount, let from = search.freeFrom, let end = search.freeUntil
+        else { return }
         let found: FoundDevices
         do {
             found = try await FoundDevices(search, client)
@@ -85,34 +83,9 @@ struct ReservationWish {
             $0.end = end.rawValue
             $0.lateSeconds = ReservationWish.lateSeconds
             $0.frequency = frequency
+            ($0.allOrNone, $0.answerBy) = (allBy != nil, allBy ?? 0)
         }
-        tell(found, amount, seconds: end.rawValue - from.rawValue)
-    }
-
-    private mutating func devicesWanted() -> DeviceCriteria {
-        var search = DeviceCriteria()
-        if let country = values.filled("country") {
-            search.country = Country.named(country)?.code
-            if search.country == nil { problems["country"] = "No country has this code or name." }
-        }
-        search.offTaker = ProtoOffTaker(word: values["offTaker"])
-        search.kind = ProtoDeviceKind(word: values["kind"])
-        search.leastWatts = UInt64(decimal: values["leastKilowatts"]).map {
-            min($0, 1_000_000) * 1_000
-        }
-        search.mostWatts = UInt64(decimal: values["mostKilowatts"]).map {
-            min($0, 1_000_000) * 1_000
-        }
-        if let least = search.leastWatts, let most = search.mostWatts, most < least {
-            problems["mostKilowatts"] = "That is less than the smallest that you want."
-        }
-        if let year = values.filled("since") {
-            search.commissionedFrom =
-                Int(year).flatMap { CivilDay(year: $0, month: 1, day: 1) }?
-                .start
-            if search.commissionedFrom == nil { problems["since"] = "A year, such as 2020." }
-        }
-        return search
+        tell(found, amount, expected: wish.expected(of: found.yearKilowattHours))
     }
 
     /// ` (Nigeria, School)`
@@ -124,9 +97,7 @@ struct ReservationWish {
         return words.isEmpty ? .empty : " (\(words.joined(separator: ", ")))"
     }
 
-    private mutating func tell(_ found: FoundDevices, _ amount: UInt64, seconds: UInt64) {
-        let whole = UInt128(found.yearKilowattHours) * UInt128(seconds)
-        let expected = UInt64(clamping: whole / UInt128(365 * Timestamp.secondsPerDay))
+    private mutating func tell(_ found: FoundDevices, _ amount: UInt64, expected: UInt64) {
         sentence = """
             You ask \(found.owners) \(found.owners == 1 ? "owner" : "owners") for the energy of \
             <strong>\(count: found.count, "device", "devices")</strong>\(kinds) from \

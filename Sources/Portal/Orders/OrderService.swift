@@ -29,9 +29,11 @@ package struct OrderService: Service {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
                 do {
-                    for order in try await entrance.store.orders(dueAt: Entrance.now) {
-                        try await execute(order)
-                    }
+                    let due = try await entrance.store.orders(dueAt: Entrance.now)
+                    // All before any is done, so that two halves are a whole. What fails here is
+                    // tried and reported with its order.
+                    for order in due { _ = try? await plan(order) }
+                    for order in due { try await execute(order) }
                 } catch {
                     if !Task.isCancelled { logger.error("order", metadata: ["error": "\(error)"]) }
                 }
@@ -40,23 +42,40 @@ package struct OrderService: Service {
         }
     }
 
+    /// What an order is to move this month, and its key's next nonce before that. Both are kept as
+    /// they were first found.
+    private func plan(_ order: StandingOrder) async throws -> (kilowattHours: UInt64, nonce: Nonce)
+    {
+        let amount = try await OrderAmount(order.values, of: order.account, entrance.client)
+        let nonce = try await entrance.client.nextNonce(of: order.publicKey)
+        let kept = try await entrance.store.once(order.number("plan \(order.publicKey.hex)")) {
+            "\(amount.kilowattHours) \(nonce.rawValue)"
+        }
+        let numbers = (kept ?? "").split(separator: " ").compactMap { UInt64($0) }
+        return (
+            min(numbers.first ?? amount.kilowattHours, amount.held),
+            numbers.last.map { Nonce($0) } ?? nonce
+        )
+    }
+
     /// Does an order once for its month, also where the node is killed in the middle.
     private func execute(_ order: StandingOrder) async throws {
         let month = order.month
-        let number = Digest.sha256(Array("order \(order.id) \(month.ordinal)".utf8)).bytes
         var next = StandingOrder.time(after: order.next)
         var note: String
         var isDone = false
         do {
-            let done = try await entrance.store.once(Array(number.prefix(16))) {
-                try await act(order, month)
-            }
+            let done = try await act(order, month)
             isDone = done != nil
             note = done ?? "The outcome is unknown: check Activity."
         } catch ClientFailure.refused(let reason) {
             note = "not done. \(reason)"
         } catch let failure as ClientFailure {
-            (note, next) = ("\(failure)", Entrance.now + OrderService.retrySeconds)
+            logger.warning("order", metadata: ["error": "\(failure)"])
+            (note, next) = (
+                "the network did not answer; it is looked at again in an hour",
+                Entrance.now + OrderService.retrySeconds
+            )
         }
         note = "\(month.words): \(note)"
         try await entrance.store.settle(order, next: next, note: note)
@@ -66,13 +85,16 @@ package struct OrderService: Service {
         jobs.mailer.tell(order.login, subject, "/my/orders")
     }
 
-    /// What was done, in words.
-    private func act(_ order: StandingOrder, _ month: CivilMonth) async throws -> String {
+    /// What was done, in words; nil where it was signed before and the ledger does not have it.
+    private func act(_ order: StandingOrder, _ month: CivilMonth) async throws -> String? {
         let place = StandingOrder.place(order.publicKey)
         guard let key = entrance.signingKey(order.seed, at: place)
         else { throw ClientFailure.refused("its key is not here any more; make it again") }
-        let amount = try await OrderAmount(order.values, of: order.account, entrance.client)
-            .kilowattHours
+        let (amount, nonce) = try await plan(order)
+        // Its key signs nothing else, so this shows what became of an answer that was lost.
+        guard try await entrance.client.nextNonce(of: order.publicKey) <= nonce else {
+            return "done; Activity has the details"
+        }
         guard amount > 0 else { return "there was nothing" }
         var values = FormValues()
         for (name, value) in order.values { values.add(value, as: name) }
@@ -87,7 +109,9 @@ package struct OrderService: Service {
             ? "used for \(order.values["beneficiary"] ?? "")"
             : "transferred to "
                 + (try await OrderWords.name(of: order.values["to"] ?? "", entrance.client))
-        _ = try await jobs.signer(order.account, key).submit(action, channel: .web)
-        return "\(amount) kWh \(words)"
+        return try await entrance.store.once(order.number("order")) {
+            _ = try await jobs.signer(order.account, key).submit(action, channel: .web)
+            return "\(amount) kWh \(words)"
+        }
     }
 }

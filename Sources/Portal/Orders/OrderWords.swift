@@ -18,12 +18,15 @@ struct OrderWords {
             ProtoDeviceKind(word: terms["madeBy"] ?? "").map { "by \($0.label)" },
             ProtoOffTaker(word: terms["madeFor"] ?? "").map { "for \($0.label)" },
         ].compactMap { $0 }.map { " " + $0 }.joined()
+        let most: HTML =
+            UInt64(decimal: terms["most"] ?? "").map { ", at most \(grouped: $0) kWh" } ?? .empty
         if terms["deed"] == "use" {
-            summary = "use \(part) certificates\(origin) for \(user: terms["beneficiary"] ?? "")"
+            summary =
+                "use \(part) certificates\(origin) for \(user: terms["beneficiary"] ?? "")" + most
         } else {
             let to = terms["to"] ?? ""
             let name = try await OrderWords.name(of: to, client)
-            summary = "transfer \(part) certificates\(origin) to \(user: name) (\(user: to))"
+            summary = "transfer \(part) certificates\(origin) to \(user: name) (\(user: to))" + most
         }
     }
 
@@ -36,15 +39,18 @@ struct OrderWords {
 
 /// How much a monthly order is about now.
 struct OrderAmount {
+    /// kWh of its origin that the account has.
+    let held: UInt64
     let kilowattHours: UInt64
 
     init(_ terms: [String: String], of account: AccountID, _ client: NodeClient) async throws {
         let origin = EnergyOrigin { terms[$0] ?? "" }
-        let held =
+        held =
             origin.kind == nil && origin.offTaker == nil
             ? try await Holdings(of: account, country: origin.country, client)
                 .ranges.reduce(0) { $0 + $1.count }
             : try await Holdings.count(of: origin, of: account, client)
-        kilowattHours = held * min(UInt64(decimal: terms["share"] ?? "") ?? 100, 100) / 100
+        let share = held * min(UInt64(decimal: terms["share"] ?? "") ?? 100, 100) / 100
+        kilowattHours = min(share, UInt64(decimal: terms["most"] ?? "") ?? .max)
     }
 }

@@ -34,6 +34,11 @@ struct StandingOrder: Sendable {
         }
     }
 
+    /// Under which a step of this month is done once.
+    func number(_ step: String) -> [UInt8] {
+        Array(Digest.sha256(Array("\(step) \(id) \(month.ordinal)".utf8)).bytes.prefix(16))
+    }
+
     /// The month that it is about: the one before it is done.
     var month: CivilMonth {
         let begin = CivilMonth(Timestamp(next)).start.rawValue

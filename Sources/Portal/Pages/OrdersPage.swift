@@ -34,7 +34,8 @@ struct OrdersPage: Sendable {
     }
 
     private static let names = [
-        "deed", "share", "made", "madeFor", "madeBy", "beneficiary", "location", "purpose", "to",
+        "deed", "share", "most", "made", "madeFor", "madeBy", "beneficiary", "location", "purpose",
+        "to",
     ]
 
     func page(
@@ -42,17 +43,16 @@ struct OrdersPage: Sendable {
         notice: HTML = .empty
     ) async throws -> PortalAnswer {
         let orders = try await routes.store.orders(of: visitor.account)
-        var rows: [[HTML]] = []
+        var items: [HTML] = []
         for order in orders {
-            rows.append([
-                try await OrderWords(order.values, routes.client).summary,
-                HTML.day(Timestamp(order.next)), HTML(order.note.isEmpty ? "–" : order.note),
-                HTML.button("End it", "/my/orders", ["end": order.publicKey.hex]),
-            ])
+            items.append(
+                HTML.item(
+                    .document,
+                    "Each month, " + (try await OrderWords(order.values, routes.client).summary),
+                    ["Next: \(HTML.day(Timestamp(order.next)))", HTML(order.note)],
+                    HTML.button("End it", "/my/orders", ["end": order.publicKey.hex])))
         }
-        let list = HTML.table(
-            "On the fifth of each month",
-            [.text("What"), .text("Next time"), .text("Last time"), .text("Change")], rows)
+        let list = HTML.feed(items)
         return .page(
             PortalPage(
                 title: "Monthly orders", heading: "Monthly orders",
@@ -73,7 +73,11 @@ struct OrdersPage: Sendable {
         HTML.FormField("deed", "What to do with the certificates", .choice(deeds)),
         HTML.FormField("share", "How many", .choice(shares)),
         HTML.FormField(
-            "beneficiary", "To use them: for whom", hint: "The household or company.",
+            "most", "At most, kWh", .input("number"), hint: "For a fixed amount, choose all above.",
+            isRequired: false),
+        HTML.FormField(
+            "beneficiary", "To use them: for whom",
+            hint: "Public for good. For a private home, write something like: a home in Kisumu.",
             isRequired: false),
         HTML.FormField(
             "location", "Country where they are used", hint: "Its code or name.",
@@ -92,7 +96,7 @@ struct OrdersPage: Sendable {
             <p class="note">On the fifth, with what the account holds then. It goes on until you end
             it.</p>
             \(HTML.form(
-                "/my/orders/review", "Look at it", isQuestion: true,
+                "/my/orders/review", "Preview the order", isQuestion: true,
                 PortalRoutes.number + HTML.fields(values.filling(OrdersPage.fields, problems))
                     + HTML.folded(
                         "Only from certain places",
@@ -108,6 +112,11 @@ struct OrdersPage: Sendable {
         let (terms, problems) = try await terms(of: values)
         guard problems.isEmpty else { return try await page(values, problems: problems) }
         let now = try await OrderAmount(terms, of: visitor.account, routes.client).kilowattHours
+        let isLater = try await !routes.store.orders(of: visitor.account).isEmpty
+        let remarks = [
+            isLater ? "Older orders go first: it gets less where they leave less." : nil,
+            terms["deed"] == "use" ? "Everybody can read for whom and what for." : nil,
+        ].compactMap(\.self)
         let fields = OrdersPage.names.map { HTML.hidden($0, terms[$0] ?? "") }
         return .page(
             PortalPage(
@@ -116,7 +125,7 @@ struct OrdersPage: Sendable {
                     <section class="narrow"><p class="lead">On the fifth of each month:
                     \(try await OrderWords(terms, routes.client).summary).</p>
                     <p>Today that would be <strong>\(grouped: now) kWh</strong>. What is done is for
-                    good; you can end the order at any time.</p>
+                    good; you can end the order at any time. \(remarks.joined(separator: " "))</p>
                     \(HTML.form(
                         "/my/orders", "Yes, do it each month",
                         PortalRoutes.number(in: values) + fields.joined(by: .empty)))
@@ -170,6 +179,9 @@ struct OrdersPage: Sendable {
         var terms: [String: String] = [:]
         for name in OrdersPage.names { terms[name] = values.filled(name) }
         var problems: [String: String] = [:]
+        if let most = terms["most"], UInt64(decimal: most) ?? 0 == 0 {
+            problems["most"] = "A whole number of kWh, please."
+        }
         if values["deed"] == "use" {
             for name in ["beneficiary", "purpose"] {
                 problems[name] =

@@ -114,7 +114,8 @@ struct TodayPage: Sendable {
                 items.append("<a href=\"/my/clients\">\(who) for an account</a>.")
             }
         }
-        items += try await asked()
+        items += try await ReservationsPage(routes, visitor).news()
+        items += try await failedSources()
         items += try await ReviewsPage(routes, visitor).news()
         items += try await AttestationsPage(routes, visitor).news()
         items += try await RegistrarPage(routes, visitor).news()
@@ -132,19 +133,21 @@ struct TodayPage: Sendable {
         return "<div class=\"notice\">\(HTML.lines(items))</div>\n"
     }
 
-    /// Reservations of the account's devices that nobody has answered.
-    private func asked() async throws -> [HTML] {
-        let client = routes.client
-        let open = try await client.all("/v1/reservations?owner=\(visitor.account)", limit: 50)
-            .filter { Moment(argument: $0.text("end"))?.timestamp.rawValue ?? 0 > Entrance.now }
-        guard !open.isEmpty else { return [] }
-        let answers = try await client.all(
-            "/v1/transactions?account=\(visitor.account)&action=answerReservation", limit: 200)
-        let answered = Set(answers.map { $0["action"]?.text("reservation") ?? "" })
-        return open.filter { !answered.contains($0.text("entry")) }.map { item in
-            let id = item.text("entry")
-            return "<a href=\"/my/reservations/\(id)\">A buyer asks for your devices’ energy</a>."
+    /// Readings that do not come are missed by nobody until the month is over.
+    private func failedSources() async throws -> [HTML] {
+        var news: [HTML] = []
+        // A file that cannot be read is in the operator's log, and no reason to fail this page.
+        let sources = (try? PartnerSourceFile(folder: routes.jobs.folder).load()) ?? []
+        for source in sources where source.account == visitor.account {
+            guard try await routes.store.state(ofSource: source.name).hasFailed else { continue }
+            // What its program complained of may name hosts and logins: that is for the operator.
+            news.append(
+                """
+                Readings from \(user: source.name) could not be fetched. It is tried again; if this
+                stays, tell the operator of this portal.
+                """)
         }
+        return news
     }
 
     private func years(_ balance: [(vintage: UInt32, kilowattHours: UInt64)]) -> HTML {

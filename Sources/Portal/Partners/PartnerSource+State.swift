@@ -12,6 +12,9 @@ extension PartnerSource {
         package var note = ""
 
         package init() {}
+
+        static let failure = "failed: "
+        var hasFailed: Bool { note.hasPrefix(State.failure) }
     }
 }
 

@@ -64,7 +64,7 @@ package final class PullService: Service {
                 (state.since, state.next) = (begun, begun + source.everySeconds)
             } catch let failure as ClientFailure {
                 try Task.checkCancellation()
-                state.note = "failed: \(failure)"
+                state.note = PartnerSource.State.failure + failure.description
                 state.next = Entrance.now + min(source.everySeconds, PullService.retrySeconds)
                 logger.warning(
                     "source",

@@ -33,6 +33,10 @@ struct ReviewsPage: Sendable {
                 somebody looks at them before they become certificates.
                 """)
         }
+        for item in try await self.own("&status=released") where item["mintedByEntry"] == .null {
+            let link = HTML.link("/my/reviews/\(item.text("entry"))", "Readings were released")
+            news.append("\(link): their certificates can be made now.")
+        }
         return news
     }
 
@@ -109,25 +113,26 @@ struct ReviewsPage: Sendable {
         for device in Set(reads.map { $0.text("device") }).sorted() {
             charts += try await chart(device, of: reads)
         }
-        let isOpen = item.text("status") == "held"
         return .page(
             PortalPage(
                 title: "Readings of \(account)", heading: "Readings of \(user: name)",
                 body: """
-                    \(notice)<section><p class="lead">\(ReviewsPage.state(item.text("status")))</p>
+                    \(notice)<section><p class="lead">\(ReviewsPage.state(item))</p>
                     \(charts)\(HTML.table(
                         "\(count: UInt64(reads.count), "reading", "readings")",
                         [.text("From"), .text("To"), .number("kWh")], Array(rows)))
-                    \(isOpen ? buttons(entry, isOwn: account == "\(visitor.account)") : .empty)\
+                    \(try await buttons(entry, item))\
                     </section>
 
                     """, place: "/my/reviews"))
     }
 
-    private static func state(_ status: String) -> HTML {
-        switch status {
+    private static func state(_ item: CanonicalJSON) -> HTML {
+        switch item.text("status") {
         case "held": "They wait: no certificates come of them yet."
-        case "released": "They were released and become certificates."
+        case "released" where item["mintedByEntry"] == .null:
+            "They were released. Their owner can make the certificates now."
+        case "released": "They were released and have become certificates."
         default: "They were taken back: the right readings of that time can be sent."
         }
     }
@@ -147,8 +152,14 @@ struct ReviewsPage: Sendable {
         let months = try await routes.client.all("/v1/devices/\(device)/months", limit: 60)
         guard let found = months.first(where: { $0.text("month") == month }) else { return .empty }
         let days = (found["dayWattHours"]?.array ?? []).map { $0.unsigned ?? 0 }
-        let most = max(1, days.max() ?? 1)
-        var bars = HTML.empty
+        let band = ["expectedFromWattHours", "expectedToWattHours"].map {
+            (found.number($0) ?? 0) / UInt64(first.dayCount)
+        }
+        let most = max(1, (days + band).max() ?? 1)
+        var bars: HTML = """
+            <rect class="expected" x="0" y="\(104 - band[1] * 100 / most)" width="620" \
+            height="\((band[1] - min(band[0], band[1])) * 100 / most)"/>
+            """
         for (index, energy) in days.enumerated() where energy > 0 {
             let height = max(1, energy * 100 / most)
             let day = Timestamp(first.start.rawValue + UInt64(index) * Timestamp.secondsPerDay)
@@ -173,17 +184,24 @@ struct ReviewsPage: Sendable {
             \(grouped: (found.number("wattHours") ?? 0) / WattHours.perDREC) kWh on \
             \(count: known, "day", "days") of \(month). By its size, place and past it is expected \
             to give about \(kilowattHours("expectedFromWattHours")) to \
-            \(kilowattHours("expectedToWattHours")) kWh in that time. Darker: the days that wait.\
+            \(kilowattHours("expectedToWattHours")) kWh in that time. The band shows that \
+            for a day; days under review have another colour.\
             </figcaption></figure>
 
             """
     }
 
-    private func buttons(_ entry: UInt64, isOwn: Bool) -> HTML {
+    private func buttons(_ entry: UInt64, _ item: CanonicalJSON) async throws -> HTML {
+        let isOwn = item.text("account") == "\(visitor.account)"
         func form(_ verdict: String, _ text: HTML) -> HTML {
             HTML.button(
                 text, "/my/reviews/\(entry)", ["do": verdict],
                 isMain: verdict == "release" || isOwn)
+        }
+        guard item.text("status") == "held" else {
+            let waits = item.text("status") == "released" && item["mintedByEntry"] == .null
+            return waits && isOwn && visitor.roles.contains(.metering)
+                ? form("mint", "Make certificates") : .empty
         }
         if isOwn, visitor.roles.contains(.metering) {
             return """
@@ -192,6 +210,12 @@ struct ReviewsPage: Sendable {
                 """
         }
         guard visitor.isReviewer else { return .empty }
+        let owner = try await routes.client.json("/v1/accounts/\(item.text("account"))")
+        let related =
+            (owner["delegates"]?.array ?? []).compactMap(\.string) + [owner.text("sponsor")]
+        guard !related.contains("\(visitor.account)") else {
+            return "<p>You sponsor this account or act for it, so another reviewer decides.</p>\n"
+        }
         return """
             <p>Ask the owner, or look at the meter. Your word is on the ledger, for all to see.</p>
             \(form("release", "They are right"))\(form("free", "They are wrong"))
@@ -202,9 +226,11 @@ struct ReviewsPage: Sendable {
         guard let entry = UInt64(decimal: id) else { return .redirect("/my/reviews") }
         let verdict: ProtoVerdict = values["do"] == "release" ? .release : .free
         do {
-            _ = try await ReadReview(LogIndex(entry), routes.client)
-                .submit(
-                    verdict, routes.jobs.signer(visitor.account, visitor.key), channel: .web)
+            let review = try await ReadReview(LogIndex(entry), routes.client)
+            let signer = routes.jobs.signer(visitor.account, visitor.key)
+            _ =
+                try await values["do"] == "mint"
+                ? review.mint(signer, channel: .web) : review.submit(verdict, signer, channel: .web)
         } catch ClientFailure.refused(let reason) {
             return try await page(
                 of: id, notice: PortalPage.refusal(reason))

@@ -88,7 +88,9 @@ extension ChainAccess {
             let assignment = try message(
                 ProtoAssignmentValue.self, for: .assignment(device, start: value.terms.start))
             let isGiven = assignment.map { value.projects.contains($0.project) } ?? false
-            found.append(ReservedDevice(record, isGiven: isGiven))
+            let (start, end) = (Timestamp(value.terms.start), Timestamp(value.terms.end))
+            let isTaken = try !isGiven && isPromised(device, from: start, until: end, at: time)
+            found.append(ReservedDevice(record, isGiven: isGiven, isPromised: isTaken))
         }
         return found
     }

@@ -101,7 +101,7 @@ extension ChainAccess {
         return try own?.kwhPerKwp ?? parameters(at: time)?.defaultYieldKwhPerKwp ?? 0
     }
 
-    private func isPromised(
+    func isPromised(
         _ device: DeviceID, from: Timestamp, until: Timestamp, at time: Timestamp
     ) throws -> Bool {
         let assignments = try leaves(

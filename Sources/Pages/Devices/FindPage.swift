@@ -1,0 +1,74 @@
+import Catalogue
+import Foundation
+import Gateway
+import HTTPTypes
+import Markup
+import Primitives
+
+/// Which devices a buyer could reserve, and what they generate; it needs no account.
+struct FindPage: Sendable {
+    static let path = "/find"
+    private static let shownDevices = 10
+
+    let gateway: any LedgerGateway
+    let site: PublicSite
+
+    func page(_ asked: PageRequest) async throws -> Page {
+        let names = DeviceWish.questions.map(\.name)
+        try asked.refuseOthers(than: Set(names), of: FindPage.path)
+        let wish = DeviceWish(needsPeriod: false, asked.parameter)
+        let fields = DeviceWish.questions.map {
+            HTML.FormField(
+                $0.name, HTML($0.label),
+                $0.choices.isEmpty ? .input(HTML($0.input)) : .choice($0.choices),
+                value: asked.parameter($0.name) ?? "", problem: wish.problems[$0.name],
+                isRequired: false)
+        }
+        let given = names.compactMap { name in asked.parameter(name).map { (name, $0) } }
+        let found = wish.problems.isEmpty ? try await gateway.selection(wish.criteria) : nil
+        var devices: [DeviceRecord] = []
+        for id in found?.devices.prefix(FindPage.shownDevices) ?? [] {
+            if let device = try await gateway.device(id) { devices.append(device) }
+        }
+        var teller = ItemTeller(gateway)
+        let list = HTML.section(
+            devices.count == found?.devices.count ? "The devices" : "The first of them",
+            try await teller.list(devices))
+        let form = HTML.form(FindPage.path, "Find devices", isQuestion: true, HTML.fields(fields))
+        return Page(
+            title: "Find energy", heading: "Find energy to reserve",
+            body: """
+                \(found.map { answer($0, wish, given) } ?? .empty)<section>\(form)</section>
+                \(devices.isEmpty ? .empty : list)\
+                <p>Energy that was generated already: <a href="/lots">certificates</a>.</p>
+
+                """, path: ListView.address(FindPage.path, given))
+    }
+
+    private func answer(
+        _ found: DeviceSelection, _ wish: DeviceWish, _ given: [(name: String, value: String)]
+    ) -> HTML {
+        guard !found.devices.isEmpty || found.isCut else {
+            let near = found.nearest.map(\.words).joined(separator: ", ")
+            return "<p class=\"lead\">No devices match\(near.isEmpty ? "" : ", but " + near).</p>\n"
+        }
+        let energy = wish.expected(of: found.yearWattHours / WattHours.perDREC)
+        var answer: HTML = """
+            <p class="lead">\(found.isCut ? "At least " : "")\
+            <strong>\(count: UInt64(found.devices.count), "device", "devices")</strong> of \
+            \(count: UInt64(found.owners.count), "owner", "owners") can generate about \
+            <strong>\(grouped: energy) kWh</strong> \
+            \(wish.criteria.freeFrom == nil ? "a year" : "in that time").</p>
+
+            """
+        if found.promised > 0 {
+            answer += "<p>Promised to others in that time: \(grouped: found.promised) more.</p>\n"
+        }
+        if found.isCut { return answer + "<p>Narrow the search to reserve them.</p>\n" }
+        guard let portal = site.isInPortal ? "" : site.portal else {
+            return answer + "<p>Buyers reserve them through a member of the network.</p>\n"
+        }
+        let address = ListView.address(portal + "/my/reservations", given)
+        return answer + "<p><a class=\"button\" href=\"\(address)\">Reserve the selection</a></p>\n"
+    }
+}

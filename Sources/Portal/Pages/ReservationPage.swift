@@ -1,0 +1,226 @@
+import Catalogue
+import Client
+import HTTPTypes
+import Ledger
+import Markup
+import Primitives
+import SwiftProtobuf
+import Wire
+
+/// One reservation: its terms and deliveries, and what its buyer or an owner can do.
+struct ReservationPage: Sendable {
+    let routes: PortalRoutes
+    let visitor: Visitor
+
+    private var isTrader: Bool { visitor.roles.contains(.trading) }
+    private var signer: Signer { routes.jobs.signer(visitor.account, visitor.key) }
+    private var now: Timestamp { Timestamp(Entrance.now) }
+
+    func page(of id: String, notice: HTML = .empty) async throws -> PortalAnswer {
+        guard let entry = UInt64(decimal: id),
+            let bytes = try await routes.client.find("/v1/reservations/\(entry)")
+        else {
+            return .page(
+                .problem("No such reservation", "<p>It is not on the ledger.</p>", .notFound))
+        }
+        let item = try NodeClient.json(bytes, "reservation")
+        let buyer = item.text("buyer")
+        let name = try await routes.client.name(of: buyer)
+        let months = try await routes.client.all("/v1/reservations/\(entry)/months")
+        let value = ProtoReservationValue(item)
+        let (target, came) = (value.terms.target, value.completed)
+        let progress: HTML =
+            target == 0 ? .empty : "<progress max=\"\(target)\" value=\"\(came)\"></progress>\n"
+        let energy = months.reduce(0) { $0 + ($1.number("wattHours") ?? 0) }
+        let open = energy - min(energy, came * WattHours.perDREC)
+        let rest: HTML = """
+            <p class="note">\(grouped: open) Wh of these make no whole certificate: each country and
+            year counts by itself.</p>
+
+            """
+        let deliveries = HTML.table(
+            "By the month of generation", [.text("Month"), .number("kWh")],
+            months.map { month in
+                [
+                    HTML(month.text("month")),
+                    "\(decimal: (month.number("wattHours") ?? 0).thousandth)",
+                ]
+            })
+        return .page(
+            PortalPage(
+                title: "Reservation \(entry)", heading: "Reservation \(entry)",
+                body: """
+                    \(notice)<section><p class="lead">\(user: name) wants \
+                    \(target == 0 ? "all energy" : "\(grouped: target) kWh") of \
+                    \(count: item.number("askedDevices") ?? 0, "device", "devices"), generated \
+                    from \(String(item.text("start").prefix(10))) to \
+                    \(ReservationsPage.last(item)).</p>
+                    \(progress)<p>\(grouped: came) kWh have come, \
+                    \(count: value.given, "device was", "devices were") given. \
+                    <strong>\(value.state(at: now))</strong></p>
+                    <p>\(value.terms.conditions.joined(separator: " "))</p>
+                    \(months.isEmpty ? .empty : deliveries)\(open > 0 ? rest : .empty)\
+                    <p><a href="/v1/reservations/\(entry)/months?format=spreadsheet" download>\
+                    These months as CSV</a></p></section>
+                    \(buyer == "\(visitor.account)"
+                        ? try await owners(entry) + changes(entry, value)
+                        : try await answers(entry, isOpen: value.takesAnswers(at: now)))
+                    """, place: "/my/reservations"))
+    }
+
+    /// Answers that the account gave or got, the latest first.
+    private func said(to entry: UInt64) async throws -> [CanonicalJSON] {
+        let path = "/v1/transactions?account=\(visitor.account)&action=answerReservation"
+        return try await routes.client.all(path, limit: 200)
+            .filter { $0["action"]?.number("reservation") == entry }
+    }
+
+    /// What the buyer hears from whom.
+    private func owners(_ entry: UInt64) async throws -> HTML {
+        var rows: [[HTML]] = []
+        for answer in try await said(to: entry) {
+            let action = answer["action"] ?? .null
+            let count = DeviceRanges(action.text("devices"))?.count ?? 0
+            rows.append([
+                HTML(user: try await routes.client.name(of: answer.text("account"))),
+                action["declined"] == true
+                    ? "no" : "yes, \(count: count, "device", "devices")",
+                HTML(String(answer.text("time").prefix(10))),
+            ])
+        }
+        guard !rows.isEmpty else { return .empty }
+        return HTML.section(
+            "What the owners say",
+            HTML.table("The latest first", [.text("Owner"), .text("Answer"), .text("Day")], rows))
+    }
+
+    /// What the account can say to it, for its own devices.
+    private func answers(_ entry: UInt64, isOpen: Bool) async throws -> HTML {
+        let devices = try await ReservationAnswers(signer, channel: .web).asked(by: LogIndex(entry))
+        guard !devices.isEmpty else { return .empty }
+        let open = devices.filter { $0["given"] != true }
+        let declined = try await said(to: entry).filter { $0["action"]?["declined"] == true }
+            .compactMap { DeviceRanges($0["action"]?.text("devices") ?? "") }
+        func state(_ device: CanonicalJSON) -> HTML {
+            if device["given"] == true { return "given" }
+            if device["promised"] == true { return "promised to another buyer" }
+            guard let id = DeviceID(argument: device.text("device")) else { return .empty }
+            return declined.contains { $0.contains(id) }
+                ? "declined" : isOpen ? "not yet" : "not given"
+        }
+        let rows = devices.prefix(100).map { device -> [HTML] in
+            let id = device.text("device")
+            return [
+                HTML.link("/my/devices/\(id)", HTML(id)), state(device),
+                HTML(ProtoDeviceKind(word: device.text("kind"))?.label ?? ""),
+                HTML(Country.named(device.text("country"))?.name ?? ""),
+            ]
+        }
+        let path = "/my/reservations/\(entry)"
+        let free = DeviceRanges(open.filter { $0["promised"] != true }, named: "device")
+        let give = form(entry, "give", "Give them", "Devices to give", free.text)
+        let buttons =
+            (free.count > 0 ? give : .empty) + HTML.button("Decline", path, ["do": "decline"])
+        return """
+            <section><h2>Your devices that are asked for</h2>
+            \(open.isEmpty || !isTrader || !isOpen ? .empty : buttons)\
+            \(HTML.table(
+                "\(devices.count) in all",
+                [.text("Device"), .text("State"), .text("Kind"), .text("Country")], rows))\
+            </section>
+
+            """
+    }
+
+    private func form(
+        _ entry: UInt64, _ deed: String, _ button: HTML, _ label: HTML, _ devices: String = ""
+    ) -> HTML {
+        let field = HTML.FormField(
+            "devices", label, value: devices, hint: "By their numbers, such as D5..9, D12.")
+        return HTML.form(
+            "/my/reservations/\(entry)", button,
+            HTML.hidden("do", deed) + HTML.fields([field], of: deed))
+    }
+
+    private func changes(_ entry: UInt64, _ value: ProtoReservationValue) -> HTML {
+        if value.isMet {
+            return """
+                <p><a class="button" href="/my/certificates">Use or transfer it</a></p>
+
+                """
+        }
+        guard isTrader, !value.isOver(at: now), now.rawValue < value.terms.end else {
+            return .empty
+        }
+        let add = form(entry, "add", "Ask for them too", "More devices")
+        let devices: HTML = """
+            <p>It asks for \(value.devices.text).</p>
+            \(value.terms.allOrNone ? .empty : add)\
+            \(form(entry, "release", "Release them", "Devices that you no longer want"))
+            """
+        return """
+            <section>\(HTML.folded("Add or release devices", devices))
+            <details><summary>End it now</summary>
+            <p>What was generated until now is still due; nothing after it.</p>
+            \(HTML.button("End it", "/my/reservations/\(entry)", ["do": "end"]))</details></section>
+
+            """
+    }
+
+    // MARK: Doing
+
+    func change(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
+        guard let entry = LogIndex(argument: id) else { return .redirect("/my/reservations") }
+        do {
+            let devices = DeviceRanges(values["devices"])
+            guard devices != nil || values.filled("devices") == nil else {
+                throw ClientFailure.refused("Name devices by their numbers, such as D5..9, D12.")
+            }
+            if values["do"] == "give", !LastLook.isTaken(values) {
+                return try await lastLook(entry, devices, values)
+            }
+            let done = try await sign(values["do"], entry, devices)
+            return try await page(
+                of: id, notice: "<p class=\"notice\" role=\"status\">\(done)</p>\n")
+        } catch ClientFailure.refused(let reason) {
+            return try await page(of: id, notice: PortalPage.refusal(reason))
+        }
+    }
+
+    private func lastLook(_ entry: LogIndex, _ chosen: DeviceRanges?, _ values: FormValues)
+        async throws -> PortalAnswer
+    {
+        let devices = try await ReservationAnswers(signer, channel: .web).checked(
+            entry, chosen, declined: false)
+        let item = try await routes.client.json("/v1/reservations/\(entry.rawValue)")
+        let buyer = try await routes.client.name(of: item.text("buyer"))
+        let target = item.number("targetKilowattHours") ?? 0
+        let path = "/my/reservations/\(entry.rawValue)"
+        return LastLook.page(
+            """
+            The energy of <strong>\(count: devices.count, "device", "devices")</strong> from \
+            \(String(item.text("start").prefix(10))) to \(ReservationsPage.last(item)) goes to \
+            \(user: buyer), \(target == 0 ? "all of it" : "at most \(grouped: target) kWh"). You
+            cannot take that back.
+            """, values, to: path, "Yes, give them", place: "/my/reservations", back: path)
+    }
+
+    /// What was done, in words.
+    private func sign(_ deed: String, _ entry: LogIndex, _ devices: DeviceRanges?) async throws
+        -> HTML
+    {
+        var change = ProtoChangeReservation.with { $0.reservation = entry.rawValue }
+        switch deed {
+        case "add": change.add = devices?.messages ?? []
+        case "release": change.release = devices?.messages ?? []
+        case "end": change.end = 1
+        default:
+            let isGift = deed == "give"
+            let count = try await ReservationAnswers(signer, channel: .web).answer(
+                entry, devices, declined: !isGift)
+            return "You have \(isGift ? "given" : "declined") \(count: count, "device", "devices")."
+        }
+        _ = try await signer.submit(.changeReservation(change), channel: .web)
+        return deed == "end" ? "It ends now." : "Its devices are changed."
+    }
+}
