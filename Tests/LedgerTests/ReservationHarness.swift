@@ -11,8 +11,10 @@ enum Reserving {
     static let first: UInt64 = 3
     static let last: UInt64 = 5
 
-    static func network() throws -> LedgerHarness {
-        var ledger = try Inhabited.network(parameters: GenesisDocument.newParameters)
+    static func network(rules: UInt64 = ParameterBounds.rules.upperBound) throws -> LedgerHarness {
+        var parameters = GenesisDocument.newParameters
+        parameters.rules = rules
+        var ledger = try Inhabited.network(parameters: parameters)
         try ledger.apply(
             SampleNetwork.devices(
                 ["KEN", "KEN", "UGA"].enumerated().map { number, country in

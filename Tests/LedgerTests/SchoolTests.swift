@@ -45,6 +45,37 @@ struct SchoolTests {
         #expect((series.redeemed, series.registryLocked, series.active) == (2_000, 2_000, 8_000))
     }
 
+    @Test("A registry's retirement does not reach into another programme's certificates")
+    func twoProgrammes() throws {
+        var ledger = try School.network()
+        var programme = SampleNetwork.programme(in: "ZAF", registrar: School.registrar)
+        programme.attested = false
+        for number: UInt64 in 4...5 {
+            programme.code = "ZA-\(number)"
+            let action = ProtoSetProgramme.with { ($0.number, $0.programme) = (number, programme) }
+            try ledger.apply(.setProgramme(action), as: 1, by: "initiative")
+        }
+        try ledger.seal(at: Timestamp(ledger.now.rawValue + 3_600))
+        try ledger.submit(Reviewed.days("2023-05", 1...6, 500_000))
+        for eac: UInt64 in 1...3 {
+            let request = ProtoRequestCertificates.with {
+                ($0.project, $0.vintage, $0.first, $0.last) = (101, 2023, eac, eac)
+                $0.programme = eac < 3 ? 4 : 5
+            }
+            try ledger.apply(.requestCertificates(request), as: 3, by: "developer")
+            try ledger.apply(
+                School.anchor(eac, eac, number: eac) { $0.project = 101 }, as: 9, by: "registrar")
+        }
+        let refusals = try [3, 2].map { (last: UInt64) in
+            let retirement = ProtoAnchorRetirement.with {
+                ($0.project, $0.vintage, $0.first, $0.last) = (101, 2023, 1, last)
+                ($0.id, $0.retired, $0.document) = ("R", time("2023-06-15").rawValue, hash("R"))
+            }
+            return try ledger.refusal(.anchorRetirement(retirement), as: 9, by: ["registrar"])?.code
+        }
+        #expect(refusals == [.certificateUnknown, nil])
+    }
+
     @Test("A revocation freezes what it stood for, and a correction thaws all but what was wrong")
     func revocation() throws {
         var ledger = try School.network()

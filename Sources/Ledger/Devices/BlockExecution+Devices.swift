@@ -158,7 +158,7 @@ extension BlockExecution {
         let earliest = max(
             try lastCoveredEnd(of: device)?.rawValue ?? 0,
             try checkedSum(last.effective, 1, "effective"))
-        guard (earliest...Timestamp.maximum.rawValue).contains(effective) else {
+        guard effective >= earliest, effective <= Timestamp.maximum.rawValue else {
             throw Refusal(
                 .effectiveDateInvalid, "effective", "Not before \(Timestamp(earliest)).",
                 limit: earliest)

@@ -17,7 +17,7 @@ package enum ParameterBounds {
     package static let sigmasPpm: ClosedRange<UInt64> = 0...10_000_000
 
     /// Up to which number this program knows the rules.
-    package static let rules: ClosedRange<UInt64> = 0...3
+    package static let rules: ClosedRange<UInt64> = 0...4
 
     /// The name of the first parameter that is out of bounds, or nil.
     package static func violation(in value: ProtoParameters) -> String? {
@@ -65,6 +65,9 @@ package enum ParameterBounds {
 }
 
 extension BlockExecution {
+    /// These bring no kind of transaction: they tighten earlier rules (L13).
+    var hasRules4: Bool { context.parameters.rules >= 4 }
+
     mutating func setParameters(_ action: ProtoSetParameters, by id: AccountID) throws {
         try requireInitiative(id)
         if let name = ParameterBounds.violation(in: action.parameters) {

@@ -17,7 +17,10 @@ extension BlockExecution {
         if month.own == nil {
             month.own = try ownPast(before: month, of: device, revision, intake: &intake)
         }
-        let days = (month.touchedDays | part.days) & ~month.reviewedDays
+        let touched = month.touchedDays | part.days
+        var days = touched & ~month.reviewedDays
+        // Else one held second of each day would leave the rest of the month unjudged.
+        if days.nonzeroBitCount < Expectation.firstDays, hasRules4 { days = touched }
         guard days.nonzeroBitCount >= Expectation.firstDays else { return }
         let count = UInt64(days.nonzeroBitCount)
         var line = month.limits?.lines.last { $0.days == count }?.line ?? 0

@@ -122,6 +122,13 @@ extension BlockExecution {
                 ProtoRegistryRetirementValue.self, before.value, before.key)
             guard value.last < action.first else { throw Refusal(.alreadySo, "first", value.id) }
         }
+        var last = certificate.last
+        while hasRules4, last < action.last {
+            guard let next = try self.certificate(holding: last + 1, of: range.series)?.value,
+                next.programme == certificate.programme
+            else { throw Refusal(.certificateUnknown, "last", "They are of several programmes.") }
+            last = next.last
+        }
         for owner in try owners(of: range) {
             try authoriseRegistrar(id, of: certificate.programme, notOwner: owner)
         }

@@ -113,11 +113,15 @@ extension BlockExecution {
     ) throws {
         for assignment in try assignments(of: device) {
             guard let other = try reservation(assignment.reservation) else { continue }
+            let isApart = assignment.end <= start || end <= assignment.start
+            // Readings that came in time may still wait for a reviewer, or to be minted.
+            let kept = other.terms.end + other.terms.lateSeconds + 366 * Timestamp.secondsPerDay
+            if hasRules4, isApart, !other.isMet, context.time.rawValue <= kept { continue }
             if other.isOver(at: context.time) {
                 state.set(nil, for: .assignment(device, start: assignment.start))
                 continue
             }
-            guard assignment.end <= start || end <= assignment.start else {
+            guard isApart else {
                 throw Refusal(
                     .deviceReserved, "devices",
                     "\(device) from \(Timestamp(assignment.start)) to "
@@ -169,6 +173,7 @@ extension BlockExecution {
             guard !reservation.terms.allOrNone, let all = devices.adding(added) else {
                 throw Refusal(.reservationInvalid, "add", "Asked for already, or all are wanted.")
             }
+            try requireNoneReleased(added, from: reservation)
             devices = all
         }
         if !action.release.isEmpty {
@@ -178,7 +183,10 @@ extension BlockExecution {
                 guard devices.contains(device) else {
                     throw Refusal(.deviceNotAsked, "release", "\(device)")
                 }
-                if try release(device, from: reservation) { reservation.given -= 1 }
+                // Before rules 4 one device can be released several times.
+                if try release(device, from: reservation), reservation.given > 0 {
+                    reservation.given -= 1
+                }
             }
             devices = devices.removing(released)
         }
@@ -193,11 +201,33 @@ extension BlockExecution {
 
     /// What was generated before stays due, so the time that is over is not taken back.
     private func end(_ reservation: inout ProtoReservationValue, at time: UInt64) throws {
-        guard time < reservation.terms.end else {
+        let hasEnded = hasRules4 && context.time.rawValue >= reservation.terms.end
+        guard time < reservation.terms.end, !hasEnded else {
             throw Refusal(
                 .reservationInvalid, "end", "It ends \(Timestamp(reservation.terms.end)).")
         }
         reservation.terms.end = max(time, context.time.rawValue, reservation.terms.start)
+    }
+
+    /// A device has one assignment for a reservation, and that of a released one tells what is
+    /// still due.
+    private func requireNoneReleased(
+        _ devices: DeviceRanges, from reservation: ProtoReservationValue
+    ) throws {
+        guard hasRules4 else { return }
+        for device in devices.devices where try assignment(of: device, to: reservation) != nil {
+            throw Refusal(
+                .reservationInvalid, "add", "\(device) was released: it needs a new reservation.")
+        }
+    }
+
+    private func assignment(
+        of device: DeviceID, to reservation: ProtoReservationValue
+    ) throws -> ProtoAssignmentValue? {
+        let key = StateKey.assignment(device, start: reservation.terms.start)
+        return try state.message(ProtoAssignmentValue.self, for: key).flatMap {
+            reservation.projects.contains($0.project) ? $0 : nil
+        }
     }
 
     /// Ends a device's part now.
@@ -207,9 +237,7 @@ extension BlockExecution {
         _ device: DeviceID, from reservation: ProtoReservationValue
     ) throws -> Bool {
         let key = StateKey.assignment(device, start: reservation.terms.start)
-        guard var assignment = try state.message(ProtoAssignmentValue.self, for: key),
-            reservation.projects.contains(assignment.project)
-        else { return false }
+        guard var assignment = try assignment(of: device, to: reservation) else { return false }
         assignment.end = min(assignment.end, context.time.rawValue)
         if assignment.end > reservation.terms.start {
             set(assignment, for: key)

@@ -109,11 +109,7 @@ extension BlockExecution {
         }
         let before = try attestedAssignment(of: device, before: .max)
         if var before, before.end > from {
-            let year = CivilDay(Timestamp(from)).year
-            let id = SeriesID(project: before.project, vintage: UInt32(year))
-            guard try state.series(id)?.frozenWattHours ?? 0 == 0 else {
-                throw Refusal(.holesOpen, "", "\(id)")
-            }
+            try checkLeaving(before, of: device, from: from)
             guard before.project.rawValue != project else { throw Refusal(.alreadySo, "") }
             before.end = max(from, before.start)
             let key = StateKey.assignment(device, start: before.start)
@@ -136,6 +132,27 @@ extension BlockExecution {
             set(assignment.value, for: .assignment(device, start: from))
             baseline.assignedUntil = assignment.end
             set(baseline, for: .baseline(device))
+        }
+    }
+
+    /// A device leaves only its latest project, and no energy there that lacks evidence: the same
+    /// windows could be issued once more elsewhere.
+    private func checkLeaving(
+        _ latest: AttestedAssignment, of device: DeviceID, from: UInt64
+    ) throws {
+        func year(_ time: UInt64) -> UInt32 { UInt32(CivilDay(Timestamp(time)).year) }
+        var years = [year(from)]
+        if hasRules4 {
+            if let end = try attestedAssignment(of: device, before: latest.start)?.end, end > from {
+                throw Refusal(
+                    .effectiveDateInvalid, "from", "Not before \(Timestamp(end)).", limit: end)
+            }
+            years += stride(
+                from: year(max(from, latest.start)), through: year(context.time.rawValue), by: 1)
+        }
+        for id in years.map({ SeriesID(project: latest.project, vintage: $0) })
+        where try state.series(id)?.frozenWattHours ?? 0 > 0 {
+            throw Refusal(.holesOpen, "", "\(id)")
         }
     }
 
