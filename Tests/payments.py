@@ -32,14 +32,24 @@ class PaymentTests(PortalNetwork):
         use = self.json("redeem", lot["range"], "--beneficiary", "Acme", "--location", "DEU", "--purpose", "Light",
                         "--year", "2022", *self.owner)
         visitor = self.member("lights", self.owner)
-        for path in f"/devices/{device}", f"/drecs/{lot['range']}", f"/redemptions/{use['entry']}":
+        for path in (f"/devices/{device}", f"/devices/{device}/reads", f"/drecs/{lot['range']}",
+                     f"/redemptions/{use['entry']}"):
             self.assertIn("derived from payments", visitor.ask("GET", path)[2], path)
         self.assertIn("derived from 2 payments", visitor.ask("GET", f"/entries/{lot['entry']}")[2])
         self.drec("provenance", lot["range"], "--proof", self.path("proof.json"))
-        for verb in (["provenance", lot["range"]],
+        for verb in (["provenance", lot["range"]], ["device", "reads", device],
                      ["verify", self.path("proof.json"), "--genesis", self.path("net/genesis.json")],
                      ["reads", "preview", self.path("payments.csv"), "--account", self.account]):
             self.drec(*verb, says="derived from payments")
+
+    def test_a_part_of_a_certificate_that_a_meter_completes_is_shown_as_derived(self):
+        self.lantern("0.005")
+        self.submit(HEADER + "LANTERN,2023-05-01,14\n")
+        self.device(self.owner, "ROOF", "--country", "NGA")
+        self.submit("device,start,end,wh\nROOF,2023-06-01,2023-06-02,1000\n")
+        drec = self.json("lot", "list", "--owner", self.account)["items"][0]["range"]
+        self.assertEqual([source["derived"] for source in self.json("provenance", drec)["sources"]], [True, False])
+        self.assertIn("derived from payments", self.member("mixed", self.owner).ask("GET", f"/drecs/{drec}")[2])
 
     def test_a_spreadsheet_says_the_same(self):
         self.lantern("0.005")

@@ -4,6 +4,7 @@
 import contextlib
 import datetime
 import html
+import json
 import re
 import sqlite3
 import time
@@ -70,6 +71,35 @@ class PromiseTests(PortalNetwork):
         buyer.ask("POST", f"/my/reservations/{entry}", {"do": "end"})
         self.assertNotIn("A buyer asks", person.ask("GET", "/my")[2])
         self.assertNotIn("Give them", person.ask("GET", f"/my/reservations/{entry}")[2])
+
+    def test_devices_name_their_buyer_and_late_deliveries_stand_apart(self):
+        owner, devices = self.devices("RWA")
+        first, second, third = (datetime.date.today() - datetime.timedelta(days) for days in (9, 8, 7))
+        entries = []
+        for device, through in zip(devices[:2], (second, PERIOD["to"]), strict=True):
+            entries.append(str(self.json("reservation", "ask", "--devices", device, "--from", str(first),
+                                         "--through", str(through), *self.buyer)["entry"]))
+            self.drec("reservation", "give", entries[-1], *owner)
+        rows = "".join(f"ROOF{number},{second},{third},5000\n" for number in range(2))
+        self.drec("reads", "submit", self.write("late.csv", "device,start,end,wh\n" + rows), *owner)
+        person = self.member("rita", owner)
+        for home in "", "/my":
+            self.assertIn(f'{home}/reservations/{entries[0]}">reserved',
+                          person.ask("GET", f"{home}/devices/{devices[0]}")[2])
+            self.assertNotIn(">reserved", person.ask("GET", f"{home}/devices/{devices[2]}")[2])
+
+        def delivered():
+            return [(month["wattHours"], month["lateWattHours"]) for entry in entries
+                    for month in json.loads(person.ask("GET", f"/v1/reservations/{entry}/months")[2])["items"]]
+
+        self.assertEqual(delivered(), [(5000, 5000), (5000, 0)])
+        # The file as a program left it that did not count late deliveries.
+        self.network.kill()
+        with contextlib.closing(sqlite3.connect(self.path("net/node-0/chain.sqlite"))) as file, file:
+            file.execute("DELETE FROM tally WHERE topic = 15")
+            file.execute("DELETE FROM grdb_migrations WHERE identifier = 'late deliveries'")
+        self.network.start()
+        self.assertEqual(delivered(), [(5000, 5000), (5000, 0)])
 
     def run_orders(self, person, words, day):
         """Their day has come while the node was away."""

@@ -114,6 +114,8 @@ package protocol LedgerGateway: Sendable {
     func reservedDevices(
         of entry: LogIndex, owner: AccountID?, after last: DeviceID?, limit: Int
     ) async throws -> [ReservedDevice]?
+    /// The reservations that a device is given to and that are not over, the earliest first.
+    func promises(of device: DeviceID) async throws -> [DevicePromise]
     /// Devices that can be reserved, as many as one reservation asks for.
     func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection
     /// Active D-RECs of an account that are wholly of some origin: the oldest first.

@@ -50,6 +50,11 @@ extension NodeGateway {
         }
     }
 
+    package func promises(of device: DeviceID) async throws -> [DevicePromise] {
+        let time = now
+        return try await read { try $0.promises(of: device, at: time) }
+    }
+
     package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection {
         let time = now
         return try await read { try $0.selection(criteria, at: time) }

@@ -15,7 +15,7 @@ struct CSVTests {
         "/v1/authority-changes", "/v1/authority-joins", "/v1/blocks", "/v1/devices",
         "/v1/devices/D1/months", "/v1/devices/D1/reads", "/v1/devices/D1/revisions",
         "/v1/double-votes", "/v1/entries/0/reads", "/v1/evidence", "/v1/lots",
-        "/v1/parameters", "/v1/projects",
+        "/v1/parameters", "/v1/projects", "/v1/devices/D1/reservations",
         "/v1/redemptions", "/v1/reservations", "/v1/reservations/7/devices",
         "/v1/reservations/7/months", "/v1/retirements", "/v1/reviews", "/v1/verifications",
         "/v1/attestors", "/v1/offers", "/v1/eacs", "/v1/programmes", "/v1/statistics/countries",

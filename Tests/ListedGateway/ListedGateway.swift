@@ -115,7 +115,15 @@ extension ListedGateway {
     ) async throws -> [DRECRange] { [] }
 
     package func reservedMonths(of projects: [ProjectID]) async throws -> [ReservedMonth] {
-        [ReservedMonth(CivilMonth(Timestamp(1_640_995_200)), WattHours(5_000))]
+        [ReservedMonth(CivilMonth(Timestamp(1_640_995_200)), WattHours(5_000), late: .zero)]
+    }
+
+    package func promises(of device: DeviceID) async throws -> [DevicePromise] {
+        listedReservations.map {
+            DevicePromise(
+                reservation: $0.entry, buyer: AccountID($0.value.buyer),
+                start: Timestamp($0.value.terms.start), end: Timestamp($0.value.terms.end))
+        }
     }
 
     package func reservedDevices(

@@ -43,6 +43,7 @@ extension CanonicalJSON {
             "entry": .unsigned(source.entry.rawValue),
             "row": .integer(Int64(source.row)),
             "placedBy": .unsigned(source.placedBy.rawValue),
+            "derived": .boolean(source.isDerived),
         ])
     }
 

@@ -90,6 +90,8 @@ extension OpenAPI {
             "Generation by day, latest month first.", "Month", id: .device),
         "GET /v1/devices/{id}/revisions": many(
             "Its changes: past, present and to come.", "Device", id: .device),
+        "GET /v1/devices/{id}/reservations": many(
+            "Open reservations that it is given to, earliest first.", "DevicePromise", id: .device),
         "GET /v1/devices/{id}/reads": many(
             "Accepted reads, newest first.", "Read", id: .device),
         "GET /v1/projects": many("Projects with their series.", "Project"),

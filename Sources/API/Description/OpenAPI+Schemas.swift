@@ -102,6 +102,7 @@ extension OpenAPI {
         AuthoritySetRecord.fields.type, AuthorityChange.fields.type,
         AuthorityJoinsRecord.fields.type, DoubleVoteRecord.fields.type,
         ReservationRecord.fields.type, ReservedMonth.fields.type, ReservedDevice.fields.type,
+        DevicePromise.fields.type,
         ReviewRecord.fields.type, DeviceSelection.fields.type,
         VerificationRecord.fields.type, AttestorRecord.fields.type, OfferRecord.fields.type,
         CertificateRecord.fields.type, ProgrammeRecord.fields.type, GranuleRecord.fields.type,
@@ -124,6 +125,7 @@ extension OpenAPI {
                 claim.with([
                     "device": .device, "start": .time, "end": .time, "readWattHours": .number,
                     "shareWattHours": .number, "entry": .number, "row": .small,
+                    "derived": .boolean,
                     "placedBy": .number,
                 ])),
             "steps": .list(

@@ -25,6 +25,19 @@ extension PublicRoutes {
         list("/v1/devices/{id}/revisions", of: "Device", in: &table) { asked in
             revisions(of: try await device(asked).id)
         }
+        list("/v1/devices/{id}/reservations", of: "DevicePromise", in: &table) { asked in
+            let id = try await device(asked).id
+            return ListSource.oneFurther("device-reservations", at: IDText.time(_:)) {
+                after, limit in
+                let all = try await gateway.promises(of: id)
+                return Array(
+                    all.filter { row in after.map { row.start > $0 } ?? true }.prefix(limit))
+            } position: {
+                String($0.start.rawValue)
+            } json: {
+                CanonicalJSON($0)
+            }
+        }
         list(
             "/v1/devices/{id}/reads", of: "Read", taking: ["before", "month"], isHistory: true,
             in: &table

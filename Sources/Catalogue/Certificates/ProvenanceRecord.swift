@@ -85,6 +85,8 @@ package struct EnergySource: Sendable {
     package let placedBy: LogIndex
     /// Wh of the read within the range asked for.
     package let share: WattHours
+    /// Whether its device had no meter then, and its energy was derived from payments.
+    package var isDerived = false
 
     package init(
         device: DeviceID, read: ReadWindow, entry: LogIndex, row: UInt32, placedBy: LogIndex,
@@ -156,6 +158,5 @@ package struct ProvenanceStep: Sendable {
 }
 
 extension ProvenanceRecord {
-    /// Whether some of it was minted for payments, and not for what a meter measured.
-    package var hasDerivedEnergy: Bool { steps.contains { $0.channel == .paymentEvent } }
+    package var hasDerivedEnergy: Bool { sources.contains(where: \.isDerived) }
 }

@@ -62,15 +62,45 @@ extension ReservationRecord: NumberedItem {
 package struct ReservedMonth: Described {
     package let month: CivilMonth
     package let energy: WattHours
+    /// The part of it that came after the reservation's period.
+    package let late: WattHours
 
-    package init(_ month: CivilMonth, _ energy: WattHours) {
+    package init(_ month: CivilMonth, _ energy: WattHours, late: WattHours) {
         self.month = month
         self.energy = energy
+        self.late = late
     }
 
     package static let fields = Fields<ReservedMonth>("ReservedMonth") {
         Field("month", "Month", .code("^[0-9]{4,}-[0-9]{2}$", "2021-11")) { $0.month.text }
         Field("wattHours", "Energy", .wattHours) { $0.energy.rawValue }
+        Field(
+            "lateWattHours", "Of it late", .wattHours,
+            about: "The part that was delivered after the reservation's period had ended."
+        ) { $0.late.rawValue }
+    }
+}
+
+/// A time in which a device's energy goes to a buyer.
+package struct DevicePromise: Described {
+    package let reservation: LogIndex
+    package let buyer: AccountID
+    package let start: Timestamp
+    /// Before the reservation's own end where the buyer has released the device.
+    package let end: Timestamp
+
+    package init(reservation: LogIndex, buyer: AccountID, start: Timestamp, end: Timestamp) {
+        self.reservation = reservation
+        self.buyer = buyer
+        self.start = start
+        self.end = end
+    }
+
+    package static let fields = Fields<DevicePromise>("DevicePromise") {
+        Field("reservation", "Reservation", .reservation) { $0.reservation.rawValue }
+        Field("buyer", "Buyer", .account) { $0.buyer.rawValue }
+        Field("start", "From", .time) { $0.start.rawValue }
+        Field("end", "Until", .time) { $0.end.rawValue }
     }
 }
 

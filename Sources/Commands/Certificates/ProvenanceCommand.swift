@@ -83,7 +83,8 @@ struct ProvenanceCommand: AsyncParsableCommand {
             Output.line(
                 "  \(source.text("device"))  \(source.text("start")) to \(source.text("end"))  "
                     + "\(source.text("shareWattHours")) of \(source.text("readWattHours")) Wh"
-                    + "  (entry #\(source.text("entry")), row \(source.text("row")))")
+                    + "  (entry #\(source.text("entry")), row \(source.text("row")))"
+                    + (source["derived"] as? Bool == true ? "  derived from payments" : ""))
         }
         if let verified = object["verified"] as? [String: Any] { tell(verified: verified) }
         Output.line("\nWhat happened")
@@ -92,8 +93,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
             let from = isFirst ? "" : "from \(step.text("from")) "
             Output.line(
                 "  \(step.text("time"))  \(step.text("kind"))  \(step.text("range"))  "
-                    + "\(from)to \(step.text("to"))  (entry #\(step.text("entry")))"
-                    + (step.text("channel") == "paymentEvent" ? "  derived from payments" : ""))
+                    + "\(from)to \(step.text("to"))  (entry #\(step.text("entry")))")
         }
         for redemption in object["redemptions"] as? [[String: Any]] ?? [] {
             let beneficiary = redemption.text("beneficiary")

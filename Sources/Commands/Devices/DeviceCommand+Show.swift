@@ -76,6 +76,10 @@ extension DeviceCommand {
                     "\(item.text("start"))  \(item.text("end"))  \(item.text("wattHours")) Wh  "
                         + "\(item.text("kind"))  (entry #\(item.text("entry")))"
                 }
+                let device = try await options.node.client.json("/v1/devices/\(id)")
+                if device.text("dataSource") == "paymentEvent" {
+                    Output.note("\(id) has no meter: its energy is derived from payments.")
+                }
             }
         }
     }

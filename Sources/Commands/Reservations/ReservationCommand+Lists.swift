@@ -19,7 +19,10 @@ extension ReservationCommand {
                 guard !node.json else { return Output.json(item) }
                 Output.line(ReservationCommand.line(item))
                 for month in try await node.client.all(path + "/months") {
-                    Output.line("\(month.text("month"))  \(month.text("wattHours")) Wh")
+                    let late = month.number("lateWattHours") ?? 0
+                    Output.line(
+                        "\(month.text("month"))  \(month.text("wattHours")) Wh"
+                            + (late > 0 ? "  (\(late) Wh after the period)" : ""))
                 }
                 let value = ProtoReservationValue(item)
                 Output.note(value.state(at: Timestamp(SystemClock.milliseconds() / 1_000)))

@@ -20,12 +20,14 @@ struct ReservationPage: Sendable {
         let target = terms.target == 0 ? "all energy" : "\(Words.grouped(terms.target)) kWh"
         let months = try await gateway.reservedMonths(of: value.projects.map { ProjectID($0) })
         let table = HTML.table(
-            "By the month of generation", [.text("Month"), .number("kWh")],
+            "By the month of generation. Late: delivered after the period",
+            [.text("Month"), .number("kWh"), .number("Of these late")],
             months.map { row in
                 [
                     row.month.ordinal == 0
                         ? "Before this node’s history" : HTML(Words.month(row.month)),
                     HTML(Words.kilowattHours(row.energy.rawValue)),
+                    HTML(Words.kilowattHours(row.late.rawValue)),
                 ]
             })
         return Page(

@@ -47,6 +47,7 @@ struct DevicePage: Sendable {
                 \(Words.energy(record.energy.rawValue)), by \
                 \(Words.count(record.readCount, "reading", "readings"))\(later).\
                 \(derived(details))</p>
+                \(try await promises(id, &names))\
                 <div class="plots">\(HTML.section("Generation by month", monthly))
                 \(days(months, reads, of: id))</div>
                 <div class="grid"><section class="w7"><h2>About this device</h2>
@@ -86,6 +87,19 @@ struct DevicePage: Sendable {
         HTML.folded(
             "Changed \(count: UInt64(revisions.count - 1), "time", "times")",
             revisionTable(revisions))
+    }
+
+    private func promises(_ id: DeviceID, _ names: inout AccountNames) async throws -> HTML {
+        var lines = HTML.empty
+        for promise in try await gateway.promises(of: id) {
+            lines += """
+                <p>What it generates \(Words.during(from: promise.start, to: promise.end)) is \
+                \(HTML.link("/reservations/\(promise.reservation.rawValue)", "reserved")) for \
+                \(try await names.link(promise.buyer)).</p>
+
+                """
+        }
+        return lines
     }
 
     private func derived(_ details: ProtoDeviceDetails) -> HTML {

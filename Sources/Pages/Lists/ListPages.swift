@@ -74,12 +74,13 @@ struct ListPages: Sendable {
         let id = try asked.identified("a device’s id, such as D5") {
             if case .device(let id) = $0 { id } else { nil }
         }
-        guard try await gateway.device(id) != nil else {
+        guard let device = try await gateway.device(id) else {
             return Notices.notFound("Device \(id)")
         }
         var list = ListView(
             asked, "/devices/\(id)/reads", "Reads of \(id)", one: "read", many: "reads")
-        list.heading = "Reads of \(HTML.link(id))"
+        let derived = device.value.details.source == .paymentEvent ? ", derived from payments" : ""
+        list.heading = "Reads of \(HTML.link(id))\(derived)"
         list.verb = "drec device reads \(id)"
         let month = list.month("month", "Month (UTC)")
         let before = try list.number("before").map { Timestamp($0) }

@@ -62,12 +62,27 @@ struct DevicePage: Sendable {
                 title: name, heading: HTML(user: name),
                 body: """
                     \(notice)\(isOpen ? .empty : "<p class=\"notice\">It is closed.</p>\n")\
-                    \(coming)\(try await weakMonths(id))\
+                    \(coming)\(try await promises(id))\(try await weakMonths(id))\
                     <section>\(facts)<p><a href="/devices/\(id.description)">Its months, and what
                     others see of it</a></p></section>
                     \(forms)
                     """, status: problems.isEmpty ? .ok : .unprocessableContent,
                 place: "/my/devices"))
+    }
+
+    /// Why its certificates may not come to its owner.
+    private func promises(_ id: DeviceID) async throws -> HTML {
+        var lines = HTML.empty
+        for promise in try await routes.client.all("/v1/devices/\(id)/reservations") {
+            lines += """
+                <p class="notice">Its energy from \(String(promise.text("start").prefix(10))) to \
+                \(ReservationsPage.last(promise)) is \
+                \(HTML.link("/my/reservations/\(promise.text("reservation"))", "reserved")) for \
+                \(user: try await routes.client.name(of: promise.text("buyer"))).</p>
+
+                """
+        }
+        return lines
     }
 
     /// Whole months of the last year that gave less than is expected of the device: it may be

@@ -39,11 +39,13 @@ struct ReservationPage: Sendable {
 
             """
         let deliveries = HTML.table(
-            "By the month of generation", [.text("Month"), .number("kWh")],
+            "By the month of generation. Late: delivered after the period",
+            [.text("Month"), .number("kWh"), .number("Of these late")],
             months.map { month in
                 [
                     HTML(month.text("month")),
                     "\(decimal: (month.number("wattHours") ?? 0).thousandth)",
+                    "\(decimal: (month.number("lateWattHours") ?? 0).thousandth)",
                 ]
             })
         return .page(

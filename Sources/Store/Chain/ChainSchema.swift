@@ -54,6 +54,11 @@ enum ChainSchema {
                         PRIMARY KEY (device, placed, start)) STRICT, WITHOUT ROWID
                     """)
         }
+        addLater(to: &migrator)
+        return migrator
+    }
+
+    private static func addLater(to migrator: inout DatabaseMigrator) {
         migrator.registerMigration("names, generation by day") { try addNames($0) }
         migrator.registerMigration("verified energy") { try $0.execute(sql: standing) }
         migrator.registerMigration("totals of what is for sale and official") { db in
@@ -62,7 +67,16 @@ enum ChainSchema {
         }
         migrator.registerMigration("buckets that are split one by one") { try countBuckets($0) }
         migrator.registerMigration("filters of offers and verifications") { try postMarket($0) }
-        return migrator
+        migrator.registerMigration("late deliveries") { try countDeliveries($0) }
+    }
+
+    private static func countDeliveries(_ db: Database) throws {
+        try db.execute(
+            sql: "DELETE FROM tally WHERE topic IN (?, ?)",
+            arguments: [Tally.reservedByMonth.rawValue, Tally.lateByMonth.rawValue])
+        var tallies = TallyChanges()
+        try ChainAccess(db).countAllReserved(in: &tallies)
+        try tallies.write(to: ChainAccess(db))
     }
 
     /// A chain that an older program restored from a snapshot lacks them. They have no sums, so

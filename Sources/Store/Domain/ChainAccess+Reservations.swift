@@ -1,4 +1,5 @@
 package import Catalogue
+import Foundation
 import GRDB
 import Ledger
 package import Primitives
@@ -9,41 +10,60 @@ extension ChainAccess {
     /// The key of a sum: a project and a month.
     private static func key(_ project: UInt64, _ month: UInt64) -> UInt64 { project << 24 | month }
 
-    /// Adds what an entry placed for buyers who had reserved it.
-    func countReserved(by applied: AppliedTransaction, in tallies: inout TallyChanges) {
-        var projects: Set<UInt64> = []
-        for case .energyPlaced(let placed)? in applied.receipt.events.map(\.event) {
-            projects.formUnion(placed.issues.filter { $0.reservation > 0 }.map(\.project))
+    /// Adds what a block placed for buyers who had reserved it, before its state is written.
+    func countReserved(by block: FinalBlock, in tallies: inout TallyChanges) throws {
+        var reservations: [UInt64: StateKey] = [:]
+        for applied in block.transactions {
+            for case .energyPlaced(let placed)? in applied.receipt.events.lazy.map(\.event) {
+                for issue in placed.issues where issue.reservation > 0 {
+                    reservations[issue.project] = .reservation(LogIndex(issue.reservation - 1))
+                }
+            }
         }
-        guard !projects.isEmpty else { return }
-        for placement in applied.placements
-        where projects.contains(placement.series.project.rawValue) {
-            let month = UInt64(CivilMonth(placement.start).ordinal)
-            tallies.add(
-                .reservedByMonth, ChainAccess.key(placement.series.project.rawValue, month),
-                placement.length)
+        guard !reservations.isEmpty else { return }
+        var changed: [StateKey: ProtoReservationValue] = [:]
+        for case (let key, let value?) in block.changes where key.kind == .reservation {
+            changed[key] = try decode(ProtoReservationValue.self, value, key)
+        }
+        let ends = try reservations.compactMapValues {
+            try (changed[$0] ?? message(ProtoReservationValue.self, for: $0))?.terms.end
+        }
+        for applied in block.transactions {
+            for placement in applied.placements {
+                let project = placement.series.project.rawValue
+                guard let end = ends[project] else { continue }
+                let key = ChainAccess.key(project, UInt64(CivilMonth(placement.start).ordinal))
+                tallies.add(.reservedByMonth, key, placement.length)
+                if applied.receipt.time > end { tallies.add(.lateByMonth, key, placement.length) }
+            }
         }
     }
 
     /// Makes the same sums anew from the placements that are here.
     func countAllReserved(in tallies: inout TallyChanges) throws {
-        var projects: [UInt64] = []
-        try forEachLeaf(of: .project) { key, value in
-            let project = try decode(ProtoProjectValue.self, value, key)
-            if project.reservation > 0 { projects.append(key.word0) }
+        var ends: [UInt64: UInt64] = [:]
+        try forEachLeaf(of: .reservation) { key, value in
+            let reservation = try decode(ProtoReservationValue.self, value, key)
+            for project in reservation.projects { ends[project] = reservation.terms.end }
         }
-        for project in projects {
+        for (project, end) in ends {
+            var entry: LineageEntry?
             var missing =
                 try self.project(ProjectID(project))?.series
                 .reduce(0) { $0 &+ $1.value.issuedWattHours } ?? 0
             let rows = try Row.fetchCursor(
-                db, sql: "SELECT start, length FROM placement WHERE project = ?",
+                db, sql: "SELECT start, length, entry FROM placement WHERE project = ?",
                 arguments: [Int64(bitPattern: project)])
             while let row = try rows.next() {
                 let (start, length) = (unsigned(row[0]), unsigned(row[1]))
                 let month = UInt64(CivilMonth(Timestamp(start)).ordinal)
                 tallies.add(.reservedByMonth, ChainAccess.key(project, month), length)
                 missing &-= length
+                let index = LogIndex(unsigned(row[2]))
+                if entry?.index != index { entry = try lineageEntry(at: index, meeting: []) }
+                if let entry, entry.time.rawValue > end {
+                    tallies.add(.lateByMonth, ChainAccess.key(project, month), length)
+                }
             }
             tallies.add(.reservedByMonth, ChainAccess.key(project, 0), missing)
         }
@@ -52,20 +72,46 @@ extension ChainAccess {
     /// What came to the projects of a reservation, the latest month first; month 0 for what this
     /// node does not hold.
     package func reservedMonths(of projects: [ProjectID]) throws -> [ReservedMonth] {
+        let late = try sums(.lateByMonth, of: projects)
+        return try sums(.reservedByMonth, of: projects).sorted { $0.key > $1.key }.map {
+            ReservedMonth(
+                CivilMonth(ordinal: UInt32(truncatingIfNeeded: $0.key)), WattHours($0.value),
+                late: WattHours(late[$0.key] ?? 0))
+        }
+    }
+
+    private func sums(_ tally: Tally, of projects: [ProjectID]) throws -> [UInt64: UInt64] {
         var months: [UInt64: UInt64] = [:]
         for project in projects {
             let rows = try Row.fetchAll(
                 db, sql: "SELECT key, value FROM tally WHERE topic = ? AND key >= ? AND key < ?",
                 arguments: [
-                    Tally.reservedByMonth.rawValue,
+                    tally.rawValue,
                     Int64(bitPattern: ChainAccess.key(project.rawValue, 0)),
                     Int64(bitPattern: ChainAccess.key(project.rawValue + 1, 0)),
                 ])
             for row in rows { months[unsigned(row[0]) & 0xff_ffff, default: 0] += unsigned(row[1]) }
         }
-        return months.sorted { $0.key > $1.key }.map {
-            ReservedMonth(
-                CivilMonth(ordinal: UInt32(truncatingIfNeeded: $0.key)), WattHours($0.value))
+        return months
+    }
+
+    /// The reservations that a device is given to and that are not over, the earliest first.
+    package func promises(of device: DeviceID, at time: Timestamp) throws -> [DevicePromise] {
+        try leaves(
+            from: .assignment(device, start: 0), upTo: .assignment(device, start: .max), limit: 100
+        ).compactMap { leaf in
+            let given = try decode(ProtoAssignmentValue.self, leaf.value, leaf.key)
+            let key = StateKey.project(ProjectID(given.project))
+            guard let project = try message(ProtoProjectValue.self, for: key),
+                project.reservation > 0
+            else { return nil }
+            let entry = LogIndex(project.reservation - 1)
+            guard let value = try message(ProtoReservationValue.self, for: .reservation(entry)),
+                !value.isOver(at: time)
+            else { return nil }
+            return DevicePromise(
+                reservation: entry, buyer: AccountID(value.buyer), start: Timestamp(leaf.key.word1),
+                end: Timestamp(min(given.end, value.terms.end)))
         }
     }
 

@@ -37,6 +37,8 @@ enum Tally: Int64, CaseIterable {
     // kWh.
     case listedByCountry = 13
     case registryLockedByCountry = 14
+    /// The part of `reservedByMonth` that came after the reservation's period.
+    case lateByMonth = 15
 }
 
 /// Where a sum is kept.

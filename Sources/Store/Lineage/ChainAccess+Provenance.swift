@@ -226,7 +226,26 @@ extension ChainAccess {
         let filled = rows.reduce(UInt64(0)) { sum, row in
             row[2] as Int64 == 0 ? sum + UInt64(share(row, of: energy).count) : sum
         }
-        return (try rows.compactMap { row in try source(row, within: energy) }, filled)
+        var sources = try rows.compactMap { row in try source(row, within: energy) }
+        try markDerived(&sources)
+        return (sources, filled)
+    }
+
+    /// The latest first, so that one look at a device serves all reads since it last changed.
+    private func markDerived(_ sources: inout [EnergySource]) throws {
+        var known: [DeviceID: (times: ClosedRange<UInt64>, isDerived: Bool)] = [:]
+        for index in sources.indices.reversed() {
+            let (id, start) = (sources[index].device, sources[index].read.start)
+            if known[id]?.times.contains(start.rawValue) != true {
+                known[id] = try device(id, at: start).map { effective, value in
+                    (
+                        min(effective, start.rawValue)...start.rawValue,
+                        value.details.source == .paymentEvent
+                    )
+                }
+            }
+            sources[index].isDerived = known[id]?.isDerived ?? false
+        }
     }
 
     /// What a placement has of some energy.

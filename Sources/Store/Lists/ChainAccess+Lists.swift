@@ -18,8 +18,8 @@ extension ChainAccess {
                     Posting(.action, ActionName(action).rawValue, applied.index.rawValue))
             }
             countIssues(of: applied.receipt, in: &index.tallies)
-            countReserved(by: applied, in: &index.tallies)
         }
+        try countReserved(by: block, in: &index.tallies)
         for (key, value) in block.changes {
             try index.take(key, value)
             if key.kind == .deviceMonth {

@@ -104,22 +104,7 @@ extension ChainAccess {
     func isPromised(
         _ device: DeviceID, from: Timestamp, until: Timestamp, at time: Timestamp
     ) throws -> Bool {
-        let assignments = try leaves(
-            from: .assignment(device, start: 0),
-            upTo: .assignment(device, start: until.rawValue), limit: 100)
-        for leaf in assignments where leaf.key.word1 < until.rawValue {
-            let value = try decode(ProtoAssignmentValue.self, leaf.value, leaf.key)
-            guard value.end > from.rawValue,
-                let project = try message(
-                    ProtoProjectValue.self, for: .project(ProjectID(value.project))),
-                project.reservation > 0,
-                let reservation = try message(
-                    ProtoReservationValue.self,
-                    for: .reservation(LogIndex(project.reservation - 1)))
-            else { continue }
-            if !reservation.isOver(at: time), reservation.terms.end > from.rawValue { return true }
-        }
-        return false
+        try promises(of: device, at: time).contains { $0.start < until && $0.end > from }
     }
 
     // MARK: D-RECs

@@ -19,7 +19,7 @@ enum RecordedAddresses {
         "/v1/redemptions/{id}": ["18"], "/v1/redemptions/{id}/proof": ["18"],
         "/v1/reviews/{id}": ["41"], "/v1/accounts/{id}/matching": ["A2"],
         "/v1/reservations/{id}": ["35", "38"], "/v1/reservations/{id}/months": ["35"],
-        "/v1/reservations/{id}/devices": ["35", "38"],
+        "/v1/reservations/{id}/devices": ["35", "38"], "/v1/devices/{id}/reservations": ["D1"],
         "/v1/verifications/{id}": ["56"], "/v1/offers/{id}": ["65"],
         "/v1/offers/{id}/quote": ["65"],
         "/v1/eacs/{id}": ["EAC104-2023-1..2"], "/v1/accounts/{id}/balance": ["A2", "A3"],
