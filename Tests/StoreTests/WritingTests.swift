@@ -6,10 +6,11 @@ import Merkle
 import Primitives
 import Replica
 import SampleNetworks
-import Store
 import SwiftProtobuf
 import Testing
 import Wire
+
+@testable import Store
 
 @Suite("Writing blocks")
 struct WritingTests {
@@ -214,5 +215,26 @@ struct WritingTests {
         try other.close()
         #expect(try chain.make(batch)?.header.height == 1)
         try chain.store.close()
+    }
+
+    @Test("Small commits keep the write-ahead log short, large ones let it grow")
+    func logSize() throws {
+        let directory = try Directory()
+        let store = try StoredChain(path: directory.file(), genesis: SampleNetwork().genesis).store
+        func megabytes(after commits: Int, of pages: Int) throws -> Int {
+            for _ in 0..<commits {
+                try store.begin(durably: true)
+                try store.proceed {
+                    try $0.db.execute(
+                        sql: "INSERT OR REPLACE INTO meta VALUES ('ballast', randomblob(?))",
+                        arguments: [pages * 4_096])
+                }
+                try store.commit(durably: true)
+            }
+            return try Data(contentsOf: URL(fileURLWithPath: directory.file() + "-wal")).count >> 20
+        }
+        #expect(try megabytes(after: 100, of: 100) < 20)
+        #expect(try megabytes(after: 12, of: 1_000) > 30)
+        try store.close()
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import GRDBSQLite
 
 /// Transactions over several calls, for many blocks.
 ///
@@ -44,9 +45,22 @@ extension ChainStore {
     /// - Throws: ``StoreError``. The transaction is then to be rolled back.
     package func commit(durably: Bool = false) throws {
         try mapping {
-            try pool.writeWithoutTransaction { try $0.run(.commit) }
+            try pool.writeWithoutTransaction { db in
+                try db.run(.commit)
+                fitLog(of: db)
+            }
             if !durably { try setWaiting(true) }
         }
+    }
+
+    /// Sizes the write-ahead log by the pages that were written since the last call.
+    private func fitLog(of db: Database) {
+        var (written, unused): (Int32, Int32) = (0, 0)
+        sqlite3_db_status(db.sqliteConnection, SQLITE_DBSTATUS_CACHE_WRITE, &written, &unused, 1)
+        let bounds = ChainStore.logPages
+        let pages = min(
+            max(Int(written) * ChainStore.logCommits, bounds.lowerBound), bounds.upperBound)
+        sqlite3_wal_autocheckpoint(db.sqliteConnection, Int32(pages))
     }
 
     /// Undoes the open transaction, where there is one.

@@ -73,10 +73,11 @@ package struct ChainStore: Sendable {
         }
     }
 
-    /// A commit that finds this many pages in the write-ahead log, 128 MB, moves them into the
-    /// file. Pages of the state tree change in nearly every block, so a long log spares most of the
-    /// moves; a batch of blocks adds half as many at once.
-    static let logPages = 32_000
+    /// The write-ahead log is moved into the file when it holds about ``logCommits`` commits,
+    /// within 16 and 128 MB. Clients wait for each move, so it is short where blocks are small.
+    /// Large ones change most pages of the state tree each time: a long log spares them most moves.
+    static let logPages = 4_000...32_000
+    static let logCommits = 16
 
     static func configuration(readonly: Bool = false) -> Configuration {
         var configuration = Configuration()
@@ -92,7 +93,7 @@ package struct ChainStore: Sendable {
             try db.execute(sql: "PRAGMA temp_store = MEMORY")
             // Debian's SQLite overwrites what is deleted. All of this file is public.
             try db.execute(sql: "PRAGMA secure_delete = OFF")
-            try db.execute(sql: "PRAGMA wal_autocheckpoint = \(logPages)")
+            try db.execute(sql: "PRAGMA wal_autocheckpoint = \(logPages.upperBound)")
             try db.execute(sql: "PRAGMA journal_size_limit = 134217728")
         }
         return configuration
