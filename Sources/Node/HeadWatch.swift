@@ -24,9 +24,6 @@ final class HeadWatch: Sendable {
 
     private let state = Mutex(State())
 
-    /// How many wait now.
-    var waitingCount: Int { state.withLock { $0.waiting.count } }
-
     func moved(to height: Height) {
         let woken = state.withLock { state -> [AsyncStream<Void>.Continuation] in
             guard height > state.height else { return [] }

@@ -22,8 +22,6 @@ package struct OutgoingQueue {
     package init(_ limits: PeeringLimits) { self.limits = limits }
 
     package var isEmpty: Bool { votes.isEmpty && bulk.isEmpty && !owesHeartbeat }
-    package var voteCount: Int { votes.count }
-    package var bulkCount: Int { bulk.count }
 
     package mutating func put(_ message: Data, _ lane: Lane) -> Outcome {
         switch lane {

@@ -134,9 +134,7 @@ package struct ReplicaMachine {
     /// Executed blocks that are not final.
     package var openBlockCount: Int { executed.blocks.count }
 
-    /// Blocks were handed out and are not answered for.
-    package var isWriting: Bool { unwritten != nil }
-    /// Once they are written, more blocks are handed out at once: the end is known already.
+    /// Once the blocks that were handed out are written, more follow at once: the end is known.
     package var hasMoreToWrite: Bool { unwritten.map { !$0.reachesTarget } ?? false }
 
     /// The protocol's times have changed; between two calls.

@@ -49,7 +49,8 @@ extension BlockExecution {
                 latest = (
                     window.device,
                     try project(of: window.device, owner: owner, intake, known: &projects),
-                    try isAssigned(window.device, intake) ? assignments(of: window.device) : []
+                    try isAssigned(window.device, intake)
+                        ? state.assignments(of: window.device) : []
                 )
             }
             guard let device = latest else { continue }

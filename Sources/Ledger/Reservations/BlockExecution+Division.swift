@@ -2,40 +2,8 @@ import Foundation
 import Primitives
 import Wire
 
-/// A time in which a device's energy is a buyer's.
-struct Assignment {
-    let start: UInt64
-    let end: UInt64
-    let project: ProjectID
-    let reservation: LogIndex
-}
-
 /// Energy between a device's owner and who reserved it (L15, L16).
 extension BlockExecution {
-    /// The assignments of a device, ascending, as far as their reservations go.
-    func assignments(of device: DeviceID) throws -> [Assignment] {
-        var found: [Assignment] = []
-        var from: UInt64 = 0
-        while let leaf = try state.first(
-            atOrAfter: .assignment(device, start: from), upTo: .assignment(device, start: .max))
-        {
-            let value = try state.decode(ProtoAssignmentValue.self, leaf.value, leaf.key)
-            let start = leaf.key.word1
-            let project = ProjectID(value.project)
-            if let owner = try state.message(ProtoProjectValue.self, for: .project(project)),
-                owner.reservation > 0
-            {
-                let entry = LogIndex(owner.reservation - 1)
-                let end = min(value.end, try reservation(entry)?.terms.end ?? 0)
-                found.append(
-                    Assignment(start: start, end: end, project: project, reservation: entry))
-            }
-            guard start < .max else { break }
-            from = start + 1
-        }
-        return found
-    }
-
     /// Places one year's part of a window: cut where assignments begin and end, and at the second
     /// that completes a reservation's last D-REC.
     mutating func divide(

@@ -111,7 +111,7 @@ extension BlockExecution {
     mutating func makeRoom(
         on device: DeviceID, from start: UInt64, until end: UInt64
     ) throws {
-        for assignment in try assignments(of: device) {
+        for assignment in try state.assignments(of: device) {
             guard let other = try reservation(assignment.reservation) else { continue }
             let isApart = assignment.end <= start || end <= assignment.start
             // Readings that came in time may still wait for a reviewer, or to be minted.
@@ -215,18 +215,10 @@ extension BlockExecution {
         _ devices: DeviceRanges, from reservation: ProtoReservationValue
     ) throws {
         guard hasRules4 else { return }
-        for device in devices.devices where try assignment(of: device, to: reservation) != nil {
+        for device in devices.devices where try state.assignment(of: device, to: reservation) != nil
+        {
             throw Refusal(
                 .reservationInvalid, "add", "\(device) was released: it needs a new reservation.")
-        }
-    }
-
-    private func assignment(
-        of device: DeviceID, to reservation: ProtoReservationValue
-    ) throws -> ProtoAssignmentValue? {
-        let key = StateKey.assignment(device, start: reservation.terms.start)
-        return try state.message(ProtoAssignmentValue.self, for: key).flatMap {
-            reservation.projects.contains($0.project) ? $0 : nil
         }
     }
 
@@ -237,7 +229,9 @@ extension BlockExecution {
         _ device: DeviceID, from reservation: ProtoReservationValue
     ) throws -> Bool {
         let key = StateKey.assignment(device, start: reservation.terms.start)
-        guard var assignment = try assignment(of: device, to: reservation) else { return false }
+        guard var assignment = try state.assignment(of: device, to: reservation) else {
+            return false
+        }
         assignment.end = min(assignment.end, context.time.rawValue)
         if assignment.end > reservation.terms.start {
             set(assignment, for: key)

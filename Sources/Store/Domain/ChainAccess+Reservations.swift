@@ -97,21 +97,14 @@ extension ChainAccess {
 
     /// The reservations that a device is given to and that are not over, the earliest first.
     package func promises(of device: DeviceID, at time: Timestamp) throws -> [DevicePromise] {
-        try leaves(
-            from: .assignment(device, start: 0), upTo: .assignment(device, start: .max), limit: 100
-        ).compactMap { leaf in
-            let given = try decode(ProtoAssignmentValue.self, leaf.value, leaf.key)
-            let key = StateKey.project(ProjectID(given.project))
-            guard let project = try message(ProtoProjectValue.self, for: key),
-                project.reservation > 0
-            else { return nil }
-            let entry = LogIndex(project.reservation - 1)
-            guard let value = try message(ProtoReservationValue.self, for: .reservation(entry)),
+        try assignments(of: device).compactMap { given in
+            let key = StateKey.reservation(given.reservation)
+            guard let value = try message(ProtoReservationValue.self, for: key),
                 !value.isOver(at: time)
             else { return nil }
             return DevicePromise(
-                reservation: entry, buyer: AccountID(value.buyer), start: Timestamp(leaf.key.word1),
-                end: Timestamp(min(given.end, value.terms.end)))
+                reservation: given.reservation, buyer: AccountID(value.buyer),
+                start: Timestamp(given.start), end: Timestamp(given.end))
         }
     }
 
@@ -126,16 +119,15 @@ extension ChainAccess {
             return nil
         }
         var found: [ReservedDevice] = []
+        var promises = PromiseCheck(self, at: time)
         for device in value.devices.devices where last.map({ device > $0 }) ?? true {
             guard found.count < limit else { break }
             guard let record = try deviceRecord(device, at: time),
                 owner.map({ record.value.owner == $0.rawValue }) ?? true
             else { continue }
-            let assignment = try message(
-                ProtoAssignmentValue.self, for: .assignment(device, start: value.terms.start))
-            let isGiven = assignment.map { value.projects.contains($0.project) } ?? false
+            let isGiven = try assignment(of: device, to: value) != nil
             let (start, end) = (Timestamp(value.terms.start), Timestamp(value.terms.end))
-            let isTaken = try !isGiven && isPromised(device, from: start, until: end, at: time)
+            let isTaken = try !isGiven && promises.has(device, from: start, until: end)
             found.append(ReservedDevice(record, isGiven: isGiven, isPromised: isTaken))
         }
         return found

@@ -62,6 +62,7 @@ extension ChainAccess {
             runs = [run(from: 1, to: counters?.nextDevice ?? 1)]
         }
         var selection = DeviceSelection()
+        var promises = PromiseCheck(self, at: time)
         var yields: [CountryCode?: UInt64] = [:]
         var search = ListSearch(runs: runs, isDescending: false, steps: ListSteps(looks))
         let page = try search.page(
@@ -72,7 +73,7 @@ extension ChainAccess {
                 return nil
             }
             if let from = criteria.freeFrom, let until = criteria.freeUntil,
-                try isPromised(id, from: from, until: until, at: time)
+                try promises.has(id, from: from, until: until)
             {
                 selection.promised += 1
                 return nil
@@ -99,12 +100,6 @@ extension ChainAccess {
     private func yearlyYield(of country: CountryCode?, at time: Timestamp) throws -> UInt64 {
         let own = try country.flatMap { try yield(of: $0, at: time) }
         return try own?.kwhPerKwp ?? parameters(at: time)?.defaultYieldKwhPerKwp ?? 0
-    }
-
-    func isPromised(
-        _ device: DeviceID, from: Timestamp, until: Timestamp, at time: Timestamp
-    ) throws -> Bool {
-        try promises(of: device, at: time).contains { $0.start < until && $0.end > from }
     }
 
     // MARK: D-RECs
