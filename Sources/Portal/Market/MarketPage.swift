@@ -11,15 +11,15 @@ import Wire
 struct MarketPage: Sendable {
     static let place = "/my/market"
 
-    private let routes: PortalRoutes
-    private let visitor: Visitor
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     init(_ routes: PortalRoutes, _ visitor: Visitor) {
         self.routes = routes
         self.visitor = visitor
     }
 
-    private var isTrader: Bool { visitor.roles.contains(.trading) }
+    var isTrader: Bool { visitor.roles.contains(.trading) }
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
@@ -28,7 +28,9 @@ struct MarketPage: Sendable {
         let balance = try await routes.client.json("/v1/accounts/\(visitor.account)/balance")
         let offers = try await routes.client.all("/v1/offers", limit: 200)
         let own = offers.filter { $0.text("seller") == "\(visitor.account)" }
-        let others = offers.filter { $0.text("seller") != "\(visitor.account)" }
+        let others = offers.filter {
+            $0.text("seller") != "\(visitor.account)" && !MarketPage.isOver($0)
+        }
         let evidence = try await routes.client.all(
             "/v1/verifications?account=\(visitor.account)", limit: 20)
         return .page(
@@ -63,13 +65,14 @@ struct MarketPage: Sendable {
                 "\(decimal: offer.text("units")) × \(MarketPage.energy(offer))",
                 "\(decimal: offer.text("price")) EDM",
                 HTML(user: try await routes.client.name(of: offer.text("seller"))),
+                MarketPage.isOver(offer) ? "ran out" : HTML.date(MarketPage.end(of: offer)),
             ])
         }
         return HTML.table(
             "Newest first",
             [
                 .text("Certificates"), .text("Made in"), .text("Amount"), .number("Price each"),
-                .text("Seller"),
+                .text("Seller"), .text("Until"),
             ], rows)
     }
 
@@ -79,15 +82,21 @@ struct MarketPage: Sendable {
         return offer.text("unit") == "EAC" ? DRECRange(range)?.shortName ?? range : range
     }
 
+    static func end(of offer: CanonicalJSON) -> Timestamp {
+        Moment(argument: offer.text("until"))?.timestamp ?? Timestamp(0)
+    }
+
+    static func isOver(_ offer: CanonicalJSON) -> Bool { end(of: offer).rawValue < Entrance.now }
+
     /// `United States, 2026`
-    private func origin(of offer: CanonicalJSON) async throws -> String {
+    func origin(of offer: CanonicalJSON) async throws -> String {
         guard let series = DRECRange(offer.text("range"))?.series,
             let country = try await routes.origins.country(of: series.project)
         else { return "" }
         return "\(country.name), \(series.vintage)"
     }
 
-    private static func energy(_ offer: CanonicalJSON) -> String {
+    static func energy(_ offer: CanonicalJSON) -> String {
         offer.text("unit") == "EAC" ? "1 MWh" : "1 kWh"
     }
 
@@ -249,12 +258,12 @@ struct MarketPage: Sendable {
             """
     }
 
-    private func signed(_ action: ProtoTransactionBody.OneOf_Action) async throws -> FinalReceipt {
+    func signed(_ action: ProtoTransactionBody.OneOf_Action) async throws -> FinalReceipt {
         try await routes.jobs.signer(visitor.account, visitor.key).submit(action, channel: .web)
     }
 
     /// Does something once, and says on the page what came of it.
-    private func tried(
+    func tried(
         _ values: FormValues = FormValues(), _ body: () async throws -> HTML
     ) async throws -> PortalAnswer {
         do {
@@ -265,98 +274,6 @@ struct MarketPage: Sendable {
         } catch ClientFailure.refused(let reason) {
             return try await page(
                 values, notice: PortalPage.refusal(reason))
-        }
-    }
-
-    // MARK: One offer
-
-    func page(of id: String, _ values: FormValues) async throws -> PortalAnswer {
-        guard let entry = UInt64(decimal: id),
-            let bytes = try await routes.client.find("/v1/offers/\(entry)")
-        else {
-            return .page(
-                .problem("This offer is over", "<p>It was sold or withdrawn.</p>", .notFound))
-        }
-        let offer = try NodeClient.json(bytes, "offer")
-        let left = offer.number("units") ?? 0
-        let units = min(left, max(1, UInt64(decimal: values["units"]) ?? left))
-        let quote = try await routes.client.json("/v1/offers/\(entry)/quote?units=\(units)")
-        let isOwn = offer.text("seller") == "\(visitor.account)"
-        let seller = try await routes.client.name(of: offer.text("seller"))
-        return .page(
-            PortalPage(
-                title: "Offer \(entry)", heading: "Offer \(entry)",
-                body: """
-                    <section class="narrow"><p class="lead">\(grouped: left) × \
-                    \(MarketPage.energy(offer)) of solar energy by \(user: seller), made in \
-                    \(try await origin(of: offer)), for \(decimal: offer.text("price")) EDM
-                    each.</p>
-                    <p>\(HTML.link(
-                        "/offers/\(entry)", "From which plant it is, and who vouches for it"))</p>
-                    \(isOwn
-                        ? withdrawal(entry)
-                        : isTrader ? try await purchase(entry, units, left, quote) : .empty)\
-                    </section>
-
-                    """, place: MarketPage.place))
-    }
-
-    private func purchase(
-        _ entry: UInt64, _ units: UInt64, _ left: UInt64, _ quote: CanonicalJSON
-    ) async throws -> HTML {
-        let total = quote.text("total")
-        let has = try await routes.client.json("/v1/accounts/\(visitor.account)/balance")
-            .text("amount")
-        let isEnough = UInt64(millionth: has) ?? 0 >= UInt64(millionth: total) ?? .max
-        let deed: HTML =
-            isEnough
-            ? HTML.form(
-                "\(MarketPage.place)/\(entry)", "Buy \(grouped: units) now",
-                PortalRoutes.number + HTML.hidden("units", "\(units)")
-                    + HTML.hidden("total", total) + HTML.hidden("do", "buy"))
-            : """
-            <p class="notice bad">You have \(decimal: has) EDM: that is too little. Take fewer,
-            or ask the initiative for EDM.</p>
-
-            """
-        return """
-            \(HTML.form(
-                "\(MarketPage.place)/\(entry)", "Show the price", isQuestion: true,
-                HTML.fields([
-                    HTML.FormField(
-                        "units", "How many", .input("number"), value: "\(units)",
-                        hint: "There are \(grouped: left).")
-                ])))
-            <p class="lead">\(grouped: units) cost \(decimal: total) EDM, of which \
-            \(quote.text("buyerFee")) are a fee.</p>
-            \(deed)
-            """
-    }
-
-    private func withdrawal(_ entry: UInt64) -> HTML {
-        isTrader
-            ? HTML.button("End this offer", "\(MarketPage.place)/\(entry)", ["do": "withdraw"])
-            : .empty
-    }
-
-    func change(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
-        guard let entry = UInt64(decimal: id) else { return .redirect(MarketPage.place) }
-        return try await tried(values) {
-            guard values["do"] == "buy" else {
-                _ = try await signed(.withdrawOffer(.with { $0.offer = entry }))
-                return "The offer is over."
-            }
-            let receipt = try await signed(
-                .buy(
-                    .with {
-                        $0.offer = entry
-                        $0.units = UInt64(decimal: values["units"]) ?? 0
-                        // What was shown, and no more.
-                        $0.atMost = UInt64(millionth: values["total"]) ?? 0
-                    }))
-            let range = receipt.event("sold")?.text("range") ?? ""
-            let name = DRECRange(range)?.shortName ?? range
-            return "They are yours: \(HTML.link("/drecs/\(range)", HTML(name)))."
         }
     }
 }

@@ -1,0 +1,104 @@
+import Catalogue
+import Client
+import HTTPTypes
+import Ledger
+import Markup
+import Primitives
+import SwiftProtobuf
+import Wire
+
+/// One offer, for its seller and for buyers.
+extension MarketPage {
+    func page(of id: String, _ values: FormValues) async throws -> PortalAnswer {
+        guard let entry = UInt64(decimal: id),
+            let bytes = try await routes.client.find("/v1/offers/\(entry)")
+        else {
+            return .page(
+                .problem("This offer is over", "<p>It was sold or withdrawn.</p>", .notFound))
+        }
+        let offer = try NodeClient.json(bytes, "offer")
+        let left = offer.number("units") ?? 0
+        let units = min(left, max(1, UInt64(decimal: values["units"]) ?? left))
+        let quote = try await routes.client.json("/v1/offers/\(entry)/quote?units=\(units)")
+        let isOwn = offer.text("seller") == "\(visitor.account)"
+        let isOver = MarketPage.isOver(offer)
+        let seller = try await routes.client.name(of: offer.text("seller"))
+        return .page(
+            PortalPage(
+                title: "Offer \(entry)", heading: "Offer \(entry)",
+                body: """
+                    <section class="narrow"><p class="lead">\(grouped: left) × \
+                    \(MarketPage.energy(offer)) of solar energy by \(user: seller), made in \
+                    \(try await origin(of: offer)), for \(decimal: offer.text("price")) EDM
+                    each. The offer \(isOver ? "ran out" : "ends") on \
+                    \(HTML.date(MarketPage.end(of: offer))).</p>
+                    <p>\(HTML.link(
+                        "/offers/\(entry)", "From which plant it is, and who vouches for it"))</p>
+                    \(isOwn
+                        ? withdrawal(entry)
+                        : isTrader && !isOver
+                            ? try await purchase(entry, units, left, quote) : .empty)\
+                    </section>
+
+                    """, place: MarketPage.place))
+    }
+
+    private func purchase(
+        _ entry: UInt64, _ units: UInt64, _ left: UInt64, _ quote: CanonicalJSON
+    ) async throws -> HTML {
+        let total = quote.text("total")
+        let has = try await routes.client.json("/v1/accounts/\(visitor.account)/balance")
+            .text("amount")
+        let isEnough = UInt64(millionth: has) ?? 0 >= UInt64(millionth: total) ?? .max
+        let deed: HTML =
+            isEnough
+            ? HTML.form(
+                "\(MarketPage.place)/\(entry)", "Buy \(grouped: units) now",
+                PortalRoutes.number + HTML.hidden("units", "\(units)")
+                    + HTML.hidden("total", total) + HTML.hidden("do", "buy"))
+            : """
+            <p class="notice bad">You have \(decimal: has) EDM: that is too little. Take fewer,
+            or ask the initiative for EDM.</p>
+
+            """
+        return """
+            \(HTML.form(
+                "\(MarketPage.place)/\(entry)", "Show the price", isQuestion: true,
+                HTML.fields([
+                    HTML.FormField(
+                        "units", "How many", .input("number"), value: "\(units)",
+                        hint: "There are \(grouped: left).")
+                ])))
+            <p class="lead">\(grouped: units) cost \(decimal: total) EDM, of which \
+            \(quote.text("buyerFee")) are a fee.</p>
+            \(deed)
+            """
+    }
+
+    private func withdrawal(_ entry: UInt64) -> HTML {
+        isTrader
+            ? HTML.button("End this offer", "\(MarketPage.place)/\(entry)", ["do": "withdraw"])
+            : .empty
+    }
+
+    func change(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
+        guard let entry = UInt64(decimal: id) else { return .redirect(MarketPage.place) }
+        return try await tried(values) {
+            guard values["do"] == "buy" else {
+                _ = try await signed(.withdrawOffer(.with { $0.offer = entry }))
+                return "The offer is over."
+            }
+            let receipt = try await signed(
+                .buy(
+                    .with {
+                        $0.offer = entry
+                        $0.units = UInt64(decimal: values["units"]) ?? 0
+                        // What was shown, and no more.
+                        $0.atMost = UInt64(millionth: values["total"]) ?? 0
+                    }))
+            let range = receipt.event("sold")?.text("range") ?? ""
+            let name = DRECRange(range)?.shortName ?? range
+            return "They are yours: \(HTML.link("/drecs/\(range)", HTML(name)))."
+        }
+    }
+}
