@@ -24,8 +24,8 @@ extension ProofFile {
 }
 
 extension ProtoTransactionBody {
-    /// The first version of the format that knows all of it.
-    package var proofVersion: ProofFile.Version {
+    /// The first version of the format that knows all of it; nil for what is in no proof.
+    package var proofVersion: ProofFile.Version? {
         switch action {
         case .setParameters(let action):
             action.parameters.expectationSigmasPpm > 0

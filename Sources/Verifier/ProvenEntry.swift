@@ -27,7 +27,7 @@ struct ProvenEntry {
                 throw ProofFailure(.log, "entry #\(part.index) does not ascend")
             }
             let entry = try ProvenEntry(part, under: head)
-            guard entry.version <= file.version else {
+            guard let version = entry.version, version <= file.version else {
                 throw ProofFailure(
                     .log, "entry #\(part.index) has what this format does not know")
             }
@@ -37,7 +37,7 @@ struct ProvenEntry {
             entries.append(entry)
         }
         // One file for one proof: the oldest programs that can know it shall.
-        guard entries.map(\.version).max() ?? .first == file.version else {
+        guard entries.compactMap(\.version).max() ?? .first == file.version else {
             throw ProofFailure(.log, "an older version of the format can say all of this")
         }
         return entries
@@ -86,7 +86,7 @@ struct ProvenEntry {
         }
     }
 
-    var version: ProofFile.Version { max(body.proofVersion, receipt.proofVersion) }
+    var version: ProofFile.Version? { body.proofVersion.map { max($0, receipt.proofVersion) } }
 
     /// The one event of a kind, nil where there is none or more.
     func only<Event>(_ event: (ProtoEvent.OneOf_Event) -> Event?) -> Event? {

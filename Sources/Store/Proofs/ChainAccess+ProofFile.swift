@@ -74,7 +74,9 @@ extension ChainAccess {
             return part
         }
         file.version =
-            draft.entries.values.map { max($0.body.proofVersion, $0.receipt.proofVersion) }.max()
+            draft.entries.values.map {
+                max($0.body.proofVersion ?? .first, $0.receipt.proofVersion)
+            }.max()
             ?? .first
         file.reads = try proofReads(draft)
         file.state = try proofLeaves(draft.leaves, trees, under: head)
