@@ -83,6 +83,9 @@ class VerifiedFileTests(ProofNetwork):
             return str(self.json("market", "sell", what, "--price", "85", "--until", until, *self.school)["entry"])
 
         offer = sell(eacs + "1..3")
+        later = str(datetime.date.today() + datetime.timedelta(120))
+        self.drec("market", "extend", offer, "--until", until, *self.school, code=1, says=f"After {until}")
+        self.drec("market", "extend", offer, "--until", later, *self.school, says=f"ends {later}")
         self.holds("1", "1..4001")
         self.drec("market", "buy", offer, "--units", "2", "--at-most", "174", *self.buyer)
         self.holds("1", "1..4001")

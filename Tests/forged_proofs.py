@@ -771,6 +771,8 @@ NAMED = [
         reads_count=Raw(b"\x48\x01")))),
     ("log", "an action of tomorrow", edit(of_drecs, lambda model: body(model, 5).update(
         trade=Raw(b"\x82\x06\x00")))),
+    ("log", "an action that is in no proof", edit(of_drecs, lambda model: body(model, 5).update(
+        trade=Raw(framed(114, b""))))),
     ("log", "a field in a group", edit(of_drecs, lambda model: body(model, 5).update(
         not_after=Raw(b"\x2b\x2c")))),
     ("log", "two actions", edit(of_drecs, lambda model: body(model, 5).update(

@@ -64,6 +64,11 @@ class PortalMarketTests(PortalNetwork):
         page = client.ask("GET", "/my/market")[2]
         self.assertIn("United States, 2023", page)
         place = re.search(r"/my/market/\d+", page).group(0)
+        extend = {"do": "extend", "offer": place.rsplit("/", 1)[1], "until": "soon"}
+        self.assertEqual(seller.ask("POST", place, extend)[0], 422)
+        extend["until"] = str(datetime.date.today() + datetime.timedelta(120))
+        self.assertIn("The offer now ends on", seller.ask("POST", place, extend)[2])
+        self.assertIn(extend["until"], client.ask("GET", place)[2])
         page = client.ask("GET", place)[2]
         self.assertIn("cost 173.4 EDM", page)
         self.assertIn("Your verified readings", seller.ask("GET", "/my/market")[2])

@@ -26,7 +26,7 @@ MESSAGES = {
         95: ("change_reservation", "ChangeReservation"), 96: ("request_certificates", "RequestCertificates"),
         97: ("anchor_certificates", "AnchorCertificates"), 98: ("anchor_retirement", "AnchorRetirement"),
         110: ("offer", "Offer"), 111: ("withdraw_offer", "WithdrawOffer"), 112: ("buy", "Buy"),
-        113: ("transfer_units", "TransferUnits"),
+        113: ("transfer_units", "TransferUnits"), 114: ("extend_offer", "ExtendOffer"),
     },
     "Receipt": {
         1: ("log_index", "u64"), 2: ("height", "u64"), 3: ("time", "u64"), 4: ("events", ["Event"]),
@@ -234,6 +234,9 @@ MESSAGES = {
     },
     "TransferUnits": {
         1: ("to", "u64"), 2: ("micro", "u64"),
+    },
+    "ExtendOffer": {
+        1: ("offer", "u64"), 2: ("until", "u64"),
     },
     "Event": {
         1: ("account_registered", "AccountRegistered"), 2: ("account_status_changed", "AccountStatusChanged"),

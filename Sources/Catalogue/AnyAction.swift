@@ -55,6 +55,7 @@ extension AnyAction {
         case .withdrawOffer(let action): MarketActions.withdraw.of(action)
         case .buy(let action): MarketActions.buy.of(action)
         case .transferUnits(let action): MarketActions.transfer.of(action)
+        case .extendOffer(let action): MarketActions.extend.of(action)
         }
     }
 }

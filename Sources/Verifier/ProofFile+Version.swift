@@ -43,6 +43,7 @@ extension ProtoTransactionBody {
             .requestCertificates, .anchorCertificates, .anchorRetirement, .offer, .withdrawOffer,
             .buy, .transferUnits:
             .fourth
+        case .extendOffer: nil
         }
     }
 }

@@ -75,6 +75,13 @@ package enum MarketActions {
         Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
     }
 
+    package static let extend = Action(
+        AnyAction.extendOffer, "Extend an offer", past: "extended an offer"
+    ) {
+        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
+        Field("until", "Until", .time, at: \.until, help: "Its new end, within a year from now.")
+    }
+
     package static let buy = Action(AnyAction.buy, "Buy", past: "bought certificates") {
         Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
         Field("units", "Units", .number, at: \.units, help: "How many.")

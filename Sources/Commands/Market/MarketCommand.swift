@@ -13,7 +13,7 @@ struct MarketCommand: AsyncParsableCommand {
             account, EDM; buyer and seller pay a fee of 2 % each unless the initiative has set \
             another one.
             """,
-        subcommands: [List.self, Sell.self, Withdraw.self, Buy.self])
+        subcommands: [List.self, Sell.self, Extend.self, Withdraw.self, Buy.self])
 
     struct List: ListVerb {
         typealias Item = OfferRecord
@@ -42,6 +42,21 @@ struct MarketCommand: AsyncParsableCommand {
 
         func sentence(_ action: ProtoOffer, _ receipt: FinalReceipt) -> String {
             "offer \(receipt.index.rawValue): \(DRECRange(action.range)?.description ?? "")"
+        }
+    }
+
+    struct Extend: ActionVerb {
+        static let action = MarketActions.extend
+        static let configuration = CommandConfiguration(
+            abstract: "Give an offer of yours more time, also one that ran out.",
+            discussion: """
+                Example: drec market extend 123 --until 2027-03-31 --key developer.key --account A2
+                """)
+        @OptionGroup var signing: SigningOptions
+        @OptionGroup var given: DescribedOptions<Self>
+
+        func sentence(_ action: ProtoExtendOffer, _ receipt: FinalReceipt) -> String {
+            "offer #\(action.offer) ends \(Timestamp(action.until))"
         }
     }
 

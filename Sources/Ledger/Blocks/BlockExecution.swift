@@ -164,6 +164,7 @@ package struct BlockExecution {
         case .withdrawOffer(let action): try withdrawOffer(action, of: account)
         case .buy(let action): try buy(action, by: account)
         case .transferUnits(let action): try transferUnits(action, of: account)
+        case .extendOffer(let action): try extendOffer(action, of: account)
         default: throw Refusal(.actionMissing, "action")
         }
     }

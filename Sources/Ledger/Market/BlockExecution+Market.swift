@@ -44,6 +44,23 @@ extension BlockExecution {
         try end(entry)
     }
 
+    /// The price stays: proofs hold a sale against the entry that made the offer.
+    mutating func extendOffer(_ action: ProtoExtendOffer, of id: AccountID) throws {
+        try authorise(.trading, for: id)
+        let entry = LogIndex(action.offer)
+        var value = try requireOffer(entry)
+        guard value.seller == id.rawValue else { throw Refusal(.offerUnknown, "offer") }
+        let earliest = max(value.terms.until, context.time.rawValue)
+        let latest = context.time.rawValue + LedgerLimits.offerSeconds
+        guard earliest < action.until, action.until <= latest else {
+            throw Refusal(
+                .priceInvalid, "until",
+                "After \(Timestamp(earliest)), and \(Timestamp(latest)) at the latest.")
+        }
+        value.terms.until = action.until
+        set(value, for: .offer(entry))
+    }
+
     /// What is left of an offer is its seller's to use again, with evidence or without.
     mutating func end(_ entry: LogIndex) throws {
         let value = try requireOffer(entry)

@@ -48,6 +48,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case withdrawOffer = 111
     case buy = 112
     case transferUnits = 113
+    case extendOffer = 114
 
     package init(_ action: ProtoTransactionBody.OneOf_Action) {
         self =
@@ -98,6 +99,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .withdrawOffer: .withdrawOffer
             case .buy: .buy
             case .transferUnits: .transferUnits
+            case .extendOffer: .extendOffer
             }
     }
 
@@ -117,6 +119,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             .requestCertificates, .anchorCertificates, .anchorRetirement, .offer, .withdrawOffer,
             .buy, .transferUnits:
             3
+        case .extendOffer: 5
         }
     }
 }

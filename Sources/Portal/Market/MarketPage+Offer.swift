@@ -9,7 +9,9 @@ import Wire
 
 /// One offer, for its seller and for buyers.
 extension MarketPage {
-    func page(of id: String, _ values: FormValues) async throws -> PortalAnswer {
+    func page(of id: String, _ values: FormValues, problems: [String: String] = [:]) async throws
+        -> PortalAnswer
+    {
         guard let entry = UInt64(decimal: id),
             let bytes = try await routes.client.find("/v1/offers/\(entry)")
         else {
@@ -35,12 +37,13 @@ extension MarketPage {
                     <p>\(HTML.link(
                         "/offers/\(entry)", "From which plant it is, and who vouches for it"))</p>
                     \(isOwn
-                        ? withdrawal(entry)
+                        ? sellersForms(entry, values, problems)
                         : isTrader && !isOver
                             ? try await purchase(entry, units, left, quote) : .empty)\
                     </section>
 
-                    """, place: MarketPage.place))
+                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
+                place: MarketPage.place))
     }
 
     private func purchase(
@@ -75,14 +78,29 @@ extension MarketPage {
             """
     }
 
-    private func withdrawal(_ entry: UInt64) -> HTML {
-        isTrader
-            ? HTML.button("End this offer", "\(MarketPage.place)/\(entry)", ["do": "withdraw"])
-            : .empty
+    private func sellersForms(
+        _ entry: UInt64, _ values: FormValues, _ problems: [String: String]
+    ) -> HTML {
+        guard isTrader else { return .empty }
+        let place = "\(MarketPage.place)/\(entry)"
+        let fields = values.filling(Array(MarketActions.extend.formFields.dropFirst()), problems)
+        let hidden = HTML.hidden("do", "extend") + HTML.hidden("offer", "\(entry)")
+        return HTML.form(place, "Extend it", PortalRoutes.number + hidden + HTML.fields(fields))
+            + HTML.button("End this offer", place, ["do": "withdraw"])
+    }
+
+    private func extend(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
+        let (action, problems) = try await MarketActions.extend.read(values, routes.client)
+        guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
+        return try await tried(values) {
+            _ = try await signed(.extendOffer(action))
+            return "The offer now ends on \(HTML.date(Timestamp(action.until)))."
+        }
     }
 
     func change(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id) else { return .redirect(MarketPage.place) }
+        if values["do"] == "extend" { return try await extend(id, values) }
         return try await tried(values) {
             guard values["do"] == "buy" else {
                 _ = try await signed(.withdrawOffer(.with { $0.offer = entry }))

@@ -36,7 +36,7 @@ extension RecordedHistory {
         try apply(
             .issue(.with { $0.verification = evidence }), as: Self.buyer, by: "buyer", reads: reads)
         try certify(project)
-        try sell(project)
+        let offer = try sell(project)
         try apply(
             .revokeAttestation(
                 .with {
@@ -44,6 +44,14 @@ extension RecordedHistory {
                     $0.verifications = [evidence]
                     $0.reason = .clerical
                 }), as: Self.auditor, by: "second auditor")
+        parameters.rules = 5
+        try apply(
+            .setParameters(.with { $0.parameters = parameters }), as: Self.initiative,
+            by: "initiative")
+        let until = now + 60 * 86_400
+        try apply(
+            .extendOffer(.with { ($0.offer, $0.until) = (offer, until) }), as: Self.developer,
+            by: Self.owner)
     }
 
     private mutating func listPeople() throws {
@@ -133,7 +141,7 @@ extension RecordedHistory {
                 }), as: Self.registrar, by: "registrar")
     }
 
-    private mutating func sell(_ project: UInt64) throws {
+    private mutating func sell(_ project: UInt64) throws -> UInt64 {
         let until = now + 30 * 86_400
         func offer(_ first: UInt64, _ last: UInt64) -> Action {
             .offer(
@@ -150,5 +158,6 @@ extension RecordedHistory {
         try apply(
             .buy(.with { ($0.offer, $0.units, $0.atMost) = (open, 10, 1_000_000) }),
             as: Self.buyer, by: "buyer")
+        return open
     }
 }

@@ -1,0 +1,57 @@
+import Ledger
+import Primitives
+import SampleNetworks
+import SwiftProtobuf
+import Testing
+import Wire
+
+/// L28, by an offer that ends on 2023-12-31.
+struct OfferExtensionTests {
+    private var ledger: LedgerHarness
+    private let offer: AppliedTransaction
+
+    init() throws {
+        var ledger = try School.network()
+        let may = School.month(5, 12_000_000)
+        let evidence = try ledger.attested(may)
+        try ledger.issue(evidence, may)
+        offer = try ledger.apply(School.offer(School.eacs(1, 2), price: 1), as: 3, by: "developer")
+        self.ledger = ledger
+    }
+
+    private func extend(until day: String) -> Action {
+        .extendOffer(.with { ($0.offer, $0.until) = (offer.index.rawValue, time(day).rawValue) })
+    }
+
+    @Test("An offer that ran out is bought from again, until its new end")
+    mutating func ranOut() throws {
+        let buy = School.buy(offer, 1)
+        try ledger.seal(at: time("2024-01-10"))
+        expectRefused(.offerOver) { try ledger.apply(buy, as: Inhabited.buyer, by: "buyer") }
+        expectRefused(.priceInvalid) {
+            try ledger.apply(extend(until: "2024-01-05"), as: 3, by: "developer")
+        }
+        try ledger.apply(extend(until: "2024-02-01"), as: 3, by: "developer")
+        try ledger.apply(buy, as: Inhabited.buyer, by: "buyer")
+        try ledger.seal(at: time("2024-02-02"))
+        expectRefused(.offerOver) { try ledger.apply(buy, as: Inhabited.buyer, by: "buyer") }
+    }
+
+    @Test(
+        "The new end is later, and within a year",
+        arguments: ["2023-12-30", "2023-12-31", "2025-01-01"])
+    mutating func bounds(day: String) {
+        expectRefused(.priceInvalid) {
+            try ledger.apply(extend(until: day), as: 3, by: "developer")
+        }
+    }
+
+    @Test("Only its seller extends an offer, and none that was withdrawn")
+    mutating func seller() throws {
+        let action = extend(until: "2024-02-01")
+        expectRefused(.offerUnknown) { try ledger.apply(action, as: Inhabited.buyer, by: "buyer") }
+        let withdrawal = Action.withdrawOffer(.with { $0.offer = offer.index.rawValue })
+        try ledger.apply(withdrawal, as: 3, by: "developer")
+        expectRefused(.offerUnknown) { try ledger.apply(action, as: 3, by: "developer") }
+    }
+}
