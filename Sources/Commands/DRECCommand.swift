@@ -5,7 +5,13 @@ public enum Program {
     /// Reads the command line and runs the verb that it names.
     public static func main() async {
         FirstProcess.hearSignals()
-        await DRECCommand.main()
+        do {
+            var command = try await DRECCommand.asyncParseAsRoot()
+            guard var verb = command as? any AsyncParsableCommand else { return try command.run() }
+            try await Output.run { try await verb.run() }
+        } catch {
+            DRECCommand.exit(withError: error)
+        }
     }
 }
 

@@ -26,10 +26,8 @@ extension AccountCommand {
         @Option(help: "admin,devices,metering,trading,attesting or all.") var roles: String
 
         func run() async throws {
-            try await Output.run {
-                let roles = try KeyRoles(naming: roles, "--roles")
-                try await AccountCommand.delegate(to: delegate, roles, signing)
-            }
+            let roles = try KeyRoles(naming: roles, "--roles")
+            try await AccountCommand.delegate(to: delegate, roles, signing)
         }
     }
 
@@ -43,7 +41,7 @@ extension AccountCommand {
         @Argument(help: "The account that may act no more.") var delegate: AccountID
 
         func run() async throws {
-            try await Output.run { try await AccountCommand.delegate(to: delegate, [], signing) }
+            try await AccountCommand.delegate(to: delegate, [], signing)
         }
     }
 
@@ -55,12 +53,10 @@ extension AccountCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            try await Output.run {
-                try await Listing.show("/v1/accounts/\(id)/delegations", options) { item in
-                    let end = item.text("validUntilEntry")
-                    return "\(item.text("delegate"))  \(item.text("roles"))"
-                        + (end.isEmpty ? "" : "  ended before entry #\(end)")
-                }
+            try await Listing.show("/v1/accounts/\(id)/delegations", options) { item in
+                let end = item.text("validUntilEntry")
+                return "\(item.text("delegate"))  \(item.text("roles"))"
+                    + (end.isEmpty ? "" : "  ended before entry #\(end)")
             }
         }
     }

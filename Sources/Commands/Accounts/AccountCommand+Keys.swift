@@ -20,19 +20,17 @@ extension AccountCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            try await Output.run {
-                let account = try await node.client.json("/v1/accounts/\(id)")
-                var keys: [CanonicalJSON] = []
-                for key in account["keys"]?.array ?? [] {
-                    keys.append(try await node.client.json("/v1/keys/\(key.plainText)"))
-                }
-                if node.json {
-                    let list: CanonicalJSON = ["items": .array(keys)]
-                    return Output.json(list)
-                }
-                for key in keys {
-                    Output.line("\(key.text("publicKey"))  \(key.text("roles"))")
-                }
+            let account = try await node.client.json("/v1/accounts/\(id)")
+            var keys: [CanonicalJSON] = []
+            for key in account["keys"]?.array ?? [] {
+                keys.append(try await node.client.json("/v1/keys/\(key.plainText)"))
+            }
+            if node.json {
+                let list: CanonicalJSON = ["items": .array(keys)]
+                return Output.json(list)
+            }
+            for key in keys {
+                Output.line("\(key.text("publicKey"))  \(key.text("roles"))")
             }
         }
     }
@@ -54,16 +52,14 @@ extension AccountCommand {
         var remove: [PublicKeyArgument] = []
 
         func run() async throws {
-            try await Output.run {
-                let roles = try KeyRoles(naming: roles, "--roles")
-                var action = ProtoChangeKeys()
-                action.remove = try remove.map { Data(try $0.key("--remove").bytes) }
-                _ = (try signing.account(), try signing.signingKey())
-                let keys = try files.map { try KeyFile.loadOrCreate($0, option: "FILE") }
-                action.add = keys.map { ProtoKeyGrant($0.publicKey, roles) }
-                let receipt = try await signing.submit(.changeKeys(action), extraKeys: keys)
-                signing.report(receipt, "\(files.count) added, \(remove.count) removed")
-            }
+            let roles = try KeyRoles(naming: roles, "--roles")
+            var action = ProtoChangeKeys()
+            action.remove = try remove.map { Data(try $0.key("--remove").bytes) }
+            _ = (try signing.account(), try signing.signingKey())
+            let keys = try files.map { try KeyFile.loadOrCreate($0, option: "FILE") }
+            action.add = keys.map { ProtoKeyGrant($0.publicKey, roles) }
+            let receipt = try await signing.submit(.changeKeys(action), extraKeys: keys)
+            signing.report(receipt, "\(files.count) added, \(remove.count) removed")
         }
     }
 
@@ -80,12 +76,10 @@ extension AccountCommand {
         var keys: [PublicKeyArgument]
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoChangeKeys()
-                action.remove = try keys.map { Data(try $0.key("KEY").bytes) }
-                let receipt = try await signing.submit(.changeKeys(action))
-                signing.report(receipt, "\(keys.count) removed")
-            }
+            var action = ProtoChangeKeys()
+            action.remove = try keys.map { Data(try $0.key("KEY").bytes) }
+            let receipt = try await signing.submit(.changeKeys(action))
+            signing.report(receipt, "\(keys.count) removed")
         }
     }
 
@@ -106,19 +100,17 @@ extension AccountCommand {
         var nextTakeoverKey: PublicKeyArgument?
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoTakeOver()
-                if let nextTakeoverKey {
-                    action.takeoverKey =
-                        Data(try nextTakeoverKey.key("--next-takeover-key").bytes)
-                }
-                let id = try signing.account()
-                _ = try signing.signingKey()
-                let key = try KeyFile.loadOrCreate(newKey, option: "--new-key")
-                action.keys = [ProtoKeyGrant(key.publicKey, .all)]
-                let receipt = try await signing.submit(.takeOver(action), extraKeys: [key])
-                signing.report(receipt, "\(id) has one key, \(key.publicKey), and no delegate")
+            var action = ProtoTakeOver()
+            if let nextTakeoverKey {
+                action.takeoverKey =
+                    Data(try nextTakeoverKey.key("--next-takeover-key").bytes)
             }
+            let id = try signing.account()
+            _ = try signing.signingKey()
+            let key = try KeyFile.loadOrCreate(newKey, option: "--new-key")
+            action.keys = [ProtoKeyGrant(key.publicKey, .all)]
+            let receipt = try await signing.submit(.takeOver(action), extraKeys: [key])
+            signing.report(receipt, "\(id) has one key, \(key.publicKey), and no delegate")
         }
     }
 }

@@ -29,11 +29,9 @@ extension AccountCommand {
         var save: String?
 
         func run() async throws {
-            try await Output.run {
-                try await ProfileVerbs.commit(
-                    try Profile(arguments: fields, "FIELDS"), of: .account(try signing.account()),
-                    keeping: save, signing)
-            }
+            try await ProfileVerbs.commit(
+                try Profile(arguments: fields, "FIELDS"), of: .account(try signing.account()),
+                keeping: save, signing)
         }
     }
 
@@ -46,7 +44,7 @@ extension AccountCommand {
         @Argument(help: "A file that --save wrote.") var file: String
 
         func run() async throws {
-            try await Output.run { try await ProfileVerbs.upload(file: file, member) }
+            try await ProfileVerbs.upload(file: file, member)
         }
     }
 
@@ -63,7 +61,7 @@ extension AccountCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            try await Output.run { try await ProfileVerbs.show(.account(id), signing) }
+            try await ProfileVerbs.show(.account(id), signing)
         }
     }
 
@@ -81,9 +79,7 @@ extension AccountCommand {
         var root: Digest?
 
         func run() async throws {
-            try await Output.run {
-                try await ProfileVerbs.erase(.account(try signing.account()), root: root, signing)
-            }
+            try await ProfileVerbs.erase(.account(try signing.account()), root: root, signing)
         }
     }
 
@@ -96,10 +92,8 @@ extension AccountCommand {
         @OptionGroup var signing: SigningOptions
 
         func run() async throws {
-            try await Output.run {
-                try await ProfileVerbs.commit(
-                    nil, of: .account(try signing.account()), keeping: nil, signing)
-            }
+            try await ProfileVerbs.commit(
+                nil, of: .account(try signing.account()), keeping: nil, signing)
         }
     }
 }

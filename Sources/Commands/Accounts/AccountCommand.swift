@@ -41,34 +41,31 @@ struct AccountCommand: AsyncParsableCommand {
         var profile: [String] = []
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoRegisterAccount()
-                action.kind = try Choice.named(kind, "--kind", leavingOut: ["initiative"])
-                action.legalName = name
-                action.country = country
-                if let delegate {
-                    action.delegate = delegate.rawValue
-                    action.delegateRoles =
-                        try KeyRoles(naming: delegateRoles, "--delegate-roles").rawValue
+            var action = ProtoRegisterAccount()
+            action.kind = try Choice.named(kind, "--kind", leavingOut: ["initiative"])
+            action.legalName = name
+            action.country = country
+            if let delegate {
+                action.delegate = delegate.rawValue
+                action.delegateRoles =
+                    try KeyRoles(naming: delegateRoles, "--delegate-roles").rawValue
+            }
+            if let takeoverKey {
+                action.takeoverKey = Data(try takeoverKey.key("--takeover-key").bytes)
+            }
+            let document = try Profile(arguments: profile, "--profile")
+            if let document { action.profileRoot = Data(document.root.bytes) }
+            // Made last: wrong usage leaves no file behind.
+            let signer = try signing.signer()
+            try await KeptProfiles.deliverEarlier(signer)
+            let key = try KeyFile.loadOrCreate(newKey, option: "--new-key")
+            action.keys = [ProtoKeyGrant(key.publicKey, .all)]
+            try await KeptProfiles.keeping([document].compactMap { $0 }, signer) { kept in
+                let receipt = try await signing.submit(.registerAccount(action), extraKeys: [key])
+                if let document {
+                    try await signer.client.upload([document], kept?.path)
                 }
-                if let takeoverKey {
-                    action.takeoverKey = Data(try takeoverKey.key("--takeover-key").bytes)
-                }
-                let document = try Profile(arguments: profile, "--profile")
-                if let document { action.profileRoot = Data(document.root.bytes) }
-                // Made last: wrong usage leaves no file behind.
-                let signer = try signing.signer()
-                try await KeptProfiles.deliverEarlier(signer)
-                let key = try KeyFile.loadOrCreate(newKey, option: "--new-key")
-                action.keys = [ProtoKeyGrant(key.publicKey, .all)]
-                try await KeptProfiles.keeping([document].compactMap { $0 }, signer) { kept in
-                    let receipt = try await signing.submit(
-                        .registerAccount(action), extraKeys: [key])
-                    if let document {
-                        try await signer.client.upload([document], kept?.path)
-                    }
-                    tell(receipt)
-                }
+                tell(receipt)
             }
         }
 
@@ -89,16 +86,14 @@ struct AccountCommand: AsyncParsableCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            try await Output.run {
-                try await ShowCommand.show("\(id)", node)
-                guard !node.json else { return }
-                let balance = try await Holdings(of: id, node.client).balance
-                let sum = balance.reduce(0) { $0 + $1.kilowattHours }
-                let years = balance.map { "\($0.kilowattHours) of \($0.vintage)" }
-                Output.line(
-                    "holds \(sum) kWh" + (years.isEmpty ? "" : ": \(years.joined(separator: ", "))")
-                )
-            }
+            try await ShowCommand.show("\(id)", node)
+            guard !node.json else { return }
+            let balance = try await Holdings(of: id, node.client).balance
+            let sum = balance.reduce(0) { $0 + $1.kilowattHours }
+            let years = balance.map { "\($0.kilowattHours) of \($0.vintage)" }
+            Output.line(
+                "holds \(sum) kWh" + (years.isEmpty ? "" : ": \(years.joined(separator: ", "))")
+            )
         }
     }
 

@@ -15,9 +15,7 @@ struct KeyCommand: AsyncParsableCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                KeyCommand.show(try KeyFile.create(at: file), json: json)
-            }
+            KeyCommand.show(try KeyFile.create(at: file), json: json)
         }
     }
 
@@ -29,7 +27,7 @@ struct KeyCommand: AsyncParsableCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run { KeyCommand.show(try KeyFile.load(file), json: json) }
+            KeyCommand.show(try KeyFile.load(file), json: json)
         }
     }
 

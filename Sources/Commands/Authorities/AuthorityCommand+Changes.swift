@@ -31,37 +31,34 @@ extension AuthorityCommand {
         var effective: Moment?
 
         func run() async throws {
-            try await Output.run {
-                guard !(add + remove + replace + rotate).isEmpty else {
-                    throw ValidationError(
-                        "name what changes: --add, --remove, --replace or --rotate")
-                }
-                let pairs = try replace.map { text -> (String, String) in
-                    let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-                    guard parts.count == 2 else {
-                        throw ValidationError("--replace: \(text) is not OLD=NEW")
-                    }
-                    return (parts[0], parts[1])
-                }
-                let shown = try await ShownSeats(signing.client)
-                var action = ProtoProposeAuthorityChange()
-                action.effective = effective?.timestamp.rawValue ?? 0
-                for name in remove { action.changes.append(.with { $0.seat = name }) }
-                for (old, new) in pairs + rotate.map({ (Self.bare($0), $0) }) {
-                    let seat = try shown.seat(new)
-                    action.changes.append(
-                        .with {
-                            $0.seat = old
-                            $0.to = seat
-                        })
-                }
-                for name in add {
-                    let seat = try shown.seat(name)
-                    action.changes.append(.with { $0.to = seat })
-                }
-                let receipt = try await signing.submit(.proposeAuthorityChange(action))
-                AuthorityCommand.report(receipt, signing)
+            guard !(add + remove + replace + rotate).isEmpty else {
+                throw ValidationError("name what changes: --add, --remove, --replace or --rotate")
             }
+            let pairs = try replace.map { text -> (String, String) in
+                let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+                guard parts.count == 2 else {
+                    throw ValidationError("--replace: \(text) is not OLD=NEW")
+                }
+                return (parts[0], parts[1])
+            }
+            let shown = try await ShownSeats(signing.client)
+            var action = ProtoProposeAuthorityChange()
+            action.effective = effective?.timestamp.rawValue ?? 0
+            for name in remove { action.changes.append(.with { $0.seat = name }) }
+            for (old, new) in pairs + rotate.map({ (Self.bare($0), $0) }) {
+                let seat = try shown.seat(new)
+                action.changes.append(
+                    .with {
+                        $0.seat = old
+                        $0.to = seat
+                    })
+            }
+            for name in add {
+                let seat = try shown.seat(name)
+                action.changes.append(.with { $0.to = seat })
+            }
+            let receipt = try await signing.submit(.proposeAuthorityChange(action))
+            AuthorityCommand.report(receipt, signing)
         }
 
         /// A name without the account before it.
@@ -81,22 +78,20 @@ extension AuthorityCommand {
         @Argument(help: "The change, as authority list shows it.") var change: LogIndex
 
         func run() async throws {
-            try await Output.run {
-                let client = signing.client
-                let found = try await client.json("/v1/authority-changes/\(change.rawValue)")
-                guard AuthorityCommand.isOpen(found) else {
-                    throw ClientFailure.refused(
-                        "the change \(change) is \(found.text("status")): it waits for nobody")
-                }
-                let shown = try await ShownSeats(client)
-                for seat in (found["changes"]?.array ?? []).compactMap({ $0["to"] })
-                where seat.object != nil {
-                    try await check(seat, shown, client)
-                }
-                let receipt = try await signing.submit(
-                    .approveAuthorityChange(.with { $0.change = change.rawValue }))
-                AuthorityCommand.report(receipt, signing)
+            let client = signing.client
+            let found = try await client.json("/v1/authority-changes/\(change.rawValue)")
+            guard AuthorityCommand.isOpen(found) else {
+                throw ClientFailure.refused(
+                    "the change \(change) is \(found.text("status")): it waits for nobody")
             }
+            let shown = try await ShownSeats(client)
+            for seat in (found["changes"]?.array ?? []).compactMap({ $0["to"] })
+            where seat.object != nil {
+                try await check(seat, shown, client)
+            }
+            let receipt = try await signing.submit(
+                .approveAuthorityChange(.with { $0.change = change.rawValue }))
+            AuthorityCommand.report(receipt, signing)
         }
 
         private func check(

@@ -19,23 +19,21 @@ extension AuthorityCommand {
             @OptionGroup var member: MemberOptions
 
             func run() async throws {
-                try await Output.run {
-                    let recorded = try await member.client.all("/v1/double-votes")
-                    let seen = try await Evidence.seen(member.client)
-                    if member.node.json {
-                        let answer: CanonicalJSON = [
-                            "recorded": .array(recorded), "seen": .array(seen ?? []),
-                        ]
-                        return Output.json(answer)
-                    }
-                    for item in recorded { Output.line(Evidence.line(recorded: item)) }
-                    for item in seen ?? [] { Output.line(Evidence.line(seen: item)) }
-                    if recorded.isEmpty, seen?.isEmpty == true { Output.note("none") }
-                    if seen == nil {
-                        Output.note(
-                            "what the node has seen itself is told at its member port alone; see "
-                                + "--member")
-                    }
+                let recorded = try await member.client.all("/v1/double-votes")
+                let seen = try await Evidence.seen(member.client)
+                if member.node.json {
+                    let answer: CanonicalJSON = [
+                        "recorded": .array(recorded), "seen": .array(seen ?? []),
+                    ]
+                    return Output.json(answer)
+                }
+                for item in recorded { Output.line(Evidence.line(recorded: item)) }
+                for item in seen ?? [] { Output.line(Evidence.line(seen: item)) }
+                if recorded.isEmpty, seen?.isEmpty == true { Output.note("none") }
+                if seen == nil {
+                    Output.note(
+                        "what the node has seen itself is told at its member port alone; see "
+                            + "--member")
                 }
             }
         }
@@ -55,21 +53,19 @@ extension AuthorityCommand {
             @Option(help: "Of this epoch; the latest one where it is not given.") var epoch: UInt64?
 
             func run() async throws {
-                try await Output.run {
-                    guard let seen = try await Evidence.seen(signing.client) else {
-                        throw ClientFailure.failed(
-                            "no node tells at \(signing.client.memberURL) what it has seen; see "
-                                + "--member (DREC_MEMBER)")
-                    }
-                    let report = try find(in: seen)
-                    let receipt = try await signing.submit(.reportDoubleVote(report))
-                    let event = receipt.event("doubleVoteReported")
-                    signing.report(
-                        receipt,
-                        "on record: \(event?.text("authority") ?? authority) signed twice in "
-                            + "epoch \(event?.text("epoch") ?? ""), view "
-                            + "\(event?.text("view") ?? "")")
+                guard let seen = try await Evidence.seen(signing.client) else {
+                    throw ClientFailure.failed(
+                        "no node tells at \(signing.client.memberURL) what it has seen; see "
+                            + "--member (DREC_MEMBER)")
                 }
+                let report = try find(in: seen)
+                let receipt = try await signing.submit(.reportDoubleVote(report))
+                let event = receipt.event("doubleVoteReported")
+                signing.report(
+                    receipt,
+                    "on record: \(event?.text("authority") ?? authority) signed twice in "
+                        + "epoch \(event?.text("epoch") ?? ""), view "
+                        + "\(event?.text("view") ?? "")")
             }
 
             private func find(in seen: [CanonicalJSON]) throws -> ProtoReportDoubleVote {

@@ -25,15 +25,13 @@ struct AuthorityCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
 
         func run() async throws {
-            try await Output.run {
-                let set = try await AuthorityCommand.present(node.client)
-                if node.json { return Output.json(set) }
-                Output.line(
-                    "epoch \(set.text("epoch"))  \(set.text("quorum")) votes decide  "
-                        + "hash \(set.text("hash"))")
-                for seat in set["authorities"]?.array ?? [] {
-                    Output.line(AuthorityCommand.line(seat: seat))
-                }
+            let set = try await AuthorityCommand.present(node.client)
+            if node.json { return Output.json(set) }
+            Output.line(
+                "epoch \(set.text("epoch"))  \(set.text("quorum")) votes decide  "
+                    + "hash \(set.text("hash"))")
+            for seat in set["authorities"]?.array ?? [] {
+                Output.line(AuthorityCommand.line(seat: seat))
             }
         }
     }
@@ -47,13 +45,11 @@ struct AuthorityCommand: AsyncParsableCommand {
         var open = false
 
         func run() async throws {
-            try await Output.run {
-                let isWanted: ((CanonicalJSON) -> Bool)? =
-                    open ? { AuthorityCommand.isOpen($0) } : nil
-                try await Listing.show(
-                    "/v1/authority-changes", options, where: isWanted,
-                    line: { AuthorityCommand.line(change: $0) })
-            }
+            let isWanted: ((CanonicalJSON) -> Bool)? =
+                open ? { AuthorityCommand.isOpen($0) } : nil
+            try await Listing.show(
+                "/v1/authority-changes", options, where: isWanted,
+                line: { AuthorityCommand.line(change: $0) })
         }
     }
 
@@ -64,13 +60,11 @@ struct AuthorityCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
 
         func run() async throws {
-            try await Output.run {
-                try await Listing.show("/v1/authority-joins", options) { item in
-                    (item["joins"]?.array ?? []).map { join in
-                        AuthorityCommand.line(seat: join["seat"] ?? .null)
-                            + "  at block \(join.text("height")), \(join.text("time"))"
-                    }.joined(separator: "\n")
-                }
+            try await Listing.show("/v1/authority-joins", options) { item in
+                (item["joins"]?.array ?? []).map { join in
+                    AuthorityCommand.line(seat: join["seat"] ?? .null)
+                        + "  at block \(join.text("height")), \(join.text("time"))"
+                }.joined(separator: "\n")
             }
         }
     }
@@ -92,26 +86,24 @@ struct AuthorityCommand: AsyncParsableCommand {
         @Option(help: "Key file that will sign the log.") var logKey: String
 
         func run() async throws {
-            try await Output.run {
-                let keys = [
-                    try KeyFile.load(voteKey, option: "--vote-key"),
-                    try KeyFile.load(tlsKey, option: "--tls-key"),
-                    try KeyFile.load(logKey, option: "--log-key"),
-                ]
-                let status = try await signing.client.json("/v1/status")
-                guard let height = status.number("height"),
-                    let hash = [UInt8](hex: status.text("headHash"))
-                else { throw ClientFailure.failed("the node reports no newest block") }
-                var action = ProtoJoinAuthorities()
-                action.name = name
-                action.voteKey = Data(keys[0].publicKey.bytes)
-                action.tlsKey = Data(keys[1].publicKey.bytes)
-                action.logKey = Data(keys[2].publicKey.bytes)
-                action.height = height
-                action.blockHash = Data(hash)
-                let receipt = try await signing.submit(.joinAuthorities(action), extraKeys: keys)
-                signing.report(receipt, "\(name) has shown its keys, at block \(height)")
-            }
+            let keys = [
+                try KeyFile.load(voteKey, option: "--vote-key"),
+                try KeyFile.load(tlsKey, option: "--tls-key"),
+                try KeyFile.load(logKey, option: "--log-key"),
+            ]
+            let status = try await signing.client.json("/v1/status")
+            guard let height = status.number("height"),
+                let hash = [UInt8](hex: status.text("headHash"))
+            else { throw ClientFailure.failed("the node reports no newest block") }
+            var action = ProtoJoinAuthorities()
+            action.name = name
+            action.voteKey = Data(keys[0].publicKey.bytes)
+            action.tlsKey = Data(keys[1].publicKey.bytes)
+            action.logKey = Data(keys[2].publicKey.bytes)
+            action.height = height
+            action.blockHash = Data(hash)
+            let receipt = try await signing.submit(.joinAuthorities(action), extraKeys: keys)
+            signing.report(receipt, "\(name) has shown its keys, at block \(height)")
         }
     }
 

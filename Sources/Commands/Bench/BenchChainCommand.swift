@@ -19,35 +19,33 @@ struct BenchChainCommand: AsyncParsableCommand {
     @Option(help: "Devices to search, of five countries.") var devices = 0
 
     func run() async throws {
-        try await Output.run {
-            guard !FileManager.default.fileExists(atPath: directory) else {
-                throw ClientFailure.failed("\(directory) exists already")
-            }
-            try FileManager.default.createDirectory(
-                atPath: directory, withIntermediateDirectories: true)
-            var network = try BenchNetwork(directory: directory, name: "chain")
-            try network.mintEnergy(kilowattHours: UInt64(lots + trades * 2 + 1_000))
-            try network.splitLots(lots)
-            try network.tradeSingly(trades, perBlock: 2_000)
-            try network.registerVariedDevices(devices)
-            Output.line("\(network.entryCount) entries, \(network.leafCount) leaves")
-            try network.close()
-            try ProfileStore(path: NodeFiles.registry(directory)).close()
-            try GenesisFile.write(network.genesis, to: directory + "/genesis.json")
-            try KeyFile.write(network.vote, to: directory + "/vote.key")
-            try KeyFile.write(network.initiative, to: directory + "/initiative.key")
-            try KeyFile.write(network.owner, to: directory + "/owner.key")
-            try NodeSetup(
-                directory: directory, genesis: directory + "/genesis.json",
-                voteKey: directory + "/vote.key"
-            ).write()
-            let began = ContinuousClock.now
-            let reopened = try network.reopened()
-            Output.line(
-                "start from the files, \(reopened.leafCount) leaves   "
-                    + "\(BenchMachine.seconds(ContinuousClock.now - began)) s")
-            try reopened.beginVotes(in: directory)
-            try reopened.close()
+        guard !FileManager.default.fileExists(atPath: directory) else {
+            throw ClientFailure.failed("\(directory) exists already")
         }
+        try FileManager.default.createDirectory(
+            atPath: directory, withIntermediateDirectories: true)
+        var network = try BenchNetwork(directory: directory, name: "chain")
+        try network.mintEnergy(kilowattHours: UInt64(lots + trades * 2 + 1_000))
+        try network.splitLots(lots)
+        try network.tradeSingly(trades, perBlock: 2_000)
+        try network.registerVariedDevices(devices)
+        Output.line("\(network.entryCount) entries, \(network.leafCount) leaves")
+        try network.close()
+        try ProfileStore(path: NodeFiles.registry(directory)).close()
+        try GenesisFile.write(network.genesis, to: directory + "/genesis.json")
+        try KeyFile.write(network.vote, to: directory + "/vote.key")
+        try KeyFile.write(network.initiative, to: directory + "/initiative.key")
+        try KeyFile.write(network.owner, to: directory + "/owner.key")
+        try NodeSetup(
+            directory: directory, genesis: directory + "/genesis.json",
+            voteKey: directory + "/vote.key"
+        ).write()
+        let began = ContinuousClock.now
+        let reopened = try network.reopened()
+        Output.line(
+            "start from the files, \(reopened.leafCount) leaves   "
+                + "\(BenchMachine.seconds(ContinuousClock.now - began)) s")
+        try reopened.beginVotes(in: directory)
+        try reopened.close()
     }
 }

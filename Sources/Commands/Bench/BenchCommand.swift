@@ -38,26 +38,23 @@ struct BenchNodeCommand: AsyncParsableCommand {
     var directory = NSTemporaryDirectory()
 
     func run() async throws {
-        try await Output.run {
-            let folder = directory + "/drec-bench-\(UUID().uuidString)"
-            try FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true)
-            defer { try? FileManager.default.removeItem(atPath: folder) }
-            let verify = try await BenchMachine.verificationsPerSecond()
-            Output.line("signature checks, two threads (V2)   \(Int(verify))/s")
-            Output.line(
-                "fsync of 4 KiB                       "
-                    + "\(Int(try BenchMachine.syncsPerSecond(in: folder)))/s")
-            Output.line("load of the machine                  \(BenchMachine.load())")
-            if parts.contains(.dense) { try await benchDenseReads(folder) }
-            if parts.contains(.sparse) { try await benchSparseReads(folder) }
-            if !Set(parts).isDisjoint(with: [.replay, .provenance, .proofs]) {
-                try await benchTrades(folder, verify)
-            }
-            if parts.contains(.attested) { try await benchAttestedReads(folder) }
-            if parts.contains(.sales) { try await benchSales(folder, verify) }
-            if parts.contains(.revocation) { try benchRevocation(folder) }
-            if parts.contains(.sizes) { try benchSizes(folder) }
+        let folder = directory + "/drec-bench-\(UUID().uuidString)"
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        let verify = try await BenchMachine.verificationsPerSecond()
+        Output.line("signature checks, two threads (V2)   \(Int(verify))/s")
+        Output.line(
+            "fsync of 4 KiB                       "
+                + "\(Int(try BenchMachine.syncsPerSecond(in: folder)))/s")
+        Output.line("load of the machine                  \(BenchMachine.load())")
+        if parts.contains(.dense) { try await benchDenseReads(folder) }
+        if parts.contains(.sparse) { try await benchSparseReads(folder) }
+        if !Set(parts).isDisjoint(with: [.replay, .provenance, .proofs]) {
+            try await benchTrades(folder, verify)
         }
+        if parts.contains(.attested) { try await benchAttestedReads(folder) }
+        if parts.contains(.sales) { try await benchSales(folder, verify) }
+        if parts.contains(.revocation) { try benchRevocation(folder) }
+        if parts.contains(.sizes) { try benchSizes(folder) }
     }
 }

@@ -34,33 +34,30 @@ struct BenchLoadCommand: AsyncParsableCommand {
     private static let limit = 1_000_000
 
     func run() async throws {
-        try await Output.run {
-            guard (1...1_000).contains(clients), (1...600).contains(seconds), rate >= 0 else {
-                throw ValidationError("1 to 1000 clients, 1 to 600 seconds, no negative rate")
-            }
-            let window = Int(LedgerLimits.nonceWindow)
-            guard inFlight >= 1, inFlight <= window / clients else {
-                throw ValidationError(
-                    "--in-flight: 1 to \(window / clients) with \(clients) clients, since one key "
-                        + "can have \(window) transactions on the way")
-            }
-            let verify = try await BenchMachine.verificationsPerSecond()
-            // No network on this machine is faster than a quarter of that.
-            let fastest = rate > 0 ? rate : verify / 4
-            let wanted = min(BenchLoadCommand.limit, Int(fastest * Double(seconds)) + 1)
-            var trades = try await BenchTrades(
-                signing, range: range, recipient: to, wanted: wanted)
-            try await trades.sign(min(wanted, trades.count))
-            let result = try await measure(trades)
-            // The machine's own speed changes within seconds.
-            let after = rate > 0 ? verify : try await BenchMachine.verificationsPerSecond()
-            report(result.load, result.processorSeconds, (verify + after) / 2)
-            if result.load.done >= trades.count {
-                Output.note("drec: ended with the last of \(trades.count) D-RECs")
-            }
-            guard result.load.done > 0 || result.load.failures == 0 else {
-                throw ClientFailure.refused("no trade became final")
-            }
+        guard (1...1_000).contains(clients), (1...600).contains(seconds), rate >= 0 else {
+            throw ValidationError("1 to 1000 clients, 1 to 600 seconds, no negative rate")
+        }
+        let window = Int(LedgerLimits.nonceWindow)
+        guard inFlight >= 1, inFlight <= window / clients else {
+            throw ValidationError(
+                "--in-flight: 1 to \(window / clients) with \(clients) clients, since one key "
+                    + "can have \(window) transactions on the way")
+        }
+        let verify = try await BenchMachine.verificationsPerSecond()
+        // No network on this machine is faster than a quarter of that.
+        let fastest = rate > 0 ? rate : verify / 4
+        let wanted = min(BenchLoadCommand.limit, Int(fastest * Double(seconds)) + 1)
+        var trades = try await BenchTrades(signing, range: range, recipient: to, wanted: wanted)
+        try await trades.sign(min(wanted, trades.count))
+        let result = try await measure(trades)
+        // The machine's own speed changes within seconds.
+        let after = rate > 0 ? verify : try await BenchMachine.verificationsPerSecond()
+        report(result.load, result.processorSeconds, (verify + after) / 2)
+        if result.load.done >= trades.count {
+            Output.note("drec: ended with the last of \(trades.count) D-RECs")
+        }
+        guard result.load.done > 0 || result.load.failures == 0 else {
+            throw ClientFailure.refused("no trade became final")
         }
     }
 

@@ -17,22 +17,19 @@ struct TradeCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        try await Output.run {
-            var action = ProtoTrade()
-            let ranges = try await certificates.ranges(signing)
-            action.ranges = ranges.map { ProtoRange($0) }
-            action.to = to.rawValue
-            let count = action.ranges.kilowattHours
-            // Whose account it is shows a slip of one digit.
-            let name = try await signing.client.json("/v1/accounts/\(to)").text("legalName")
-            let receiver = "\(to)" + (name.isEmpty ? "" : ", \(name)")
-            let owner = try signing.account()
-            try question.ask(
-                "\(count) kWh go from \(owner) to \(receiver), for good.", mustBeAnswered: false)
-            let receipt = try await signing.submit(.trade(action))
-            signing.report(
-                receipt, "\(count) D-REC\(count == 1 ? "" : "s") transferred to \(to)")
-        }
+        var action = ProtoTrade()
+        let ranges = try await certificates.ranges(signing)
+        action.ranges = ranges.map { ProtoRange($0) }
+        action.to = to.rawValue
+        let count = action.ranges.kilowattHours
+        // Whose account it is shows a slip of one digit.
+        let name = try await signing.client.json("/v1/accounts/\(to)").text("legalName")
+        let receiver = "\(to)" + (name.isEmpty ? "" : ", \(name)")
+        let owner = try signing.account()
+        try question.ask(
+            "\(count) kWh go from \(owner) to \(receiver), for good.", mustBeAnswered: false)
+        let receipt = try await signing.submit(.trade(action))
+        signing.report(receipt, "\(count) D-REC\(count == 1 ? "" : "s") transferred to \(to)")
     }
 }
 
@@ -54,25 +51,23 @@ struct RedeemCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        try await Output.run {
-            let period = try period.moments()
-            var action = ProtoRedeem()
-            let ranges = try await certificates.ranges(signing, vintage: self.period.year?.value)
-            action.ranges = ranges.map { ProtoRange($0) }
-            action.beneficiary = beneficiary
-            action.location = location
-            action.purpose = purpose
-            action.periodStart = period.start.rawValue
-            action.periodEnd = period.end.rawValue
-            let count = action.ranges.kilowattHours
-            let years = Set(ranges.map(\.series.vintage)).sorted().map { "\($0)" }
-            try question.ask(
-                "\(count) kWh generated in \(years.joined(separator: ", ")) are used for "
-                    + "\(beneficiary) in \(location), \(purpose), \(ClaimedPeriod.words(period)). "
-                    + "This is public and for good.", mustBeAnswered: false)
-            let receipt = try await signing.submit(.redeem(action))
-            signing.report(receipt, "\(count) kWh redeemed for \(beneficiary)")
-        }
+        let period = try period.moments()
+        var action = ProtoRedeem()
+        let ranges = try await certificates.ranges(signing, vintage: self.period.year?.value)
+        action.ranges = ranges.map { ProtoRange($0) }
+        action.beneficiary = beneficiary
+        action.location = location
+        action.purpose = purpose
+        action.periodStart = period.start.rawValue
+        action.periodEnd = period.end.rawValue
+        let count = action.ranges.kilowattHours
+        let years = Set(ranges.map(\.series.vintage)).sorted().map { "\($0)" }
+        try question.ask(
+            "\(count) kWh generated in \(years.joined(separator: ", ")) are used for "
+                + "\(beneficiary) in \(location), \(purpose), \(ClaimedPeriod.words(period)). "
+                + "This is public and for good.", mustBeAnswered: false)
+        let receipt = try await signing.submit(.redeem(action))
+        signing.report(receipt, "\(count) kWh redeemed for \(beneficiary)")
     }
 }
 
@@ -89,15 +84,13 @@ struct RetireCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        try await Output.run {
-            var action = ProtoRetire()
-            action.reason = try Choice.named(reason, "--reason")
-            action.ranges = try await certificates.ranges(signing).map { ProtoRange($0) }
-            try question.ask(
-                "\(action.ranges.kilowattHours) kWh are taken out of circulation, for good.",
-                mustBeAnswered: false)
-            let receipt = try await signing.submit(.retire(action))
-            signing.report(receipt, "\(action.ranges.kilowattHours) kWh retired")
-        }
+        var action = ProtoRetire()
+        action.reason = try Choice.named(reason, "--reason")
+        action.ranges = try await certificates.ranges(signing).map { ProtoRange($0) }
+        try question.ask(
+            "\(action.ranges.kilowattHours) kWh are taken out of circulation, for good.",
+            mustBeAnswered: false)
+        let receipt = try await signing.submit(.retire(action))
+        signing.report(receipt, "\(action.ranges.kilowattHours) kWh retired")
     }
 }

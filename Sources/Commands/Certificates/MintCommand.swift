@@ -23,24 +23,22 @@ struct MintCommand: AsyncParsableCommand {
     @OptionGroup var reading: ReadFileOptions
 
     func run() async throws {
-        try await Output.run {
-            let evidence = try await ReadReview(entry, signing.client)
-            let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles()
-            guard evidence.count == UInt64(rows.count) else {
-                throw ClientFailure.refused(
-                    "entry \(entry) recorded \(evidence.count) reads; "
-                        + "\(rows.count) of them are here")
-            }
-            guard evidence.holds(rows) else {
-                throw ClientFailure.refused("these are not the reads that \(entry) recorded")
-            }
-            var action = ProtoMint()
-            action.evidence = entry.rawValue
-            let receipt = try await signing.signer().submit(.mint(action), reads: rows)
-            if signing.node.json { return Output.raw(receipt.bytes) }
-            IssueReport(RowReport(isJSON: false)).issues(of: receipt)
-            signing.report(receipt, "\(rows.count) reads of entry \(entry) minted")
+        let evidence = try await ReadReview(entry, signing.client)
+        let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles()
+        guard evidence.count == UInt64(rows.count) else {
+            throw ClientFailure.refused(
+                "entry \(entry) recorded \(evidence.count) reads; "
+                    + "\(rows.count) of them are here")
         }
+        guard evidence.holds(rows) else {
+            throw ClientFailure.refused("these are not the reads that \(entry) recorded")
+        }
+        var action = ProtoMint()
+        action.evidence = entry.rawValue
+        let receipt = try await signing.signer().submit(.mint(action), reads: rows)
+        if signing.node.json { return Output.raw(receipt.bytes) }
+        IssueReport(RowReport(isJSON: false)).issues(of: receipt)
+        signing.report(receipt, "\(rows.count) reads of entry \(entry) minted")
     }
 
     /// The rows of the files that the entry recorded, in the entry's order.

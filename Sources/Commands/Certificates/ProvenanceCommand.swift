@@ -32,22 +32,20 @@ struct ProvenanceCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await Output.run {
-            if let proof {
-                guard let download = ProofDownload(of: id, from: node.client) else {
-                    throw ValidationError(
-                        "\(id) is no D-REC, no range, no #entry, no account and no device")
-                }
-                return try await download.save(to: proof, goingOnFrom: checkpoint)
-            }
-            switch Identifier(id) {
-            case .drecs(let range): try await show(range)
-            case .logEntry(let entry): try await show(redemption: entry)
-            default:
+        if let proof {
+            guard let download = ProofDownload(of: id, from: node.client) else {
                 throw ValidationError(
-                    "\(id) is no D-REC, no range and no redemption, such as "
-                        + "DREC101-2021-1..250 or #1234")
+                    "\(id) is no D-REC, no range, no #entry, no account and no device")
             }
+            return try await download.save(to: proof, goingOnFrom: checkpoint)
+        }
+        switch Identifier(id) {
+        case .drecs(let range): try await show(range)
+        case .logEntry(let entry): try await show(redemption: entry)
+        default:
+            throw ValidationError(
+                "\(id) is no D-REC, no range and no redemption, such as "
+                    + "DREC101-2021-1..250 or #1234")
         }
     }
 

@@ -16,10 +16,8 @@ struct RedemptionCommand: AsyncParsableCommand {
         @Argument(help: "Its log entry, #1234 or 1234.") var entry: LogIndex
 
         func run() async throws {
-            try await Output.run {
-                let path = "/v1/redemptions/\(entry.rawValue)"
-                ShowCommand.display(try await node.client.json(path), node)
-            }
+            let path = "/v1/redemptions/\(entry.rawValue)"
+            ShowCommand.display(try await node.client.json(path), node)
         }
     }
 

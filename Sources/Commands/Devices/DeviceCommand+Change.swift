@@ -30,23 +30,21 @@ extension DeviceCommand {
         var effective: Moment?
 
         func run() async throws {
-            try await Output.run {
-                guard changes.isGiven else {
-                    throw ValidationError("name a change, such as --capacity-kw 30")
-                }
-                let path = "/v1/devices/\(id)/revisions?limit=1"
-                let last = try await signing.client.json(path)["items"]?.array?.first
-                guard let last, let details = ProtoDeviceDetails(last) else {
-                    throw ClientFailure.failed("the node's device is not one of this program's")
-                }
-                var action = ProtoUpdateDevice()
-                action.device = id.rawValue
-                action.effective = effective?.timestamp.rawValue ?? 0
-                action.details = try changes.applied(to: details)
-                let receipt = try await signing.submit(.updateDevice(action))
-                let time = receipt.event("deviceChanged")?.text("effective") ?? ""
-                signing.report(receipt, "\(id) changes from \(time)")
+            guard changes.isGiven else {
+                throw ValidationError("name a change, such as --capacity-kw 30")
             }
+            let path = "/v1/devices/\(id)/revisions?limit=1"
+            let last = try await signing.client.json(path)["items"]?.array?.first
+            guard let last, let details = ProtoDeviceDetails(last) else {
+                throw ClientFailure.failed("the node's device is not one of this program's")
+            }
+            var action = ProtoUpdateDevice()
+            action.device = id.rawValue
+            action.effective = effective?.timestamp.rawValue ?? 0
+            action.details = try changes.applied(to: details)
+            let receipt = try await signing.submit(.updateDevice(action))
+            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
+            signing.report(receipt, "\(id) changes from \(time)")
         }
     }
 
@@ -82,25 +80,23 @@ extension DeviceCommand {
         var meterKey: PublicKeyArgument?
 
         func run() async throws {
-            try await Output.run {
-                guard meter != nil || meterKey != nil else {
-                    throw ValidationError("name the new meter: --meter, --meter-key or both")
-                }
-                var action = ProtoHandOverMeter()
-                action.device = id.rawValue
-                if let meter {
-                    guard let hash = DeviceNaming.hash(ofMeter: meter) else {
-                        throw ValidationError("--meter: \(meter) is no serial number")
-                    }
-                    action.meterHash = Data(hash.bytes)
-                }
-                if let meterKey {
-                    action.meterKey = Data(try meterKey.key("--meter-key").bytes)
-                }
-                let receipt = try await signing.submit(.handOverMeter(action))
-                let time = receipt.event("deviceChanged")?.text("effective") ?? ""
-                signing.report(receipt, "\(id) has a new meter from \(time)")
+            guard meter != nil || meterKey != nil else {
+                throw ValidationError("name the new meter: --meter, --meter-key or both")
             }
+            var action = ProtoHandOverMeter()
+            action.device = id.rawValue
+            if let meter {
+                guard let hash = DeviceNaming.hash(ofMeter: meter) else {
+                    throw ValidationError("--meter: \(meter) is no serial number")
+                }
+                action.meterHash = Data(hash.bytes)
+            }
+            if let meterKey {
+                action.meterKey = Data(try meterKey.key("--meter-key").bytes)
+            }
+            let receipt = try await signing.submit(.handOverMeter(action))
+            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
+            signing.report(receipt, "\(id) has a new meter from \(time)")
         }
     }
 }

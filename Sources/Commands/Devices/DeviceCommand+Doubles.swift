@@ -20,26 +20,24 @@ extension DeviceCommand {
         @Option(help: "Only this country's, such as KEN.") var country: CountryCode?
 
         func run() async throws {
-            try await Output.run {
-                var address = ListAddress("/v1/devices")
-                address.add("country", country)
-                var groups: [DeviceTwins.Likeness: [CanonicalJSON]] = [:]
-                try await node.client.forEach(address.text) { item in
-                    if let details = ProtoDeviceDetails(item), item.text("status") == "active",
-                        DeviceTwins.canBeKnown(details)
-                    {
-                        groups[DeviceTwins.Likeness(details), default: []].append(item)
-                    }
-                    return true
+            var address = ListAddress("/v1/devices")
+            address.add("country", country)
+            var groups: [DeviceTwins.Likeness: [CanonicalJSON]] = [:]
+            try await node.client.forEach(address.text) { item in
+                if let details = ProtoDeviceDetails(item), item.text("status") == "active",
+                    DeviceTwins.canBeKnown(details)
+                {
+                    groups[DeviceTwins.Likeness(details), default: []].append(item)
                 }
-                let doubles = groups.values.filter { $0.count > 1 }
-                    .sorted { ($0[0].text("id")) < ($1[0].text("id")) }
-                if node.json {
-                    return Output.json(["items": .array(doubles.map { .array($0) })])
-                }
-                for group in doubles { Output.line(Doubles.sentence(group)) }
-                if doubles.isEmpty { Output.line("no two devices look like one plant") }
+                return true
             }
+            let doubles = groups.values.filter { $0.count > 1 }
+                .sorted { ($0[0].text("id")) < ($1[0].text("id")) }
+            if node.json {
+                return Output.json(["items": .array(doubles.map { .array($0) })])
+            }
+            for group in doubles { Output.line(Doubles.sentence(group)) }
+            if doubles.isEmpty { Output.line("no two devices look like one plant") }
         }
 
         private static func sentence(_ group: [CanonicalJSON]) -> String {

@@ -30,11 +30,9 @@ extension DeviceCommand {
         var save: String?
 
         func run() async throws {
-            try await Output.run {
-                try await ProfileVerbs.commit(
-                    try Profile(arguments: fields, "FIELDS"), of: .device(id),
-                    keeping: save, signing)
-            }
+            try await ProfileVerbs.commit(
+                try Profile(arguments: fields, "FIELDS"), of: .device(id),
+                keeping: save, signing)
         }
     }
 
@@ -47,7 +45,7 @@ extension DeviceCommand {
         @Argument(help: "A file that --save wrote.") var file: String
 
         func run() async throws {
-            try await Output.run { try await ProfileVerbs.upload(file: file, member) }
+            try await ProfileVerbs.upload(file: file, member)
         }
     }
 
@@ -64,7 +62,7 @@ extension DeviceCommand {
         @Argument(help: "The device.") var id: DeviceID
 
         func run() async throws {
-            try await Output.run { try await ProfileVerbs.show(.device(id), signing) }
+            try await ProfileVerbs.show(.device(id), signing)
         }
     }
 
@@ -85,9 +83,7 @@ extension DeviceCommand {
         @Option(help: "The new file.") var out: String
 
         func run() async throws {
-            try await Output.run {
-                try await ProfileVerbs.disclose(fields, of: .device(id), to: out, signing)
-            }
+            try await ProfileVerbs.disclose(fields, of: .device(id), to: out, signing)
         }
     }
 
@@ -106,9 +102,7 @@ extension DeviceCommand {
         var root: Digest?
 
         func run() async throws {
-            try await Output.run {
-                try await ProfileVerbs.erase(.device(id), root: root, signing)
-            }
+            try await ProfileVerbs.erase(.device(id), root: root, signing)
         }
     }
 
@@ -122,9 +116,7 @@ extension DeviceCommand {
         @Argument(help: "The device.") var id: DeviceID
 
         func run() async throws {
-            try await Output.run {
-                try await ProfileVerbs.commit(nil, of: .device(id), keeping: nil, signing)
-            }
+            try await ProfileVerbs.commit(nil, of: .device(id), keeping: nil, signing)
         }
     }
 }

@@ -15,11 +15,9 @@ extension DeviceCommand {
         @Flag(help: "Show all revisions, latest first.") var revisions = false
 
         func run() async throws {
-            try await Output.run {
-                guard revisions else { return try await ShowCommand.show("\(id)", node) }
-                let items = try await node.client.all("/v1/devices/\(id)/revisions")
-                ShowCommand.display(node.json ? ["items": .array(items)] : .array(items), node)
-            }
+            guard revisions else { return try await ShowCommand.show("\(id)", node) }
+            let items = try await node.client.all("/v1/devices/\(id)/revisions")
+            ShowCommand.display(node.json ? ["items": .array(items)] : .array(items), node)
         }
     }
 
@@ -69,17 +67,15 @@ extension DeviceCommand {
         var month: MonthArgument?
 
         func run() async throws {
-            try await Output.run {
-                var address = ListAddress("/v1/devices/\(id)/reads")
-                address.add("month", month)
-                try await Listing.show(address.text, options) { item in
-                    "\(item.text("start"))  \(item.text("end"))  \(item.text("wattHours")) Wh  "
-                        + "\(item.text("kind"))  (entry #\(item.text("entry")))"
-                }
-                let device = try await options.node.client.json("/v1/devices/\(id)")
-                if device.text("dataSource") == "paymentEvent" {
-                    Output.note("\(id) has no meter: its energy is derived from payments.")
-                }
+            var address = ListAddress("/v1/devices/\(id)/reads")
+            address.add("month", month)
+            try await Listing.show(address.text, options) { item in
+                "\(item.text("start"))  \(item.text("end"))  \(item.text("wattHours")) Wh  "
+                    + "\(item.text("kind"))  (entry #\(item.text("entry")))"
+            }
+            let device = try await options.node.client.json("/v1/devices/\(id)")
+            if device.text("dataSource") == "paymentEvent" {
+                Output.note("\(id) has no meter: its energy is derived from payments.")
             }
         }
     }
@@ -92,16 +88,14 @@ extension DeviceCommand {
         @Argument(help: "The device.") var id: DeviceID
 
         func run() async throws {
-            try await Output.run {
-                // The list has no further pages; 200 months are more than 16 years.
-                let answer = try await node.client.json("/v1/devices/\(id)/months?limit=200")
-                if node.json { return Output.json(answer) }
-                for item in answer["items"]?.array ?? [] {
-                    Output.line(
-                        "\(item.text("month"))  \(item.text("wattHours")) Wh  of at most "
-                            + "\(item.text("monthLimitWattHours")), each day "
-                            + item.text("dayLimitWattHours"))
-                }
+            // The list has no further pages; 200 months are more than 16 years.
+            let answer = try await node.client.json("/v1/devices/\(id)/months?limit=200")
+            if node.json { return Output.json(answer) }
+            for item in answer["items"]?.array ?? [] {
+                Output.line(
+                    "\(item.text("month"))  \(item.text("wattHours")) Wh  of at most "
+                        + "\(item.text("monthLimitWattHours")), each day "
+                        + item.text("dayLimitWattHours"))
             }
         }
     }

@@ -17,19 +17,17 @@ extension DeviceCommand {
         @Argument(help: "The file, which must not exist yet.") var file: String
 
         func run() async throws {
-            try await Output.run {
-                let rows = [DeviceLayout.columns, DeviceLayout.example]
-                guard !FileManager.default.fileExists(atPath: file) else {
-                    throw ClientFailure.failed("\(file) exists already")
-                }
-                switch URL(fileURLWithPath: file).pathExtension.lowercased() {
-                case "xlsx": try WorkbookFile.write(rows, sheet: "Devices", to: file)
-                case "csv":
-                    try Data(DelimitedText.bytes(of: rows)).write(to: URL(fileURLWithPath: file))
-                default: throw ValidationError("the file's name ends with .xlsx or .csv")
-                }
-                Output.line("\(file): fill it in, then drec device import \(file.shellWord)")
+            let rows = [DeviceLayout.columns, DeviceLayout.example]
+            guard !FileManager.default.fileExists(atPath: file) else {
+                throw ClientFailure.failed("\(file) exists already")
             }
+            switch URL(fileURLWithPath: file).pathExtension.lowercased() {
+            case "xlsx": try WorkbookFile.write(rows, sheet: "Devices", to: file)
+            case "csv":
+                try Data(DelimitedText.bytes(of: rows)).write(to: URL(fileURLWithPath: file))
+            default: throw ValidationError("the file's name ends with .xlsx or .csv")
+            }
+            Output.line("\(file): fill it in, then drec device import \(file.shellWord)")
         }
     }
 }

@@ -46,23 +46,21 @@ struct DeviceCommand: AsyncParsableCommand {
         var meter: String?
 
         func run() async throws {
-            try await Output.run {
-                let row = try DeviceArguments.row([
-                    ("externalId", externalId), ("latitude", latitude),
-                    ("longitude", longitude), ("countryCode", country), ("fuelCode", "ES100"),
-                    ("deviceTypeCode", type), ("capacity", capacityKw),
-                    ("commissioningDate", commissioned),
-                    ("gridInterconnection", grid ? "true" : "false"), ("offTaker", offTaker),
-                    ("dataSource", source),
-                    ("deviceDescription", kind), ("meterSerial", meter ?? ""),
-                ])
-                let signer = try signing.signer()
-                var importer = DeviceImport(
-                    signer, channel: .cli, tell: RowReport(isJSON: signing.node.json))
-                try await KeptProfiles.deliverEarlier(signer)
-                try await importer.register([.success(row)])
-                guard importer.finish() else { throw ExitCode(1) }
-            }
+            let row = try DeviceArguments.row([
+                ("externalId", externalId), ("latitude", latitude),
+                ("longitude", longitude), ("countryCode", country), ("fuelCode", "ES100"),
+                ("deviceTypeCode", type), ("capacity", capacityKw),
+                ("commissioningDate", commissioned),
+                ("gridInterconnection", grid ? "true" : "false"), ("offTaker", offTaker),
+                ("dataSource", source),
+                ("deviceDescription", kind), ("meterSerial", meter ?? ""),
+            ])
+            let signer = try signing.signer()
+            var importer = DeviceImport(
+                signer, channel: .cli, tell: RowReport(isJSON: signing.node.json))
+            try await KeptProfiles.deliverEarlier(signer)
+            try await importer.register([.success(row)])
+            guard importer.finish() else { throw ExitCode(1) }
         }
     }
 
@@ -90,17 +88,14 @@ struct DeviceCommand: AsyncParsableCommand {
         var acceptDoubts = false
 
         func run() async throws {
-            try await Output.run {
-                let signer = try signing.signer()
-                var importer = DeviceImport(
-                    signer, channel: .csv, acceptsDoubts: acceptDoubts, updates: update,
-                    tell: RowReport(isJSON: signing.node.json))
-                var rows = try RowFile.devices(
-                    TableFile(path: file, sheet: sheet), batchSize: 500)
-                try await KeptProfiles.deliverEarlier(signer)
-                while let batch = try rows.nextBatch() { try await importer.register(batch) }
-                guard importer.finish() else { throw ExitCode(1) }
-            }
+            let signer = try signing.signer()
+            var importer = DeviceImport(
+                signer, channel: .csv, acceptsDoubts: acceptDoubts, updates: update,
+                tell: RowReport(isJSON: signing.node.json))
+            var rows = try RowFile.devices(TableFile(path: file, sheet: sheet), batchSize: 500)
+            try await KeptProfiles.deliverEarlier(signer)
+            while let batch = try rows.nextBatch() { try await importer.register(batch) }
+            guard importer.finish() else { throw ExitCode(1) }
         }
     }
 }

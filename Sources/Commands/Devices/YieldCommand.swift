@@ -39,17 +39,15 @@ struct YieldCommand: AsyncParsableCommand {
         var effective: Moment?
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoSetYield()
-                action.country = country.description
-                action.effective = effective?.timestamp.rawValue ?? 0
-                action.yield.kwhPerKwp = kwhPerKwp
-                action.yield.source = source
-                action.yield.monthFactorsPpm = try monthFactors()
-                let receipt = try await signing.submit(.setYield(action))
-                let time = receipt.event("governanceChanged")?.text("effective") ?? ""
-                signing.report(receipt, "\(country) \(kwhPerKwp) kWh per kWp a year from \(time)")
-            }
+            var action = ProtoSetYield()
+            action.country = country.description
+            action.effective = effective?.timestamp.rawValue ?? 0
+            action.yield.kwhPerKwp = kwhPerKwp
+            action.yield.source = source
+            action.yield.monthFactorsPpm = try monthFactors()
+            let receipt = try await signing.submit(.setYield(action))
+            let time = receipt.event("governanceChanged")?.text("effective") ?? ""
+            signing.report(receipt, "\(country) \(kwhPerKwp) kWh per kWp a year from \(time)")
         }
 
         private func monthFactors() throws -> [UInt64] {
@@ -74,10 +72,8 @@ struct YieldCommand: AsyncParsableCommand {
         @Option(help: "ISO 3166-1 alpha-3.") var country: CountryCode?
 
         func run() async throws {
-            try await Output.run {
-                let query = country.map { "?country=\($0)" } ?? ""
-                try await Listing.show("/v1/yields\(query)", options) { YieldCommand.line($0) }
-            }
+            let query = country.map { "?country=\($0)" } ?? ""
+            try await Listing.show("/v1/yields\(query)", options) { YieldCommand.line($0) }
         }
     }
 

@@ -19,27 +19,25 @@ struct ParametersCommand: AsyncParsableCommand {
         @Flag(help: "Show those of the past too.") var all = false
 
         func run() async throws {
-            try await Output.run {
-                let items = try await node.client.all("/v1/parameters").filter {
-                    all || $0.text("status") != "past"
+            let items = try await node.client.all("/v1/parameters").filter {
+                all || $0.text("status") != "past"
+            }
+            if node.json {
+                let list: CanonicalJSON = ["items": .array(items)]
+                return Output.json(list)
+            }
+            // The oldest first: each is told by what it changes.
+            var before: CanonicalJSON?
+            for item in items.reversed() {
+                Output.line(
+                    "\(ParametersCommand.since(item.text("effective")))  "
+                        + (item.text("status") == "inForce" ? "in force" : item.text("status")))
+                for field in ParameterOptions.fields {
+                    let value = item["parameters"]?.text(field.name) ?? ""
+                    if before?["parameters"]?.text(field.name) == value { continue }
+                    Output.line("  --\(field.option)  \(value)")
                 }
-                if node.json {
-                    let list: CanonicalJSON = ["items": .array(items)]
-                    return Output.json(list)
-                }
-                // The oldest first: each is told by what it changes.
-                var before: CanonicalJSON?
-                for item in items.reversed() {
-                    Output.line(
-                        "\(ParametersCommand.since(item.text("effective")))  "
-                            + (item.text("status") == "inForce" ? "in force" : item.text("status")))
-                    for field in ParameterOptions.fields {
-                        let value = item["parameters"]?.text(field.name) ?? ""
-                        if before?["parameters"]?.text(field.name) == value { continue }
-                        Output.line("  --\(field.option)  \(value)")
-                    }
-                    before = item
-                }
+                before = item
             }
         }
     }
@@ -66,25 +64,23 @@ struct ParametersCommand: AsyncParsableCommand {
         var although = false
 
         func run() async throws {
-            try await Output.run {
-                guard options.isGiven else {
-                    throw ValidationError("name a parameter, such as --day-factor-ppm 1600000")
-                }
-                if let rules = options.rules, !although {
-                    try await ParametersCommand.requireProgram(knowing: rules, signing.client)
-                }
-                let items = try await signing.client.all("/v1/parameters")
-                var action = ProtoSetParameters()
-                let (before, later) = try ParametersCommand.base(items, at: effective?.timestamp)
-                action.parameters = before
-                let changes = options.apply(to: &action.parameters)
-                action.effective = effective?.timestamp.rawValue ?? 0
-                let receipt = try await signing.submit(.setParameters(action))
-                let time = receipt.event("governanceChanged")?.text("effective") ?? ""
-                signing.report(receipt, "from \(time): \(changes.joined(separator: ", "))")
-                if later {
-                    Output.note("note: a change that waits takes the place of this one later")
-                }
+            guard options.isGiven else {
+                throw ValidationError("name a parameter, such as --day-factor-ppm 1600000")
+            }
+            if let rules = options.rules, !although {
+                try await ParametersCommand.requireProgram(knowing: rules, signing.client)
+            }
+            let items = try await signing.client.all("/v1/parameters")
+            var action = ProtoSetParameters()
+            let (before, later) = try ParametersCommand.base(items, at: effective?.timestamp)
+            action.parameters = before
+            let changes = options.apply(to: &action.parameters)
+            action.effective = effective?.timestamp.rawValue ?? 0
+            let receipt = try await signing.submit(.setParameters(action))
+            let time = receipt.event("governanceChanged")?.text("effective") ?? ""
+            signing.report(receipt, "from \(time): \(changes.joined(separator: ", "))")
+            if later {
+                Output.note("note: a change that waits takes the place of this one later")
             }
         }
     }

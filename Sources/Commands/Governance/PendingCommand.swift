@@ -17,37 +17,35 @@ struct PendingCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
 
         func run() async throws {
-            try await Output.run {
-                func waiting(_ path: String) async throws -> [CanonicalJSON] {
-                    try await node.client.all(path).filter {
-                        $0.text("status") == "pending"
-                    }
+            func waiting(_ path: String) async throws -> [CanonicalJSON] {
+                try await node.client.all(path).filter {
+                    $0.text("status") == "pending"
                 }
-                let parameters = try await waiting("/v1/parameters")
-                let yields = try await waiting("/v1/yields")
-                let accounts = try await waiting("/v1/accounts")
-                let authorities = try await node.client.all("/v1/authority-changes")
-                    .filter { AuthorityCommand.isOpen($0) }
-                if node.json {
-                    let answer: CanonicalJSON = [
-                        "parameters": .array(parameters), "yields": .array(yields),
-                        "accounts": .array(accounts), "authorities": .array(authorities),
-                    ]
-                    return Output.json(answer)
-                }
-                for item in parameters { Output.line("parameters  from \(item.text("effective"))") }
-                for item in yields { Output.line("yield  \(YieldCommand.line(item))") }
-                for item in accounts {
-                    Output.line(
-                        "account  \(item.text("id"))  \(item.text("kind"))  "
-                            + item.text("legalName"))
-                }
-                for item in authorities {
-                    Output.line("authorities  \(AuthorityCommand.line(change: item))")
-                }
-                if parameters.isEmpty, yields.isEmpty, accounts.isEmpty, authorities.isEmpty {
-                    Output.note("none")
-                }
+            }
+            let parameters = try await waiting("/v1/parameters")
+            let yields = try await waiting("/v1/yields")
+            let accounts = try await waiting("/v1/accounts")
+            let authorities = try await node.client.all("/v1/authority-changes")
+                .filter { AuthorityCommand.isOpen($0) }
+            if node.json {
+                let answer: CanonicalJSON = [
+                    "parameters": .array(parameters), "yields": .array(yields),
+                    "accounts": .array(accounts), "authorities": .array(authorities),
+                ]
+                return Output.json(answer)
+            }
+            for item in parameters { Output.line("parameters  from \(item.text("effective"))") }
+            for item in yields { Output.line("yield  \(YieldCommand.line(item))") }
+            for item in accounts {
+                Output.line(
+                    "account  \(item.text("id"))  \(item.text("kind"))  "
+                        + item.text("legalName"))
+            }
+            for item in authorities {
+                Output.line("authorities  \(AuthorityCommand.line(change: item))")
+            }
+            if parameters.isEmpty, yields.isEmpty, accounts.isEmpty, authorities.isEmpty {
+                Output.note("none")
             }
         }
     }
@@ -64,19 +62,17 @@ struct PendingCommand: AsyncParsableCommand {
         @Option(help: "When the change would take effect, as it was set.") var effective: Moment
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoCancelPending()
-                action.effective = effective.timestamp.rawValue
-                if what != "parameters" {
-                    guard let country = CountryCode(what) else {
-                        throw ValidationError(
-                            "\(what) is neither 'parameters' nor a country such as IND")
-                    }
-                    action.country = country.description
+            var action = ProtoCancelPending()
+            action.effective = effective.timestamp.rawValue
+            if what != "parameters" {
+                guard let country = CountryCode(what) else {
+                    throw ValidationError(
+                        "\(what) is neither 'parameters' nor a country such as IND")
                 }
-                let receipt = try await signing.submit(.cancelPending(action))
-                signing.report(receipt, "the change of \(what) from \(effective) is cancelled")
+                action.country = country.description
             }
+            let receipt = try await signing.submit(.cancelPending(action))
+            signing.report(receipt, "the change of \(what) from \(effective) is cancelled")
         }
     }
 }

@@ -28,35 +28,33 @@ struct ExportCommand: AsyncParsableCommand {
     private static let genesisPath = "/v1/genesis"
 
     func run() async throws {
-        try await Output.run {
-            let client = node.client
-            let directory = try ExportDirectory(directory)
-            let lock = try await FileLock(
-                waitingFor: directory.place(of: "/.lock"), of: "export", note: { Output.note($0) })
-            let document = try await founding(client, directory)
-            var mark = try ExportMark(in: directory, network: document.network)
-            if !mark.isComplete { try directory.removePartialFiles() }
-            try await mark.begin(client)
-            try mark.save(in: directory)
-            var log = LogExport(
-                client: client, directory: directory, network: document.network,
-                origin: CheckpointNote.origin(of: document),
-                progress: ProgressBar("Log", isShown: !node.json))
-            let copied = try await log.run()
-            let bytes = try directory.bytes(
-                ExportCommand.genesisPath, limit: FoundingDocument.byteLimit)
-            let proofs = ProofExport(
-                client: client, directory: directory, genesis: bytes ?? [],
-                network: document.network, height: mark.height)
-            try await proofs.run(isShown: !node.json)
-            if let page = try await client.find("/verify") {
-                try directory.write(page, to: "/verify.html")
-            }
-            mark.isComplete = true
-            try mark.save(in: directory)
-            withExtendedLifetime(lock) { tell(copied, proofs.counts.values, mark) }
-            guard proofs.counts.values.missing == 0 else { throw ExitCode(1) }
+        let client = node.client
+        let directory = try ExportDirectory(directory)
+        let lock = try await FileLock(
+            waitingFor: directory.place(of: "/.lock"), of: "export", note: { Output.note($0) })
+        let document = try await founding(client, directory)
+        var mark = try ExportMark(in: directory, network: document.network)
+        if !mark.isComplete { try directory.removePartialFiles() }
+        try await mark.begin(client)
+        try mark.save(in: directory)
+        var log = LogExport(
+            client: client, directory: directory, network: document.network,
+            origin: CheckpointNote.origin(of: document),
+            progress: ProgressBar("Log", isShown: !node.json))
+        let copied = try await log.run()
+        let bytes = try directory.bytes(
+            ExportCommand.genesisPath, limit: FoundingDocument.byteLimit)
+        let proofs = ProofExport(
+            client: client, directory: directory, genesis: bytes ?? [],
+            network: document.network, height: mark.height)
+        try await proofs.run(isShown: !node.json)
+        if let page = try await client.find("/verify") {
+            try directory.write(page, to: "/verify.html")
         }
+        mark.isComplete = true
+        try mark.save(in: directory)
+        withExtendedLifetime(lock) { tell(copied, proofs.counts.values, mark) }
+        guard proofs.counts.values.missing == 0 else { throw ExitCode(1) }
     }
 
     /// The network's document: the one in the directory, the node's and the given one are the same.

@@ -41,7 +41,7 @@ struct ProjectCommand: AsyncParsableCommand {
         @Argument(help: "The project.") var id: ProjectID
 
         func run() async throws {
-            try await Output.run { try await ShowCommand.show("\(id)", node) }
+            try await ShowCommand.show("\(id)", node)
         }
     }
 
@@ -78,7 +78,7 @@ struct TransactionCommand: AsyncParsableCommand {
         @Argument(help: "Its log entry, #1234 or 1234.") var entry: LogIndex
 
         func run() async throws {
-            try await Output.run { try await ShowCommand.show("\(entry)", node) }
+            try await ShowCommand.show("\(entry)", node)
         }
     }
 
@@ -114,11 +114,9 @@ struct BlockCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
 
         func run() async throws {
-            try await Output.run {
-                try await Listing.show("/v1/blocks", options) { item in
-                    "\(item.text("height"))  \(item.text("time"))  "
-                        + "\(item.text("transactionCount")) transactions  \(item.text("hash"))"
-                }
+            try await Listing.show("/v1/blocks", options) { item in
+                "\(item.text("height"))  \(item.text("time"))  "
+                    + "\(item.text("transactionCount")) transactions  \(item.text("hash"))"
             }
         }
     }

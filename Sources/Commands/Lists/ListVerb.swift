@@ -33,26 +33,24 @@ extension ListVerb {
     }
 
     func run() async throws {
-        try await Output.run {
-            var query = ListQuery<Item>()
-            var texts: [Facet: String] = [:]
-            for (filter, option) in zip(Item.list.filters, Self.described) {
-                guard let typed = given.texts[filter.name] else { continue }
-                let text = filter.domain.parameter(typed)
-                guard let value = filter.domain.read(text) else {
-                    throw option.error(typed, isNot: filter.domain.typed)
-                }
-                (query[filter.facet], texts[filter.facet]) = (value, text)
+        var query = ListQuery<Item>()
+        var texts: [Facet: String] = [:]
+        for (filter, option) in zip(Item.list.filters, Self.described) {
+            guard let typed = given.texts[filter.name] else { continue }
+            let text = filter.domain.parameter(typed)
+            guard let value = filter.domain.read(text) else {
+                throw option.error(typed, isNot: filter.domain.typed)
             }
-            if let series = query.seriesOfAnotherVintage {
-                throw ValidationError("--vintage is not the year of \(series)")
-            }
-            var address = try address(of: &query)
-            for filter in Item.list.filters where query[filter.facet] != nil {
-                address.add(filter.name, texts[filter.facet])
-            }
-            try await Listing.show(address.text, options, line: line)
+            (query[filter.facet], texts[filter.facet]) = (value, text)
         }
+        if let series = query.seriesOfAnotherVintage {
+            throw ValidationError("--vintage is not the year of \(series)")
+        }
+        var address = try address(of: &query)
+        for filter in Item.list.filters where query[filter.facet] != nil {
+            address.add(filter.name, texts[filter.facet])
+        }
+        try await Listing.show(address.text, options, line: line)
     }
 }
 

@@ -18,7 +18,7 @@ struct ShowCommand: AsyncParsableCommand {
     @Argument(help: "The id.") var id: String
 
     func run() async throws {
-        try await Output.run { try await ShowCommand.show(id, node) }
+        try await ShowCommand.show(id, node)
     }
 
     static func show(_ text: String, _ node: NodeOptions) async throws {

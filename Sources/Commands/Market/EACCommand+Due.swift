@@ -21,21 +21,19 @@ extension EACCommand {
         var on: Moment?
 
         func run() async throws {
-            try await Output.run {
-                let now = Timestamp(SystemClock.milliseconds() / 1_000)
-                let due = try await DueCertificates(
-                    of: owner, programme: programme, at: on?.timestamp ?? now, node.client)
-                if node.json {
-                    return Output.json(["items": .array(due.runs.map(\.json))])
-                }
-                for run in due.runs {
-                    Output.line(
-                        "\(run.text)  \(run.owner)  \(run.energy.lowerBound) to "
-                            + "\(run.energy.upperBound)  programme "
-                            + "\(run.programme.text("number")), \(run.programme.text("code"))")
-                }
-                if due.runs.isEmpty { Output.note("none") }
+            let now = Timestamp(SystemClock.milliseconds() / 1_000)
+            let due = try await DueCertificates(
+                of: owner, programme: programme, at: on?.timestamp ?? now, node.client)
+            if node.json {
+                return Output.json(["items": .array(due.runs.map(\.json))])
             }
+            for run in due.runs {
+                Output.line(
+                    "\(run.text)  \(run.owner)  \(run.energy.lowerBound) to "
+                        + "\(run.energy.upperBound)  programme "
+                        + "\(run.programme.text("number")), \(run.programme.text("code"))")
+            }
+            if due.runs.isEmpty { Output.note("none") }
         }
     }
 }

@@ -29,41 +29,39 @@ extension EACCommand {
         var devices: String?
 
         func run() async throws {
-            try await Output.run {
-                let names = try devices.map { try DeviceNames($0) }
-                let found = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
-                guard found.isEmpty else {
-                    throw ClientFailure.failed("\(directory) is not empty: give a new directory")
-                }
-                let client = node.client
-                try await check(client)
-                let energy = try await EnergyShares(of: eacs.range, client)
-                guard energy.total == UInt64(eacs.range.energy.count) else {
-                    throw ClientFailure.refused(
-                        "\(energy.total.thousandth) kWh of \(eacs.text) have readings that stand, "
-                            + "not \(eacs.range.count)")
-                }
-                let files = RegistryFiles(
-                    eacs: eacs, rows: energy.byReading,
-                    devices: try await devices(of: energy, names, client))
-                let folder = try ExportDirectory(directory)
-                var written = ["meter-reads.csv"]
-                try folder.write(files.readings, to: "/meter-reads.csv")
-                if files.devices.count > 1 {
-                    try folder.write(files.deviceTable, to: "/devices.csv")
-                    written.append("devices.csv")
-                }
-                if let proof = try await proof(client) {
-                    try folder.write(proof, to: "/proof.json")
-                    written.append("proof.json")
-                }
-                let request = files.request(
-                    device: deviceCode, account: recipientAccount, files: written,
-                    network: try await client.network())
-                // The last one: where it is, the others are.
-                try folder.write(request.canonicalBytes + [0x0A], to: "/issue.json")
-                tell(written + ["issue.json"], files)
+            let names = try devices.map { try DeviceNames($0) }
+            let found = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+            guard found.isEmpty else {
+                throw ClientFailure.failed("\(directory) is not empty: give a new directory")
             }
+            let client = node.client
+            try await check(client)
+            let energy = try await EnergyShares(of: eacs.range, client)
+            guard energy.total == UInt64(eacs.range.energy.count) else {
+                throw ClientFailure.refused(
+                    "\(energy.total.thousandth) kWh of \(eacs.text) have readings that stand, "
+                        + "not \(eacs.range.count)")
+            }
+            let files = RegistryFiles(
+                eacs: eacs, rows: energy.byReading,
+                devices: try await devices(of: energy, names, client))
+            let folder = try ExportDirectory(directory)
+            var written = ["meter-reads.csv"]
+            try folder.write(files.readings, to: "/meter-reads.csv")
+            if files.devices.count > 1 {
+                try folder.write(files.deviceTable, to: "/devices.csv")
+                written.append("devices.csv")
+            }
+            if let proof = try await proof(client) {
+                try folder.write(proof, to: "/proof.json")
+                written.append("proof.json")
+            }
+            let request = files.request(
+                device: deviceCode, account: recipientAccount, files: written,
+                network: try await client.network())
+            // The last one: where it is, the others are.
+            try folder.write(request.canonicalBytes + [0x0A], to: "/issue.json")
+            tell(written + ["issue.json"], files)
         }
 
         /// What a registry must not issue certificates for.

@@ -41,14 +41,12 @@ struct EACCommand: AsyncParsableCommand {
         @Argument(help: "The EAC, or several as EAC104-2026-1..4.") var eac: EACArgument
 
         func run() async throws {
-            try await Output.run {
-                let answer = try await node.client.json("/v1/eacs/\(eac.text)")
-                if node.json { return Output.json(answer) }
-                for record in answer["records"]?.array ?? [] {
-                    Output.line(
-                        "\(record.text("id"))  \(record.text("kind"))  "
-                            + "\(record.text("wattHours")) Wh")
-                }
+            let answer = try await node.client.json("/v1/eacs/\(eac.text)")
+            if node.json { return Output.json(answer) }
+            for record in answer["records"]?.array ?? [] {
+                Output.line(
+                    "\(record.text("id"))  \(record.text("kind"))  "
+                        + "\(record.text("wattHours")) Wh")
             }
         }
     }
@@ -65,15 +63,13 @@ struct EACCommand: AsyncParsableCommand {
         @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoRequestCertificates()
-                (action.project, action.vintage) = (eacs.project, eacs.vintage)
-                (action.first, action.last) = (eacs.first, eacs.last)
-                action.programme = programme
-                signing.report(
-                    try await signing.submit(.requestCertificates(action)),
-                    "\(eacs.text) requested")
-            }
+            var action = ProtoRequestCertificates()
+            (action.project, action.vintage) = (eacs.project, eacs.vintage)
+            (action.first, action.last) = (eacs.first, eacs.last)
+            action.programme = programme
+            signing.report(
+                try await signing.submit(.requestCertificates(action)),
+                "\(eacs.text) requested")
         }
     }
 
@@ -92,16 +88,14 @@ struct EACCommand: AsyncParsableCommand {
         @Option(help: "The registry's document, of which the hash is kept.") var document: String
 
         func run() async throws {
-            try await Output.run {
-                var action = eacs.anchor
-                action.number = number
-                action.block = block
-                action.issued = issued.timestamp.rawValue
-                action.document = try EACArgument.hash(document)
-                signing.report(
-                    try await signing.submit(.anchorCertificates(action)),
-                    "\(eacs.text) are the registry's from number \(number) on")
-            }
+            var action = eacs.anchor
+            action.number = number
+            action.block = block
+            action.issued = issued.timestamp.rawValue
+            action.document = try EACArgument.hash(document)
+            signing.report(
+                try await signing.submit(.anchorCertificates(action)),
+                "\(eacs.text) are the registry's from number \(number) on")
         }
     }
 
@@ -113,12 +107,10 @@ struct EACCommand: AsyncParsableCommand {
         @Argument(help: "EACs that were requested, from the first on.") var eacs: EACArgument
 
         func run() async throws {
-            try await Output.run {
-                var action = eacs.anchor
-                action.refused = true
-                signing.report(
-                    try await signing.submit(.anchorCertificates(action)), "\(eacs.text) refused")
-            }
+            var action = eacs.anchor
+            action.refused = true
+            signing.report(
+                try await signing.submit(.anchorCertificates(action)), "\(eacs.text) refused")
         }
     }
 
@@ -136,17 +128,15 @@ struct EACCommand: AsyncParsableCommand {
         @Option(help: "The registry's document, of which the hash is kept.") var document: String
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoAnchorRetirement()
-                (action.project, action.vintage) = (eacs.project, eacs.vintage)
-                (action.first, action.last) = (eacs.first, eacs.last)
-                action.id = id
-                action.retired = on.timestamp.rawValue
-                action.document = try EACArgument.hash(document)
-                signing.report(
-                    try await signing.submit(.anchorRetirement(action)),
-                    "\(eacs.text) are retired at the registry")
-            }
+            var action = ProtoAnchorRetirement()
+            (action.project, action.vintage) = (eacs.project, eacs.vintage)
+            (action.first, action.last) = (eacs.first, eacs.last)
+            action.id = id
+            action.retired = on.timestamp.rawValue
+            action.document = try EACArgument.hash(document)
+            signing.report(
+                try await signing.submit(.anchorRetirement(action)),
+                "\(eacs.text) are retired at the registry")
         }
     }
 }

@@ -103,11 +103,9 @@ struct UnitsCommand: AsyncParsableCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            try await Output.run {
-                let answer = try await node.client.json("/v1/accounts/\(id)/balance")
-                if node.json { return Output.json(answer) }
-                Output.line("\(answer.text("amount")) EDM")
-            }
+            let answer = try await node.client.json("/v1/accounts/\(id)/balance")
+            if node.json { return Output.json(answer) }
+            Output.line("\(answer.text("amount")) EDM")
         }
     }
 
@@ -138,20 +136,18 @@ struct UnitsCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            try await Output.run {
-                try question.ask(
-                    "\(amount.micro.millionth) EDM are all that will ever exist.",
-                    mustBeAnswered: true)
-                var share = ProtoUnitShare()
-                share.account = AccountID.initiative.rawValue
-                share.micro = amount.micro
-                var action = ProtoSetRoutePolicy()
-                action.policy = .initial
-                action.units = [share]
-                signing.report(
-                    try await signing.submit(.setRoutePolicy(action)),
-                    "\(amount.micro.millionth) EDM exist")
-            }
+            try question.ask(
+                "\(amount.micro.millionth) EDM are all that will ever exist.",
+                mustBeAnswered: true)
+            var share = ProtoUnitShare()
+            share.account = AccountID.initiative.rawValue
+            share.micro = amount.micro
+            var action = ProtoSetRoutePolicy()
+            action.policy = .initial
+            action.units = [share]
+            signing.report(
+                try await signing.submit(.setRoutePolicy(action)),
+                "\(amount.micro.millionth) EDM exist")
         }
     }
 }

@@ -29,19 +29,17 @@ extension GenesisCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let requests = try requests.map { try JoinRequestFile.load($0) }
-                let document = try GenesisFile.document(
-                    composing: requests,
-                    founded: founded?.timestamp
-                        ?? Timestamp(SystemClock.milliseconds() / 1_000), yields: yields,
-                    routes: try founding.routes())
-                let addresses = Dictionary(
-                    requests.map { ($0.name, $0.address) },
-                    uniquingKeysWith: { first, _ in first })
-                try write(document, PeersFile(addresses.compactMapValues(PeerAddress.init(text:))))
-                tell(document, addresses)
-            }
+            let requests = try requests.map { try JoinRequestFile.load($0) }
+            let document = try GenesisFile.document(
+                composing: requests,
+                founded: founded?.timestamp
+                    ?? Timestamp(SystemClock.milliseconds() / 1_000), yields: yields,
+                routes: try founding.routes())
+            let addresses = Dictionary(
+                requests.map { ($0.name, $0.address) },
+                uniquingKeysWith: { first, _ in first })
+            try write(document, PeersFile(addresses.compactMapValues(PeerAddress.init(text:))))
+            tell(document, addresses)
         }
 
         /// A file of addresses that is there stays, since its owner may have changed it.

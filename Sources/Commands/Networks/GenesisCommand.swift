@@ -31,21 +31,19 @@ struct GenesisCommand: AsyncParsableCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let document = try GenesisFile.document(
-                    name: name, legalName: legalName, country: country,
-                    initiative: try KeyFile.load(initiativeKey, option: "--initiative-key")
-                        .publicKey,
-                    vote: try KeyFile.load(voteKey, option: "--vote-key").publicKey,
-                    tls: try KeyFile.load(tlsKey, option: "--tls-key").publicKey,
-                    log: try KeyFile.load(logKey, option: "--log-key").publicKey, yields: yields,
-                    routes: try founding.routes())
-                try GenesisFile.write(document, to: file)
-                let answer: CanonicalJSON = [
-                    "network": .string(name), "hash": .string(document.hash.hex),
-                ]
-                Output.line(json ? answer.canonicalText : document.hash.hex)
-            }
+            let document = try GenesisFile.document(
+                name: name, legalName: legalName, country: country,
+                initiative: try KeyFile.load(initiativeKey, option: "--initiative-key")
+                    .publicKey,
+                vote: try KeyFile.load(voteKey, option: "--vote-key").publicKey,
+                tls: try KeyFile.load(tlsKey, option: "--tls-key").publicKey,
+                log: try KeyFile.load(logKey, option: "--log-key").publicKey, yields: yields,
+                routes: try founding.routes())
+            try GenesisFile.write(document, to: file)
+            let answer: CanonicalJSON = [
+                "network": .string(name), "hash": .string(document.hash.hex),
+            ]
+            Output.line(json ? answer.canonicalText : document.hash.hex)
         }
     }
 
@@ -57,25 +55,23 @@ struct GenesisCommand: AsyncParsableCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let document = try GenesisFile.load(file)
-                if json { return Output.json(document.json) }
-                Output.line("network      \(document.name)")
-                Output.line("hash         \(document.hash)")
-                Output.line("founded      \(document.founded)")
-                Output.line("initiative   \(document.initiative.legalName)")
-                for authority in document.authorities {
-                    Output.line("authority    \(authority.name)  \(authority.voteKey)")
-                }
-                for yield in document.yields {
-                    Output.line("yield        \(yield.country) \(yield.kwhPerKwp) kWh/kWp a year")
-                }
-                for item in document.routes?.programmes ?? [] {
-                    Output.line("programme    \(item.number) \(item.programme.code)")
-                }
-                for share in document.routes?.units ?? [] {
-                    Output.line("units        A\(share.account) \(share.micro.millionth) EDM")
-                }
+            let document = try GenesisFile.load(file)
+            if json { return Output.json(document.json) }
+            Output.line("network      \(document.name)")
+            Output.line("hash         \(document.hash)")
+            Output.line("founded      \(document.founded)")
+            Output.line("initiative   \(document.initiative.legalName)")
+            for authority in document.authorities {
+                Output.line("authority    \(authority.name)  \(authority.voteKey)")
+            }
+            for yield in document.yields {
+                Output.line("yield        \(yield.country) \(yield.kwhPerKwp) kWh/kWp a year")
+            }
+            for item in document.routes?.programmes ?? [] {
+                Output.line("programme    \(item.number) \(item.programme.code)")
+            }
+            for share in document.routes?.units ?? [] {
+                Output.line("units        A\(share.account) \(share.micro.millionth) EDM")
             }
         }
     }
@@ -96,32 +92,30 @@ struct GenesisCommand: AsyncParsableCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let document = try GenesisFile.load(file)
-                if let hash, hash != document.hash {
-                    throw ClientFailure.refused("--hash: the document's hash is \(document.hash)")
+            let document = try GenesisFile.load(file)
+            if let hash, hash != document.hash {
+                throw ClientFailure.refused("--hash: the document's hash is \(document.hash)")
+            }
+            let asked = try request.map { path in
+                let request = try JoinRequestFile.load(path)
+                if let deviation = document.deviation(from: request) {
+                    throw ClientFailure.refused("--request \(path): \(deviation)")
                 }
-                let asked = try request.map { path in
-                    let request = try JoinRequestFile.load(path)
-                    if let deviation = document.deviation(from: request) {
-                        throw ClientFailure.refused("--request \(path): \(deviation)")
-                    }
-                    return request.name
-                }
-                let members = zip(document.authorities, document.authorityAccounts)
-                    .filter { asked.contains($0.0.name) }
-                var answer: [String: CanonicalJSON] = [
-                    "network": .string(document.name), "hash": .string(document.hash.hex),
-                    "valid": true,
-                ]
-                if !asked.isEmpty {
-                    answer["asAsked"] = .array(members.map { .string($0.0.name) })
-                }
-                if json { return Output.json(CanonicalJSON.object(answer)) }
-                Output.line("valid  \(document.hash)")
-                for (authority, account) in members {
-                    Output.line("as asked  \(account)  \(authority.name)")
-                }
+                return request.name
+            }
+            let members = zip(document.authorities, document.authorityAccounts)
+                .filter { asked.contains($0.0.name) }
+            var answer: [String: CanonicalJSON] = [
+                "network": .string(document.name), "hash": .string(document.hash.hex),
+                "valid": true,
+            ]
+            if !asked.isEmpty {
+                answer["asAsked"] = .array(members.map { .string($0.0.name) })
+            }
+            if json { return Output.json(CanonicalJSON.object(answer)) }
+            Output.line("valid  \(document.hash)")
+            for (authority, account) in members {
+                Output.line("as asked  \(account)  \(authority.name)")
             }
         }
     }

@@ -26,14 +26,12 @@ extension NetworkCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let request = try JoinRequestFile.create(
-                    in: directory, network: network, name: name, isInitiative: initiative,
-                    legalName: legalName, country: country, address: address)
-                if json { return Output.json(request.json) }
-                Output.line("request  \(directory)/join.json  for whoever composes the network")
-                Output.line("keys     \(directory)/keys  stay here")
-            }
+            let request = try JoinRequestFile.create(
+                in: directory, network: network, name: name, isInitiative: initiative,
+                legalName: legalName, country: country, address: address)
+            if json { return Output.json(request.json) }
+            Output.line("request  \(directory)/join.json  for whoever composes the network")
+            Output.line("keys     \(directory)/keys  stay here")
         }
     }
 }

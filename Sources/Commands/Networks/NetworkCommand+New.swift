@@ -43,45 +43,43 @@ extension NetworkCommand {
             ] where !(0...65_535).contains(port) {
                 throw ValidationError("\(option): 0 to 65535")
             }
-            try await Output.run {
-                var plan = LocalNetwork.Plan(
-                    name: name, authorities: authorities, observers: observers, yields: yields,
-                    publicPort: publicPort, memberPort: memberPort, peerPort: peerPort,
-                    portalPort: portalPort)
-                plan.routes = try founding.routes()
-                let document = try LocalNetwork.found(
-                    plan, in: directory, at: Timestamp(SystemClock.milliseconds() / 1_000))
-                let nodes = try LocalNetwork(directory: directory).nodes().map {
-                    (node: $0, addresses: try $0.addresses())
-                }
-                if json {
-                    let answer: CanonicalJSON = [
-                        "network": .string(name), "hash": .string(document.hash.hex),
-                        "directory": .string(directory),
-                        "nodes": .array(
-                            nodes.map { node, addresses in
-                                [
-                                    "name": .string(node.name),
-                                    "directory": .string(node.directory),
-                                    "public": .string(addresses.publicURL),
-                                    "member": .string(addresses.memberURL),
-                                    "peers": (addresses.peers?.description).map {
-                                        .string($0)
-                                    } ?? .null,
-                                ]
-                            }),
-                    ]
-                    return Output.json(answer)
-                }
-                Output.line("network \(name)  \(document.hash)")
-                for (node, addresses) in nodes {
-                    let peers = addresses.peers.map { "  peers \($0)" } ?? ""
-                    Output.line(
-                        "\(node.name)  public \(addresses.publicURL)"
-                            + "  member \(addresses.memberURL)\(peers)")
-                }
-                Output.line("run it with: drec network up \(directory)")
+            var plan = LocalNetwork.Plan(
+                name: name, authorities: authorities, observers: observers, yields: yields,
+                publicPort: publicPort, memberPort: memberPort, peerPort: peerPort,
+                portalPort: portalPort)
+            plan.routes = try founding.routes()
+            let document = try LocalNetwork.found(
+                plan, in: directory, at: Timestamp(SystemClock.milliseconds() / 1_000))
+            let nodes = try LocalNetwork(directory: directory).nodes().map {
+                (node: $0, addresses: try $0.addresses())
             }
+            if json {
+                let answer: CanonicalJSON = [
+                    "network": .string(name), "hash": .string(document.hash.hex),
+                    "directory": .string(directory),
+                    "nodes": .array(
+                        nodes.map { node, addresses in
+                            [
+                                "name": .string(node.name),
+                                "directory": .string(node.directory),
+                                "public": .string(addresses.publicURL),
+                                "member": .string(addresses.memberURL),
+                                "peers": (addresses.peers?.description).map {
+                                    .string($0)
+                                } ?? .null,
+                            ]
+                        }),
+                ]
+                return Output.json(answer)
+            }
+            Output.line("network \(name)  \(document.hash)")
+            for (node, addresses) in nodes {
+                let peers = addresses.peers.map { "  peers \($0)" } ?? ""
+                Output.line(
+                    "\(node.name)  public \(addresses.publicURL)"
+                        + "  member \(addresses.memberURL)\(peers)")
+            }
+            Output.line("run it with: drec network up \(directory)")
         }
     }
 }

@@ -29,16 +29,14 @@ struct NetworkCommand: AsyncParsableCommand {
         var logLevel = "info"
 
         func run() async throws {
-            try await Output.run {
-                let network = LocalNetwork(directory: directory)
-                let nodes = try node.map { [try network.node($0)] } ?? network.nodes()
-                guard nodes.count == 1 else {
-                    return try await NodeProcesses(nodes: nodes, logLevel: logLevel).run()
-                }
-                try await NodeRunner.run(
-                    try NodeConfiguration.load(
-                        file: nodes[0].configuration, flags: ["log.level": logLevel]))
+            let network = LocalNetwork(directory: directory)
+            let nodes = try node.map { [try network.node($0)] } ?? network.nodes()
+            guard nodes.count == 1 else {
+                return try await NodeProcesses(nodes: nodes, logLevel: logLevel).run()
             }
+            try await NodeRunner.run(
+                try NodeConfiguration.load(
+                    file: nodes[0].configuration, flags: ["log.level": logLevel]))
         }
     }
 
@@ -56,21 +54,19 @@ struct NetworkCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
 
         func run() async throws {
-            try await Output.run {
-                if let directory {
-                    let network = LocalNetwork(directory: directory)
-                    let nodes = try network.nodes()
-                    return try await NetworkSurvey(
-                        network: try GenesisFile.load(network.genesis).hash, nodes: nodes
-                    ).tell(json: node.json)
-                }
-                let status = try await node.client.json("/v1/status")
-                let totals = try await node.client.json("/v1/totals")
-                let report = NodeReport(status: status)
-                if !node.json { report.headlines.forEach(Output.line) }
-                ShowCommand.display(["status": status, "totals": totals], node)
-                if let failure = report.failure { throw ClientFailure.failed(failure) }
+            if let directory {
+                let network = LocalNetwork(directory: directory)
+                let nodes = try network.nodes()
+                return try await NetworkSurvey(
+                    network: try GenesisFile.load(network.genesis).hash, nodes: nodes
+                ).tell(json: node.json)
             }
+            let status = try await node.client.json("/v1/status")
+            let totals = try await node.client.json("/v1/totals")
+            let report = NodeReport(status: status)
+            if !node.json { report.headlines.forEach(Output.line) }
+            ShowCommand.display(["status": status, "totals": totals], node)
+            if let failure = report.failure { throw ClientFailure.failed(failure) }
         }
     }
 }

@@ -63,16 +63,14 @@ struct NodeCommand: AsyncParsableCommand {
             guard !observer || !newcomer else {
                 throw ValidationError("--newcomer: an observer gets no seat")
             }
-            try await Output.run {
-                try NodeFiles.create(
-                    NodeSetup(
-                        directory: directory, genesis: genesis, voteKey: voteKey,
-                        hasVoted: hasVoted, isNewcomer: newcomer, tlsKey: tlsKey,
-                        logKey: logKey, peers: peers, publicPort: publicPort,
-                        memberPort: memberPort, peerPort: peerPort))
-                let answer: CanonicalJSON = ["configuration": .string("\(directory)/node.json")]
-                Output.line(json ? answer.canonicalText : "created \(directory)/node.json")
-            }
+            try NodeFiles.create(
+                NodeSetup(
+                    directory: directory, genesis: genesis, voteKey: voteKey,
+                    hasVoted: hasVoted, isNewcomer: newcomer, tlsKey: tlsKey,
+                    logKey: logKey, peers: peers, publicPort: publicPort,
+                    memberPort: memberPort, peerPort: peerPort))
+            let answer: CanonicalJSON = ["configuration": .string("\(directory)/node.json")]
+            Output.line(json ? answer.canonicalText : "created \(directory)/node.json")
         }
     }
 
@@ -138,22 +136,20 @@ struct NodeCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            try await Output.run {
-                try DescriptorLimit.require(DescriptorLimit.node)
-                let flags = [
-                    "data": data, "genesis": genesis, "voteKey": voteKey,
-                    "public.host": publicHost, "public.port": publicPort,
-                    "member.host": memberHost, "member.port": memberPort, "tlsKey": tlsKey,
-                    "logKey": logKey, "peer.host": peerHost, "peer.port": peerPort,
-                    "peers": peers, "observers": observers, "log.level": logLevel,
-                ].compactMapValues { $0 }
-                var configuration = try NodeConfiguration.load(file: config, flags: flags)
-                if resumeSigning {
-                    configuration.signingWord = OperatorWord(
-                        without: without, givesUpLostBlocks: giveUpLostBlocks)
-                }
-                try await NodeRunner.run(configuration)
+            try DescriptorLimit.require(DescriptorLimit.node)
+            let flags = [
+                "data": data, "genesis": genesis, "voteKey": voteKey,
+                "public.host": publicHost, "public.port": publicPort,
+                "member.host": memberHost, "member.port": memberPort, "tlsKey": tlsKey,
+                "logKey": logKey, "peer.host": peerHost, "peer.port": peerPort,
+                "peers": peers, "observers": observers, "log.level": logLevel,
+            ].compactMapValues { $0 }
+            var configuration = try NodeConfiguration.load(file: config, flags: flags)
+            if resumeSigning {
+                configuration.signingWord = OperatorWord(
+                    without: without, givesUpLostBlocks: giveUpLostBlocks)
             }
+            try await NodeRunner.run(configuration)
         }
     }
 
@@ -174,21 +170,19 @@ struct NodeCommand: AsyncParsableCommand {
         @Flag(help: "Show all details.") var all = false
 
         func run() async throws {
-            try await Output.run {
-                let status = try await member.client.json("/v1/status")
-                let operation = try await member.isOfOneNode ? member.client.operation() : nil
-                let report = NodeReport(status: status, operation: operation)
-                let whole: CanonicalJSON = .object(
-                    (status.object ?? [:])
-                        .merging(["operation": operation ?? .null]) { _, new in new })
-                if member.node.json {
-                    Output.json(whole)
-                } else {
-                    for line in report.lines { Output.line(line) }
-                    if all { Output.line("\n" + whole.outline()) }
-                }
-                if let failure = report.failure { throw ClientFailure.failed(failure) }
+            let status = try await member.client.json("/v1/status")
+            let operation = try await member.isOfOneNode ? member.client.operation() : nil
+            let report = NodeReport(status: status, operation: operation)
+            let whole: CanonicalJSON = .object(
+                (status.object ?? [:])
+                    .merging(["operation": operation ?? .null]) { _, new in new })
+            if member.node.json {
+                Output.json(whole)
+            } else {
+                for line in report.lines { Output.line(line) }
+                if all { Output.line("\n" + whole.outline()) }
             }
+            if let failure = report.failure { throw ClientFailure.failed(failure) }
         }
     }
 
@@ -212,11 +206,9 @@ struct NodeCommand: AsyncParsableCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let configuration = try NodeConfiguration.load(file: config, flags: [:])
-                try await ChainInspector(configuration: configuration, isJSON: json)
-                    .run(replay: replay || rebuild, rebuild: rebuild, snapshot: snapshot)
-            }
+            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            try await ChainInspector(configuration: configuration, isJSON: json)
+                .run(replay: replay || rebuild, rebuild: rebuild, snapshot: snapshot)
         }
     }
 }

@@ -107,34 +107,32 @@ extension SourceCommand {
         var command: [String]
 
         func run() async throws {
-            try await Output.run {
-                if let problem = PartnerSource.problem(inName: name) {
-                    throw ValidationError("the name has \(problem)")
-                }
-                let (files, entrance, folder) = try place.open()
-                guard try files.load().allSatisfy({ $0.name != name }) else {
-                    throw ClientFailure.failed(
-                        "there is a source \(name) already: remove it first, or take another name")
-                }
-                let signer = try signing.signer()
-                let begin = since?.timestamp ?? Timestamp(0)
-                let told = try await tried(folder, signer, begin)
-                let source = try await entrance.makeSource(
-                    name, command: command, folder: FileManager.default.currentDirectoryPath,
-                    everySeconds: every.seconds, lateSeconds: late.seconds,
-                    try reading.choices(), by: signer)
-                var state = PartnerSource.State()
-                state.since = begin.rawValue + (begin.rawValue > 0 ? late.seconds : 0)
-                try await entrance.store.keep(state, ofSource: name)
-                try await SourceCommand.change(files) { $0.append(source) }
-                if signing.node.json {
-                    Output.json(["source": .string(name), "understood": .string(told)])
-                } else {
-                    Output.line(told)
-                    Output.line(
-                        "The node records this now, and asks again later. See what came of it: "
-                            + "drec node source list --config \(place.config.shellWord)")
-                }
+            if let problem = PartnerSource.problem(inName: name) {
+                throw ValidationError("the name has \(problem)")
+            }
+            let (files, entrance, folder) = try place.open()
+            guard try files.load().allSatisfy({ $0.name != name }) else {
+                throw ClientFailure.failed(
+                    "there is a source \(name) already: remove it first, or take another name")
+            }
+            let signer = try signing.signer()
+            let begin = since?.timestamp ?? Timestamp(0)
+            let told = try await tried(folder, signer, begin)
+            let source = try await entrance.makeSource(
+                name, command: command, folder: FileManager.default.currentDirectoryPath,
+                everySeconds: every.seconds, lateSeconds: late.seconds,
+                try reading.choices(), by: signer)
+            var state = PartnerSource.State()
+            state.since = begin.rawValue + (begin.rawValue > 0 ? late.seconds : 0)
+            try await entrance.store.keep(state, ofSource: name)
+            try await SourceCommand.change(files) { $0.append(source) }
+            if signing.node.json {
+                Output.json(["source": .string(name), "understood": .string(told)])
+            } else {
+                Output.line(told)
+                Output.line(
+                    "The node records this now, and asks again later. See what came of it: "
+                        + "drec node source list --config \(place.config.shellWord)")
             }
         }
 
@@ -162,26 +160,24 @@ extension SourceCommand {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let (files, entrance, _) = try place.open()
-                for source in try files.load() {
-                    let state = try await entrance.store.state(ofSource: source.name)
-                    if json {
-                        Output.json([
-                            "source": .string(source.name), "account": .string("\(source.account)"),
-                            "everySeconds": .integer(Int64(source.everySeconds)),
-                            "command": .array(source.command.map { .string($0) }),
-                            "next": .string(Timestamp(state.next).description),
-                            "last": state.since == 0
-                                ? .null : .string(Timestamp(state.since).description),
-                            "note": .string(state.note),
-                        ])
-                        continue
-                    }
-                    let note = state.note.isEmpty ? "not asked yet" : state.note
-                    let command = source.command.map(\.shellWord).joined(separator: " ")
-                    Output.line("\(source.name)  \(source.account)  \(note)  (\(command))")
+            let (files, entrance, _) = try place.open()
+            for source in try files.load() {
+                let state = try await entrance.store.state(ofSource: source.name)
+                if json {
+                    Output.json([
+                        "source": .string(source.name), "account": .string("\(source.account)"),
+                        "everySeconds": .integer(Int64(source.everySeconds)),
+                        "command": .array(source.command.map { .string($0) }),
+                        "next": .string(Timestamp(state.next).description),
+                        "last": state.since == 0
+                            ? .null : .string(Timestamp(state.since).description),
+                        "note": .string(state.note),
+                    ])
+                    continue
                 }
+                let note = state.note.isEmpty ? "not asked yet" : state.note
+                let command = source.command.map(\.shellWord).joined(separator: " ")
+                Output.line("\(source.name)  \(source.account)  \(note)  (\(command))")
             }
         }
     }
@@ -197,15 +193,13 @@ extension SourceCommand {
         @Option(help: "From when on, such as 2025-01-01.") var since: Moment?
 
         func run() async throws {
-            try await Output.run {
-                let (files, entrance, _) = try place.open()
-                let source = try SourceCommand.source(name, in: files)
-                var state = try await entrance.store.state(ofSource: name)
-                if let since { state.since = since.timestamp.rawValue + source.lateSeconds }
-                state.next = 0
-                try await entrance.store.keep(state, ofSource: name)
-                Output.line("The node asks \(name) within seconds.")
-            }
+            let (files, entrance, _) = try place.open()
+            let source = try SourceCommand.source(name, in: files)
+            var state = try await entrance.store.state(ofSource: name)
+            if let since { state.since = since.timestamp.rawValue + source.lateSeconds }
+            state.next = 0
+            try await entrance.store.keep(state, ofSource: name)
+            Output.line("The node asks \(name) within seconds.")
         }
     }
 
@@ -221,14 +215,12 @@ extension SourceCommand {
         @Argument(help: "The source.") var name: String
 
         func run() async throws {
-            try await Output.run {
-                let (files, entrance, _) = try place.open()
-                let source = try SourceCommand.source(name, in: files)
-                try await entrance.end(source, by: try signing.signer())
-                try await SourceCommand.change(files) { $0.removeAll { $0.name == name } }
-                try await entrance.store.forget(source: name)
-                if !signing.node.json { Output.line("\(name) was removed.") }
-            }
+            let (files, entrance, _) = try place.open()
+            let source = try SourceCommand.source(name, in: files)
+            try await entrance.end(source, by: try signing.signer())
+            try await SourceCommand.change(files) { $0.removeAll { $0.name == name } }
+            try await entrance.store.forget(source: name)
+            if !signing.node.json { Output.line("\(name) was removed.") }
         }
     }
 }

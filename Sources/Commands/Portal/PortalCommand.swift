@@ -28,25 +28,23 @@ struct PortalCommand: AsyncParsableCommand {
         var roles = "admin,devices,metering,trading,attesting"
 
         func run() async throws {
-            try await Output.run {
-                let roles = try KeyRoles(naming: roles, "--roles")
-                let configuration = try NodeConfiguration.load(file: config, flags: [:])
-                guard let portal = configuration.portal else {
-                    throw ClientFailure.failed(
-                        "\(config) has no portal: give it one, \"portal\": {\"port\": 8082}")
-                }
-                let signer = try signing.signer()
-                let granted = try await PortalFiles.open(configuration).invite(
-                    name, roles, by: signer, channel: .cli)
-                if let transaction = granted.transaction {
-                    Output.note("drec: the link works once \(transaction) is final")
-                }
-                let link = "\(portal.link)/my/join?code=\(granted.secret)"
-                if signing.node.json {
-                    Output.json(["link": .string(link), "account": .string("\(signer.account)")])
-                } else {
-                    Output.line(link)
-                }
+            let roles = try KeyRoles(naming: roles, "--roles")
+            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            guard let portal = configuration.portal else {
+                throw ClientFailure.failed(
+                    "\(config) has no portal: give it one, \"portal\": {\"port\": 8082}")
+            }
+            let signer = try signing.signer()
+            let granted = try await PortalFiles.open(configuration).invite(
+                name, roles, by: signer, channel: .cli)
+            if let transaction = granted.transaction {
+                Output.note("drec: the link works once \(transaction) is final")
+            }
+            let link = "\(portal.link)/my/join?code=\(granted.secret)"
+            if signing.node.json {
+                Output.json(["link": .string(link), "account": .string("\(signer.account)")])
+            } else {
+                Output.line(link)
             }
         }
     }

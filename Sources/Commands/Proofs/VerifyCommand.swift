@@ -41,26 +41,24 @@ struct VerifyCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await Output.run {
-            var demands = ProofCheck.Demands()
-            demands.witnesses = witnesses
-            demands.minimum = try minimum.map { path in
-                let checkpoint = try CheckpointFile.load(path)
-                return (checkpoint.size, checkpoint.root)
-            }
-            // What is too large is no proof file, which is a verdict: a byte more than there may be
-            // tells it.
-            let report = ProofCheck.report(
-                on: try KeyFile.readStart(of: file, count: ProofFile.byteLimit + 1),
-                genesis: try KeyFile.readStart(
-                    of: genesis, count: FoundingDocument.byteLimit + 1), demands: demands)
-            if json {
-                Output.json(report.json)
-            } else {
-                report.tell()
-            }
-            guard report.holds else { throw ExitCode(1) }
+        var demands = ProofCheck.Demands()
+        demands.witnesses = witnesses
+        demands.minimum = try minimum.map { path in
+            let checkpoint = try CheckpointFile.load(path)
+            return (checkpoint.size, checkpoint.root)
         }
+        // What is too large is no proof file, which is a verdict: a byte more than there may be
+        // tells it.
+        let report = ProofCheck.report(
+            on: try KeyFile.readStart(of: file, count: ProofFile.byteLimit + 1),
+            genesis: try KeyFile.readStart(
+                of: genesis, count: FoundingDocument.byteLimit + 1), demands: demands)
+        if json {
+            Output.json(report.json)
+        } else {
+            report.tell()
+        }
+        guard report.holds else { throw ExitCode(1) }
     }
 }
 

@@ -29,36 +29,34 @@ struct PreviewReadsCommand: AsyncParsableCommand {
     private static let shownDevices = 20
 
     func run() async throws {
-        try await Output.run {
-            guard let account = AccountID(argument: accountText) else {
-                throw ValidationError("--account is missing: whose devices these are, such as A2")
-            }
-            var recorded = RecordedReads(client: member.client, owner: account)
-            let reads = try await reading.open(file, &recorded)
-            let summary = ReadSummary(reads)
-            if let save {
-                // Its length and its device are the file's own, not those of its kind.
-                let own = ["--device", "--interval"]
-                try SavedOptions.save(
-                    reads.settledOptions.filter { !own.contains($0.name) }
-                        .flatMap { [$0.name, $0.value] }, as: save)
-            }
-            let devices = reads.series.sorted { $0.key < $1.key }
-            var told: [CanonicalJSON] = []
-            if !member.node.json { Output.line(summary.sentence) }
-            for (id, series) in devices.prefix(member.node.json ? .max : Self.shownDevices) {
-                let device = try await recorded.device(id)
-                let line = DevicePreview(
-                    id: id, series: series, kind: reads.kind, device: device,
-                    isUTC: reads.isUTC, double: reads.doubles[id])
-                if member.node.json { told.append(line.json) } else { Output.line(line.sentence) }
-            }
-            if member.node.json { return Output.json(summary.json(devices: told)) }
-            if devices.count > Self.shownDevices {
-                Output.line("and \(devices.count - Self.shownDevices) more devices")
-            }
-            Output.line("Nothing was recorded. To record it: \(Self.command(reads, file, account))")
+        guard let account = AccountID(argument: accountText) else {
+            throw ValidationError("--account is missing: whose devices these are, such as A2")
         }
+        var recorded = RecordedReads(client: member.client, owner: account)
+        let reads = try await reading.open(file, &recorded)
+        let summary = ReadSummary(reads)
+        if let save {
+            // Its length and its device are the file's own, not those of its kind.
+            let own = ["--device", "--interval"]
+            try SavedOptions.save(
+                reads.settledOptions.filter { !own.contains($0.name) }
+                    .flatMap { [$0.name, $0.value] }, as: save)
+        }
+        let devices = reads.series.sorted { $0.key < $1.key }
+        var told: [CanonicalJSON] = []
+        if !member.node.json { Output.line(summary.sentence) }
+        for (id, series) in devices.prefix(member.node.json ? .max : Self.shownDevices) {
+            let device = try await recorded.device(id)
+            let line = DevicePreview(
+                id: id, series: series, kind: reads.kind, device: device,
+                isUTC: reads.isUTC, double: reads.doubles[id])
+            if member.node.json { told.append(line.json) } else { Output.line(line.sentence) }
+        }
+        if member.node.json { return Output.json(summary.json(devices: told)) }
+        if devices.count > Self.shownDevices {
+            Output.line("and \(devices.count - Self.shownDevices) more devices")
+        }
+        Output.line("Nothing was recorded. To record it: \(Self.command(reads, file, account))")
     }
 
     private static func command(

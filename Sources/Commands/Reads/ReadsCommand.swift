@@ -56,35 +56,32 @@ struct ReadsCommand: AsyncParsableCommand {
         var quiet = false
 
         func run() async throws {
-            try await Output.run {
-                let signer = try signing.signer()
-                var recorded = RecordedReads(
-                    client: signer.client, owner: signer.account)
-                let reads = try await reading.open(file, &recorded)
-                if !signing.node.json, !quiet {
-                    let summary = ReadSummary(reads)
-                    Output.line(summary.sentence)
-                    for doubt in try await summary.doubts(&recorded) { Output.line(doubt) }
-                }
-                var rows = try ReadRows(reads, batchSize: 5_000)
-                var importer = try await ReadImport(
-                    signer, recorded: recorded,
-                    plan: ReadImport.Plan(
-                        isDeferred: isDeferred, isDryRun: dryRun, replaces: replace,
-                        isQuiet: quiet, corrects: corrects),
-                    carries: carry ?? signing.key + ".carry",
-                    tell: RowReport(isJSON: signing.node.json))
-                var bar = ProgressBar("reads", isShown: !signing.node.json)
-                while let batch = try rows.nextBatch() {
-                    try await importer.submit(batch)
-                    bar.show(rows.position, of: reads.table.byteCount)
-                }
-                if let refused {
-                    let count = try importer.report.write(refused, of: reads)
-                    if count > 0, !signing.node.json { sayWhatIsLeft(count, refused, reads) }
-                }
-                guard importer.finish(reads) else { throw ExitCode(1) }
+            let signer = try signing.signer()
+            var recorded = RecordedReads(client: signer.client, owner: signer.account)
+            let reads = try await reading.open(file, &recorded)
+            if !signing.node.json, !quiet {
+                let summary = ReadSummary(reads)
+                Output.line(summary.sentence)
+                for doubt in try await summary.doubts(&recorded) { Output.line(doubt) }
             }
+            var rows = try ReadRows(reads, batchSize: 5_000)
+            var importer = try await ReadImport(
+                signer, recorded: recorded,
+                plan: ReadImport.Plan(
+                    isDeferred: isDeferred, isDryRun: dryRun, replaces: replace,
+                    isQuiet: quiet, corrects: corrects),
+                carries: carry ?? signing.key + ".carry",
+                tell: RowReport(isJSON: signing.node.json))
+            var bar = ProgressBar("reads", isShown: !signing.node.json)
+            while let batch = try rows.nextBatch() {
+                try await importer.submit(batch)
+                bar.show(rows.position, of: reads.table.byteCount)
+            }
+            if let refused {
+                let count = try importer.report.write(refused, of: reads)
+                if count > 0, !signing.node.json { sayWhatIsLeft(count, refused, reads) }
+            }
+            guard importer.finish(reads) else { throw ExitCode(1) }
         }
 
         private func sayWhatIsLeft(_ count: Int, _ path: String, _ reads: ReadFile) {
@@ -104,24 +101,22 @@ struct ReadsCommand: AsyncParsableCommand {
         @Flag(help: "List those too that were minted.") var all = false
 
         func run() async throws {
-            try await Output.run {
-                // Those that were taken back wait for nothing. Older nodes know no reviews.
-                let reviews =
-                    all ? nil : try? await options.node.client.all("/v1/reviews?status=freed")
-                let freed = Set((reviews ?? []).map { $0.text("entry") })
-                let isWanted: (CanonicalJSON) -> Bool = { item in
-                    (all || item["mintedByEntry"] == .null) && !freed.contains(item.text("entry"))
-                        && (account.map { item.text("account") == "\($0)" } ?? true)
-                }
-                let isWhole = all && account == nil
-                try await Listing.show(
-                    "/v1/evidence", options, where: isWhole ? nil : isWanted
-                ) { item in
-                    let mint = item.text("mintedByEntry")
-                    return "#\(item.text("entry"))  \(item.text("account"))  "
-                        + "\(item.text("readsCount")) reads  "
-                        + (mint.isEmpty ? "not minted" : "minted by #\(mint)")
-                }
+            // Those that were taken back wait for nothing. Older nodes know no reviews.
+            let reviews =
+                all ? nil : try? await options.node.client.all("/v1/reviews?status=freed")
+            let freed = Set((reviews ?? []).map { $0.text("entry") })
+            let isWanted: (CanonicalJSON) -> Bool = { item in
+                (all || item["mintedByEntry"] == .null) && !freed.contains(item.text("entry"))
+                    && (account.map { item.text("account") == "\($0)" } ?? true)
+            }
+            let isWhole = all && account == nil
+            try await Listing.show(
+                "/v1/evidence", options, where: isWhole ? nil : isWanted
+            ) { item in
+                let mint = item.text("mintedByEntry")
+                return "#\(item.text("entry"))  \(item.text("account"))  "
+                    + "\(item.text("readsCount")) reads  "
+                    + (mint.isEmpty ? "not minted" : "minted by #\(mint)")
             }
         }
     }

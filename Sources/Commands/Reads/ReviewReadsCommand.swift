@@ -21,16 +21,14 @@ struct ReviewReadsCommand: AsyncParsableCommand {
     @Flag(help: "They are wrong, and taken back.") var free = false
 
     func run() async throws {
-        try await Output.run {
-            guard let entry else {
-                guard !release, !free else { throw ValidationError("which entry, such as #1234?") }
-                return try await list()
-            }
-            guard release != free else { throw ValidationError("say --release or --free") }
-            let receipt = try await ReadReview(entry, signing.client)
-                .submit(release ? .release : .free, signing.signer(), channel: .cli)
-            signing.report(receipt, "readings \(entry) \(release ? "released" : "taken back")")
+        guard let entry else {
+            guard !release, !free else { throw ValidationError("which entry, such as #1234?") }
+            return try await list()
         }
+        guard release != free else { throw ValidationError("say --release or --free") }
+        let receipt = try await ReadReview(entry, signing.client)
+            .submit(release ? .release : .free, signing.signer(), channel: .cli)
+        signing.report(receipt, "readings \(entry) \(release ? "released" : "taken back")")
     }
 
     private func list() async throws {

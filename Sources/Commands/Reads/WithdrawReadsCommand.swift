@@ -23,23 +23,21 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        try await Output.run {
-            let signer = try signing.signer()
-            let withdrawal = try await ReadWithdrawal(entry, signer.client)
-            let recorded = withdrawal.recorded
-            let chosen = rows?.numbers ?? Array(0..<recorded.count)
-            guard let last = chosen.last, last < recorded.count else {
-                throw ValidationError("--rows: entry \(entry) has rows 0 to \(recorded.count - 1)")
-            }
-            let energy = chosen.reduce(UInt64(0)) { $0 + recorded[$1].energy.rawValue }
-            try question.ask(
-                "\(chosen.count) reads with \(energy) Wh of entry \(entry) are taken back, and the "
-                    + "D-RECs that this energy is in are retired.", mustBeAnswered: true)
-            let receipt = try await withdrawal.submit(rows: rows?.numbers, signer)
-            let lost = receipt.event("readsWithdrawn")?.text("lostWattHours") ?? "0"
-            let rest = lost == "0" ? "" : "; \(lost) Wh of other reads went with them"
-            signing.report(receipt, "\(chosen.count) reads taken back\(rest)")
+        let signer = try signing.signer()
+        let withdrawal = try await ReadWithdrawal(entry, signer.client)
+        let recorded = withdrawal.recorded
+        let chosen = rows?.numbers ?? Array(0..<recorded.count)
+        guard let last = chosen.last, last < recorded.count else {
+            throw ValidationError("--rows: entry \(entry) has rows 0 to \(recorded.count - 1)")
         }
+        let energy = chosen.reduce(UInt64(0)) { $0 + recorded[$1].energy.rawValue }
+        try question.ask(
+            "\(chosen.count) reads with \(energy) Wh of entry \(entry) are taken back, and the "
+                + "D-RECs that this energy is in are retired.", mustBeAnswered: true)
+        let receipt = try await withdrawal.submit(rows: rows?.numbers, signer)
+        let lost = receipt.event("readsWithdrawn")?.text("lostWattHours") ?? "0"
+        let rest = lost == "0" ? "" : "; \(lost) Wh of other reads went with them"
+        signing.report(receipt, "\(chosen.count) reads taken back\(rest)")
     }
 }
 

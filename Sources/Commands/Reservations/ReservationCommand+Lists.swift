@@ -13,21 +13,19 @@ extension ReservationCommand {
         @Argument(help: "The reservation's number.") var reservation: UInt64
 
         func run() async throws {
-            try await Output.run {
-                let path = "/v1/reservations/\(reservation)"
-                let item = try await node.client.json(path)
-                guard !node.json else { return Output.json(item) }
-                Output.line(ReservationCommand.line(item))
-                for month in try await node.client.all(path + "/months") {
-                    let late = month.number("lateWattHours") ?? 0
-                    Output.line(
-                        "\(month.text("month"))  \(month.text("wattHours")) Wh"
-                            + (late > 0 ? "  (\(late) Wh after the period)" : ""))
-                }
-                let value = ProtoReservationValue(item)
-                Output.note(value.state(at: Timestamp(SystemClock.milliseconds() / 1_000)))
-                value.terms.conditions.forEach(Output.note)
+            let path = "/v1/reservations/\(reservation)"
+            let item = try await node.client.json(path)
+            guard !node.json else { return Output.json(item) }
+            Output.line(ReservationCommand.line(item))
+            for month in try await node.client.all(path + "/months") {
+                let late = month.number("lateWattHours") ?? 0
+                Output.line(
+                    "\(month.text("month"))  \(month.text("wattHours")) Wh"
+                        + (late > 0 ? "  (\(late) Wh after the period)" : ""))
             }
+            let value = ProtoReservationValue(item)
+            Output.note(value.state(at: Timestamp(SystemClock.milliseconds() / 1_000)))
+            value.terms.conditions.forEach(Output.note)
         }
     }
 

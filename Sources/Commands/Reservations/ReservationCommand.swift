@@ -46,33 +46,30 @@ struct ReservationCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            try await Output.run {
-                let period = try period.moments()
-                guard !allOrNone || answerBy != nil else {
-                    throw ClientFailure.refused("--all-or-none needs --answer-by, when it lapses")
-                }
-                let (asked, yearly) = try await chosen(free: period)
-                let terms = ProtoReserve.with {
-                    $0.devices = asked.messages
-                    $0.target = kwh
-                    $0.start = period.start.rawValue
-                    $0.end = period.end.rawValue
-                    $0.lateSeconds = UInt64(UInt32(clamping: lateDays)) * Timestamp.secondsPerDay
-                    $0.answerBy = answerBy?.timestamp.rawValue ?? 0
-                    $0.allOrNone = allOrNone
-                }
-                var action = terms
-                action.frequency = try Choice.named(readings, "--readings")
-                let amount = kwh > 0 ? "\(kwh) kWh" : "all energy"
-                let words =
-                    "\(amount) of \(Digits.count(asked.count, "device", "devices")), "
-                    + ClaimedPeriod.words(period)
-                    + (yearly.map { "; they can generate about \($0) kWh a year" } ?? "")
-                try question.ask("You ask for \(words).", mustBeAnswered: false)
-                let receipt = try await signing.submit(.reserve(action))
-                signing.report(
-                    receipt, "reservation \(receipt.index.rawValue): asked for \(words)")
+            let period = try period.moments()
+            guard !allOrNone || answerBy != nil else {
+                throw ClientFailure.refused("--all-or-none needs --answer-by, when it lapses")
             }
+            let (asked, yearly) = try await chosen(free: period)
+            let terms = ProtoReserve.with {
+                $0.devices = asked.messages
+                $0.target = kwh
+                $0.start = period.start.rawValue
+                $0.end = period.end.rawValue
+                $0.lateSeconds = UInt64(UInt32(clamping: lateDays)) * Timestamp.secondsPerDay
+                $0.answerBy = answerBy?.timestamp.rawValue ?? 0
+                $0.allOrNone = allOrNone
+            }
+            var action = terms
+            action.frequency = try Choice.named(readings, "--readings")
+            let amount = kwh > 0 ? "\(kwh) kWh" : "all energy"
+            let words =
+                "\(amount) of \(Digits.count(asked.count, "device", "devices")), "
+                + ClaimedPeriod.words(period)
+                + (yearly.map { "; they can generate about \($0) kWh a year" } ?? "")
+            try question.ask("You ask for \(words).", mustBeAnswered: false)
+            let receipt = try await signing.submit(.reserve(action))
+            signing.report(receipt, "reservation \(receipt.index.rawValue): asked for \(words)")
         }
 
         /// Also what they can generate in a year, where they were searched for.
@@ -112,10 +109,7 @@ struct ReservationCommand: AsyncParsableCommand {
         var devices: String?
 
         func run() async throws {
-            try await Output.run {
-                try await ReservationCommand.answer(
-                    signing, reservation, devices, declined: false)
-            }
+            try await ReservationCommand.answer(signing, reservation, devices, declined: false)
         }
     }
 
@@ -129,9 +123,7 @@ struct ReservationCommand: AsyncParsableCommand {
         var devices: String?
 
         func run() async throws {
-            try await Output.run {
-                try await ReservationCommand.answer(signing, reservation, devices, declined: true)
-            }
+            try await ReservationCommand.answer(signing, reservation, devices, declined: true)
         }
     }
 
@@ -165,23 +157,21 @@ struct ReservationCommand: AsyncParsableCommand {
         var end: Moment?
 
         func run() async throws {
-            try await Output.run {
-                let added = try add.map { try DeviceRanges.argument($0, "--add").messages } ?? []
-                let released =
-                    try release.map { try DeviceRanges.argument($0, "--release").messages } ?? []
-                guard !added.isEmpty || !released.isEmpty || end != nil else {
-                    throw ValidationError("say what changes: --end, --add or --release")
-                }
-                let receipt = try await signing.submit(
-                    .changeReservation(
-                        .with {
-                            $0.reservation = reservation
-                            $0.add = added
-                            $0.release = released
-                            $0.end = end?.timestamp.rawValue ?? 0
-                        }))
-                signing.report(receipt, "reservation \(reservation) is changed")
+            let added = try add.map { try DeviceRanges.argument($0, "--add").messages } ?? []
+            let released =
+                try release.map { try DeviceRanges.argument($0, "--release").messages } ?? []
+            guard !added.isEmpty || !released.isEmpty || end != nil else {
+                throw ValidationError("say what changes: --end, --add or --release")
             }
+            let receipt = try await signing.submit(
+                .changeReservation(
+                    .with {
+                        $0.reservation = reservation
+                        $0.add = added
+                        $0.release = released
+                        $0.end = end?.timestamp.rawValue ?? 0
+                    }))
+            signing.report(receipt, "reservation \(reservation) is changed")
         }
     }
 }

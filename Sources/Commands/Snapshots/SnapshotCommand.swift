@@ -34,13 +34,11 @@ extension NodeCommand.Snapshot {
         @Flag(help: "Answer in JSON.") var json = false
 
         func run() async throws {
-            try await Output.run {
-                let configuration = try NodeConfiguration.load(file: config, flags: [:])
-                let genesis = try GenesisFile.load(configuration.genesis)
-                let manifest = try await SnapshotVerbs.create(
-                    file, data: configuration.data, genesis: genesis)
-                SnapshotVerbs.tell(manifest, ["file": .string(file)], json)
-            }
+            let configuration = try NodeConfiguration.load(file: config, flags: [:])
+            let genesis = try GenesisFile.load(configuration.genesis)
+            let manifest = try await SnapshotVerbs.create(
+                file, data: configuration.data, genesis: genesis)
+            SnapshotVerbs.tell(manifest, ["file": .string(file)], json)
         }
     }
 
@@ -76,24 +74,22 @@ extension NodeCommand.Snapshot {
             guard !newcomer || voteKey != nil else {
                 throw ValidationError("--newcomer: an observer gets no seat")
             }
-            try await Output.run {
-                let document = try GenesisFile.load(genesis)
-                // A wrong path is told before the work.
-                for path in [voteKey, tlsKey, logKey] {
-                    if let path { _ = try KeyFile.load(path) }
-                }
-                if let peers { _ = try PeersFile.load(peers) }
-                let setup = NodeSetup(
-                    directory: directory, genesis: genesis, voteKey: voteKey,
-                    isNewcomer: newcomer, tlsKey: tlsKey, logKey: logKey, peers: peers,
-                    publicPort: publicPort, memberPort: memberPort, peerPort: peerPort)
-                if newcomer { try setup.check(against: document) }
-                let manifest = try SnapshotVerbs.restore(
-                    file, to: directory, document,
-                    newcomer: newcomer ? try voteKey.map { try KeyFile.load($0).publicKey } : nil)
-                try NodeFiles.configure(setup)
-                SnapshotVerbs.tell(manifest, ["directory": .string(directory)], json)
+            let document = try GenesisFile.load(genesis)
+            // A wrong path is told before the work.
+            for path in [voteKey, tlsKey, logKey] {
+                if let path { _ = try KeyFile.load(path) }
             }
+            if let peers { _ = try PeersFile.load(peers) }
+            let setup = NodeSetup(
+                directory: directory, genesis: genesis, voteKey: voteKey,
+                isNewcomer: newcomer, tlsKey: tlsKey, logKey: logKey, peers: peers,
+                publicPort: publicPort, memberPort: memberPort, peerPort: peerPort)
+            if newcomer { try setup.check(against: document) }
+            let manifest = try SnapshotVerbs.restore(
+                file, to: directory, document,
+                newcomer: newcomer ? try voteKey.map { try KeyFile.load($0).publicKey } : nil)
+            try NodeFiles.configure(setup)
+            SnapshotVerbs.tell(manifest, ["directory": .string(directory)], json)
         }
     }
 }

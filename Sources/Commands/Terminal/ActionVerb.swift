@@ -28,16 +28,14 @@ extension ActionVerb {
     }
 
     func run() async throws {
-        try await Output.run {
-            var value = Value()
-            for (input, option) in zip(Self.action.fields.inputs, Self.described) {
-                let text = given.texts[option.name]
-                guard input.fill(&value, text) else {
-                    throw option.error(text ?? "", isNot: input.wanted)
-                }
+        var value = Value()
+        for (input, option) in zip(Self.action.fields.inputs, Self.described) {
+            let text = given.texts[option.name]
+            guard input.fill(&value, text) else {
+                throw option.error(text ?? "", isNot: input.wanted)
             }
-            let receipt = try await signing.submit(Self.action.wrap(value))
-            signing.report(receipt, sentence(value, receipt))
         }
+        let receipt = try await signing.submit(Self.action.wrap(value))
+        signing.report(receipt, sentence(value, receipt))
     }
 }

@@ -116,8 +116,8 @@ enum Output {
         } catch let refusal as Refusal {
             note("drec: refused, \(refusal)")
             throw ExitCode(1)
-        } catch let code as ExitCode {
-            throw code
+        } catch let end where end is ExitCode || end is CleanExit {
+            throw end
         } catch let error as ValidationError {
             note("Error: \(shortened(error.message))")
             throw ExitCode.validationFailure

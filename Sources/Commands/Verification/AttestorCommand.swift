@@ -35,15 +35,13 @@ struct AttestorCommand: AsyncParsableCommand {
         var until: Moment?
 
         func run() async throws {
-            try await Output.run {
-                let year = Timestamp(SystemClock.milliseconds() / 1_000 + 365 * 86_400)
-                var action = ProtoSetAttestor()
-                action.account = id.rawValue
-                action.until = (until?.timestamp ?? year).rawValue
-                signing.report(
-                    try await signing.submit(.setAttestor(action)),
-                    "\(id) may attest until \(Timestamp(action.until))")
-            }
+            let year = Timestamp(SystemClock.milliseconds() / 1_000 + 365 * 86_400)
+            var action = ProtoSetAttestor()
+            action.account = id.rawValue
+            action.until = (until?.timestamp ?? year).rawValue
+            signing.report(
+                try await signing.submit(.setAttestor(action)),
+                "\(id) may attest until \(Timestamp(action.until))")
         }
     }
 
@@ -56,30 +54,27 @@ struct AttestorCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            try await Output.run {
-                try question.ask(
-                    "\(id) never attests again, and what stands on its word alone is frozen.",
-                    mustBeAnswered: true)
-                var ban = ProtoSetAttestor()
-                ban.account = id.rawValue
-                ban.banned = true
-                let receipt = try await signing.submit(.setAttestor(ban))
-                let attested = try await signing.client.all("/v1/verifications?attestor=\(id)")
-                let entries = attested.filter { item in
-                    item.text("status") != "corrected"
-                        && item.standingAttestors.contains("\(id)")
-                }.compactMap { $0.number("entry") }
-                for start in stride(from: 0, to: entries.count, by: 256) {
-                    var revocation = ProtoRevokeAttestation()
-                    revocation.attestor = id.rawValue
-                    revocation.verifications = Array(
-                        entries[start..<min(start + 256, entries.count)])
-                    revocation.reason = .fraud
-                    _ = try await signing.submit(.revokeAttestation(revocation))
-                }
-                signing.report(
-                    receipt, "\(id) is banned; \(entries.count) attestations were taken back")
+            try question.ask(
+                "\(id) never attests again, and what stands on its word alone is frozen.",
+                mustBeAnswered: true)
+            var ban = ProtoSetAttestor()
+            ban.account = id.rawValue
+            ban.banned = true
+            let receipt = try await signing.submit(.setAttestor(ban))
+            let attested = try await signing.client.all("/v1/verifications?attestor=\(id)")
+            let entries = attested.filter { item in
+                item.text("status") != "corrected"
+                    && item.standingAttestors.contains("\(id)")
+            }.compactMap { $0.number("entry") }
+            for start in stride(from: 0, to: entries.count, by: 256) {
+                var revocation = ProtoRevokeAttestation()
+                revocation.attestor = id.rawValue
+                revocation.verifications = Array(entries[start..<min(start + 256, entries.count)])
+                revocation.reason = .fraud
+                _ = try await signing.submit(.revokeAttestation(revocation))
             }
+            signing.report(
+                receipt, "\(id) is banned; \(entries.count) attestations were taken back")
         }
     }
 }

@@ -18,17 +18,15 @@ struct ProgrammeCommand: AsyncParsableCommand {
         var country: CountryCode?
 
         func run() async throws {
-            try await Output.run {
-                let isWanted: ((CanonicalJSON) -> Bool)? = country.map { country in
-                    { ["", "\(country)"].contains($0.text("country")) }
-                }
-                try await Listing.show("/v1/programmes", options, where: isWanted) { item in
-                    let place =
-                        [item.text("region"), item.text("country"), "anywhere"]
-                        .first { !$0.isEmpty } ?? ""
-                    return "\(item.text("number"))  \(item.text("code"))  \(place)  "
-                        + "\(item.text("registry"))  \(item.text("title"))"
-                }
+            let isWanted: ((CanonicalJSON) -> Bool)? = country.map { country in
+                { ["", "\(country)"].contains($0.text("country")) }
+            }
+            try await Listing.show("/v1/programmes", options, where: isWanted) { item in
+                let place =
+                    [item.text("region"), item.text("country"), "anywhere"]
+                    .first { !$0.isEmpty } ?? ""
+                return "\(item.text("number"))  \(item.text("code"))  \(place)  "
+                    + "\(item.text("registry"))  \(item.text("title"))"
             }
         }
     }
@@ -50,17 +48,15 @@ struct ProgrammeCommand: AsyncParsableCommand {
         var registrar: [AccountID] = []
 
         func run() async throws {
-            try await Output.run {
-                let rows = try ProgrammeTable(file).programmes
-                    .filter { only.isEmpty || only.contains($0.number) }
-                guard !rows.isEmpty else { throw ValidationError("\(file) has none of these") }
-                for row in rows {
-                    var action = row
-                    action.programme.registrars = registrar.map(\.rawValue)
-                    signing.report(
-                        try await signing.submit(.setProgramme(action)),
-                        "programme \(row.number) is \(row.programme.code)")
-                }
+            let rows = try ProgrammeTable(file).programmes
+                .filter { only.isEmpty || only.contains($0.number) }
+            guard !rows.isEmpty else { throw ValidationError("\(file) has none of these") }
+            for row in rows {
+                var action = row
+                action.programme.registrars = registrar.map(\.rawValue)
+                signing.report(
+                    try await signing.submit(.setProgramme(action)),
+                    "programme \(row.number) is \(row.programme.code)")
             }
         }
     }

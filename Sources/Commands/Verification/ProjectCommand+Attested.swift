@@ -38,19 +38,17 @@ extension ProjectCommand {
         @Option(help: "From when on, YYYY-MM-DD.") var from: Moment
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoAssignDevices()
-                action.project = id?.rawValue ?? 0
-                action.from = from.timestamp.rawValue
-                action.devices = try DeviceRanges.argument(devices, "--devices").devices
-                    .map(\.rawValue)
-                let receipt = try await signing.submit(.assignDevices(action))
-                let count = UInt64(action.devices.count)
-                signing.report(
-                    receipt,
-                    Digits.count(count, "device feeds", "devices feed")
-                        + " \(id?.description ?? "no attested project") from \(from.timestamp)")
-            }
+            var action = ProtoAssignDevices()
+            action.project = id?.rawValue ?? 0
+            action.from = from.timestamp.rawValue
+            action.devices = try DeviceRanges.argument(devices, "--devices").devices
+                .map(\.rawValue)
+            let receipt = try await signing.submit(.assignDevices(action))
+            let count = UInt64(action.devices.count)
+            signing.report(
+                receipt,
+                Digits.count(count, "device feeds", "devices feed")
+                    + " \(id?.description ?? "no attested project") from \(from.timestamp)")
         }
     }
 }
@@ -72,19 +70,17 @@ extension DeviceCommand {
         @Option(help: "What the new meter showed then, in Wh.") var firstWh: UInt64 = 0
 
         func run() async throws {
-            try await Output.run {
-                guard let hash = DeviceNaming.hash(ofMeter: meter) else {
-                    throw ValidationError("--meter: \(meter) is no serial number")
-                }
-                var action = ProtoReplaceMeter()
-                action.device = id.rawValue
-                action.at = at.timestamp.rawValue
-                action.meterHash = Data(hash.bytes)
-                action.firstCounter = firstWh
-                signing.report(
-                    try await signing.submit(.replaceMeter(action)),
-                    "\(id) has a new meter from \(at.timestamp)")
+            guard let hash = DeviceNaming.hash(ofMeter: meter) else {
+                throw ValidationError("--meter: \(meter) is no serial number")
             }
+            var action = ProtoReplaceMeter()
+            action.device = id.rawValue
+            action.at = at.timestamp.rawValue
+            action.meterHash = Data(hash.bytes)
+            action.firstCounter = firstWh
+            signing.report(
+                try await signing.submit(.replaceMeter(action)),
+                "\(id) has a new meter from \(at.timestamp)")
         }
     }
 }

@@ -52,25 +52,23 @@ struct VerificationCommand: AsyncParsableCommand {
         @OptionGroup var reading: ReadFileOptions
 
         func run() async throws {
-            try await Output.run {
-                let signer = try signing.signer()
-                let reads = try await VerifiedReads(entry, signer.client)
-                var seen = RecordedReads(client: signer.client, owner: reads.owner)
-                seen.unnamed = reads.onlyDevice.flatMap { ExternalID("\($0)") }
-                let file = try await reading.open(from, &seen)
-                let compared = try await reads.compared(with: file, &seen)
-                guard compared.differing.isEmpty else {
-                    for row in compared.differing.prefix(20) { Output.note(row.sentence) }
-                    throw ClientFailure.refused(
-                        "\(compared.differing.count) of \(reads.recorded.count) readings differ: "
-                            + "nothing was signed")
-                }
-                let count = UInt64(reads.recorded.count)
-                signing.report(
-                    try await reads.attest(signer, channel: .cli),
-                    Digits.count(count, "reading agrees and is", "readings agree and are")
-                        + " attested")
+            let signer = try signing.signer()
+            let reads = try await VerifiedReads(entry, signer.client)
+            var seen = RecordedReads(client: signer.client, owner: reads.owner)
+            seen.unnamed = reads.onlyDevice.flatMap { ExternalID("\($0)") }
+            let file = try await reading.open(from, &seen)
+            let compared = try await reads.compared(with: file, &seen)
+            guard compared.differing.isEmpty else {
+                for row in compared.differing.prefix(20) { Output.note(row.sentence) }
+                throw ClientFailure.refused(
+                    "\(compared.differing.count) of \(reads.recorded.count) readings differ: "
+                        + "nothing was signed")
             }
+            let count = UInt64(reads.recorded.count)
+            signing.report(
+                try await reads.attest(signer, channel: .cli),
+                Digits.count(count, "reading agrees and is", "readings agree and are")
+                    + " attested")
         }
     }
 
@@ -89,18 +87,16 @@ struct VerificationCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            try await Output.run {
-                var action = ProtoRevokeAttestation()
-                action.attestor = try attestor?.rawValue ?? signing.account().rawValue
-                action.verifications = [entry.rawValue]
-                action.reason = try Choice.named(reason, "--reason")
-                try question.ask(
-                    "Certificates that stand on entry \(entry) may be frozen, whoever has them.",
-                    mustBeAnswered: true)
-                let receipt = try await signing.submit(.revokeAttestation(action))
-                let isFrozen = receipt.event("energyFrozen") != nil
-                signing.report(receipt, isFrozen ? "revoked; its energy is frozen" : "revoked")
-            }
+            var action = ProtoRevokeAttestation()
+            action.attestor = try attestor?.rawValue ?? signing.account().rawValue
+            action.verifications = [entry.rawValue]
+            action.reason = try Choice.named(reason, "--reason")
+            try question.ask(
+                "Certificates that stand on entry \(entry) may be frozen, whoever has them.",
+                mustBeAnswered: true)
+            let receipt = try await signing.submit(.revokeAttestation(action))
+            let isFrozen = receipt.event("energyFrozen") != nil
+            signing.report(receipt, isFrozen ? "revoked; its energy is frozen" : "revoked")
         }
     }
 
@@ -112,12 +108,10 @@ struct VerificationCommand: AsyncParsableCommand {
         @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
 
         func run() async throws {
-            try await Output.run {
-                let signer = try signing.signer()
-                let receipt = try await VerifiedReads(entry, signer.client)
-                    .issue(signer, channel: .cli)
-                signing.report(receipt, "the energy of entry \(entry) is issued")
-            }
+            let signer = try signing.signer()
+            let receipt = try await VerifiedReads(entry, signer.client)
+                .issue(signer, channel: .cli)
+            signing.report(receipt, "the energy of entry \(entry) is issued")
         }
     }
 }

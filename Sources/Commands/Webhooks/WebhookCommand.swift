@@ -33,12 +33,10 @@ extension NodeCommand.Webhook {
 
         /// Runs what reads or writes the files; their faults are failures like others.
         func run(_ body: (WebhookFiles) async throws -> Void) async throws {
-            try await Output.run {
-                do {
-                    try await body(try open())
-                } catch let error as WebhookFiles.DamagedFile {
-                    throw ClientFailure.failed(error.description)
-                }
+            do {
+                try await body(try open())
+            } catch let error as WebhookFiles.DamagedFile {
+                throw ClientFailure.failed(error.description)
             }
         }
 
