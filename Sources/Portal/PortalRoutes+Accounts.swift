@@ -6,28 +6,16 @@ import Primitives
 /// Accounts, who acts for them, and what is done once.
 extension PortalRoutes {
     func addAccounts(to router: Router<some RequestContext>) {
-        get("/my/people", router) { visitor, _, _ in try await PeoplePage(self, visitor).page() }
-        post("/my/people", router) { visitor, form, _ in
-            try await PeoplePage(self, visitor).change(form)
-        }
-        get("/my/activity", router) { visitor, query, _ in
-            try await ActivityPage(self, visitor).page(query)
-        }
-        get("/my/clients", router) { visitor, _, _ in
-            try await ClientsPage(self, visitor).page()
-        }
-        post("/my/clients", router) { visitor, form, _ in
-            try await ClientsPage(self, visitor).change(form)
-        }
-        get("/my/network", router) { visitor, _, _ in
-            try await GovernancePage(self, visitor).page()
-        }
-        post("/my/network", router) { visitor, form, _ in
-            try await GovernancePage(self, visitor).change(form)
-        }
-        get("/my/sheet", router) { visitor, _, _ in RecoveryPages.sheet(visitor) }
-        post("/my/sheet", router) { visitor, _, _ in
-            try await store.forgetSheet(of: visitor.login)
+        get("/my/people", router) { try await PeoplePage($0).page() }
+        post("/my/people", router) { try await PeoplePage($0).change($0.values) }
+        get("/my/activity", router) { try await ActivityPage($0).page($0.values) }
+        get("/my/clients", router) { try await ClientsPage($0).page() }
+        post("/my/clients", router) { try await ClientsPage($0).change($0.values) }
+        get("/my/network", router) { try await GovernancePage($0).page() }
+        post("/my/network", router) { try await GovernancePage($0).change($0.values) }
+        get("/my/sheet", router) { RecoveryPages.sheet($0.visitor) }
+        post("/my/sheet", router) {
+            try await store.forgetSheet(of: $0.visitor.login)
             return .redirect("/my")
         }
         router.post("/my/act") { request, _ in
@@ -115,10 +103,7 @@ extension PortalRoutes {
             it. Look at the lists below before you do it again.</p>
 
             """
-            : """
-            <p class="notice" role="status">That was done already, and not again.</p>
-
-            """
+            : .done("That was done already, and not again.")
     }
 
     /// Says that a form is this one and no other.

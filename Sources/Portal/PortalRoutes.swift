@@ -40,49 +40,31 @@ package struct PortalRoutes: Sendable {
     package func add(to router: Router<some RequestContext>) {
         addEntrance(to: router)
         MachineRoutes(routes: self).add(to: router)
-        get("/my", router) { visitor, _, _ in try await TodayPage(self, visitor).page() }
-        get("/my/devices", router) { visitor, query, _ in
-            try await DevicesPage(self, visitor).page(finding: query["q"], after: query["after"])
+        get("/my", router) { try await TodayPage($0).page() }
+        get("/my/devices", router) {
+            try await DevicesPage($0).page(finding: $0.values["q"], after: $0.values["after"])
         }
-        get("/my/devices/template.xlsx", router) { _, _, _ in
-            try DevicesPage.template(jobs.folder)
-        }
-        post("/my/devices", router) { visitor, form, _ in
-            try await DevicesPage(self, visitor).register(form)
-        }
-        get("/my/devices/{id}", router) { visitor, _, id in
-            try await DevicePage(self, visitor).page(id)
-        }
-        post("/my/devices/{id}", router) { visitor, form, id in
-            try await DevicePage(self, visitor).change(id, form)
-        }
-        get("/my/readings", router) { visitor, _, _ in
-            try await ReadingsPage(self, visitor).page()
-        }
-        post("/my/readings", router) { visitor, form, _ in
-            try await ReadingsPage(self, visitor).take(form)
-        }
+        get("/my/devices/template.xlsx", router) { _ in try DevicesPage.template(jobs.folder) }
+        post("/my/devices", router) { try await DevicesPage($0).register($0.values) }
+        get("/my/devices/{id}", router) { try await DevicePage($0).page($0.id) }
+        post("/my/devices/{id}", router) { try await DevicePage($0).change($0.id, $0.values) }
+        get("/my/readings", router) { try await ReadingsPage($0).page() }
+        post("/my/readings", router) { try await ReadingsPage($0).take($0.values) }
         router.post("/my/upload") { request, context in
             try await answer(request) { visitor in
                 guard let visitor else { return loginWithoutFile(request) }
                 return try await Upload(self, visitor).take(request)
             }
         }
-        get("/my/jobs/{id}", router) { visitor, query, id in
-            try await JobPage(self, visitor).page(id, query)
-        }
-        post("/my/jobs/{id}", router) { visitor, form, id in
-            try await JobPage(self, visitor).start(id, form)
-        }
-        get("/my/jobs/{id}/refused.csv", router) { visitor, _, id in
-            try await JobPage(self, visitor).refused(id)
-        }
+        get("/my/jobs/{id}", router) { try await JobPage($0).page($0.id, $0.values) }
+        post("/my/jobs/{id}", router) { try await JobPage($0).start($0.id, $0.values) }
+        get("/my/jobs/{id}/refused.csv", router) { try await JobPage($0).refused($0.id) }
         addCertificates(to: router)
         addReservations(to: router)
         addReviews(to: router)
         addMarket(to: router)
         addAccounts(to: router)
-        get("/my/**", router) { _, _, _ in
+        get("/my/**", router) { _ in
             .page(
                 .problem(
                     "No such page", "<p>Go on from <a href=\"/my\">Today</a>.</p>", .notFound))
@@ -90,74 +72,39 @@ package struct PortalRoutes: Sendable {
     }
 
     private func addCertificates(to router: Router<some RequestContext>) {
-        get("/my/certificates", router) { visitor, query, _ in
-            try await CertificatesPage(self, visitor).page(query)
+        get("/my/certificates", router) { try await CertificatesPage($0).page($0.values) }
+        get("/my/orders", router) { try await OrdersPage($0).page($0.values) }
+        get("/my/orders/review", router) { try await OrdersPage($0).review($0.values) }
+        post("/my/orders", router) { try await OrdersPage($0).change($0.values) }
+        get("/my/certificates/review", router) { try await CertificatesPage($0).review($0.values) }
+        get("/my/statements", router) { try await StatementsPage($0).page() }
+        get("/my/statements/sheet", router) { try await StatementsPage($0).sheet($0.values) }
+        get("/my/receipts/{id}", router) {
+            try await ReceiptPages(client, $0.visitor).receipt(
+                $0.id, isOld: $0.values["before"] == "yes")
         }
-        get("/my/orders", router) { visitor, query, _ in
-            try await OrdersPage(self, visitor).page(query)
-        }
-        get("/my/orders/review", router) { visitor, query, _ in
-            try await OrdersPage(self, visitor).review(query)
-        }
-        post("/my/orders", router) { visitor, form, _ in
-            try await OrdersPage(self, visitor).change(form)
-        }
-        get("/my/certificates/review", router) { visitor, query, _ in
-            try await CertificatesPage(self, visitor).review(query)
-        }
-        get("/my/statements", router) { visitor, _, _ in
-            try await StatementsPage(self, visitor).page()
-        }
-        get("/my/statements/sheet", router) { visitor, query, _ in
-            try await StatementsPage(self, visitor).sheet(query)
-        }
-        get("/my/receipts/{id}", router) { visitor, query, id in
-            try await ReceiptPages(client, visitor).receipt(id, isOld: query["before"] == "yes")
-        }
-        get("/my/sent/{id}", router) { visitor, _, id in
-            try await ReceiptPages(client, visitor).sent(id)
-        }
-        post("/my/certificates/sign", router) { visitor, form, _ in
-            try await CertificatesPage(self, visitor).sign(form)
-        }
+        get("/my/sent/{id}", router) { try await ReceiptPages(client, $0.visitor).sent($0.id) }
+        post("/my/certificates/sign", router) { try await CertificatesPage($0).sign($0.values) }
     }
 
     private func addReservations(to router: Router<some RequestContext>) {
-        get("/my/reservations", router) { visitor, query, _ in
-            try await ReservationsPage(self, visitor).page(query)
-        }
-        get("/my/reservations/review", router) { visitor, query, _ in
-            try await ReservationsPage(self, visitor).review(query)
-        }
-        post("/my/reservations", router) { visitor, form, _ in
-            try await ReservationsPage(self, visitor).ask(form)
-        }
-        get("/my/reservations/{id}", router) { visitor, _, id in
-            try await ReservationPage(routes: self, visitor: visitor).page(of: id)
-        }
-        post("/my/reservations/{id}", router) { visitor, form, id in
-            try await ReservationPage(routes: self, visitor: visitor).change(id, form)
+        get("/my/reservations", router) { try await ReservationsPage($0).page($0.values) }
+        get("/my/reservations/review", router) { try await ReservationsPage($0).review($0.values) }
+        post("/my/reservations", router) { try await ReservationsPage($0).ask($0.values) }
+        get("/my/reservations/{id}", router) { try await ReservationPage($0).page(of: $0.id) }
+        post("/my/reservations/{id}", router) {
+            try await ReservationPage($0).change($0.id, $0.values)
         }
     }
 
     private func addMarket(to router: Router<some RequestContext>) {
-        get("/my/market", router) { visitor, query, _ in
-            try await MarketPage(self, visitor).page(query)
-        }
-        post("/my/market", router) { visitor, form, _ in
-            try await MarketPage(self, visitor).change(form)
-        }
-        get(RouterPath(OfficialPage.place), router) { visitor, query, _ in
-            try await OfficialPage(self, visitor).page(query)
-        }
-        post(RouterPath(OfficialPage.place), router) { visitor, form, _ in
-            try await OfficialPage(self, visitor).ask(form)
-        }
-        get(RouterPath(RegistrarPage.place), router) { visitor, _, _ in
-            try await RegistrarPage(self, visitor).page()
-        }
-        get(RouterPath(RegistrarPage.place + "/{id}"), router) { visitor, _, id in
-            try await RegistrarPage(self, visitor).page(of: id)
+        get("/my/market", router) { try await MarketPage($0).page($0.values) }
+        post("/my/market", router) { try await MarketPage($0).change($0.values) }
+        get(RouterPath(OfficialPage.place), router) { try await OfficialPage($0).page($0.values) }
+        post(RouterPath(OfficialPage.place), router) { try await OfficialPage($0).ask($0.values) }
+        get(RouterPath(RegistrarPage.place), router) { try await RegistrarPage($0).page() }
+        get(RouterPath(RegistrarPage.place + "/{id}"), router) {
+            try await RegistrarPage($0).page(of: $0.id)
         }
         router.post(RouterPath(RegistrarPage.place + "/{id}")) { request, context in
             try await answer(request) { visitor in
@@ -168,30 +115,18 @@ package struct PortalRoutes: Sendable {
                     at: request.uri.path, visitor)
             }
         }
-        get("/my/market/{id}", router) { visitor, query, id in
-            try await MarketPage(self, visitor).page(of: id, query)
-        }
-        post("/my/market/{id}", router) { visitor, form, id in
-            try await MarketPage(self, visitor).change(id, form)
-        }
+        get("/my/market/{id}", router) { try await MarketPage($0).page(of: $0.id, $0.values) }
+        post("/my/market/{id}", router) { try await MarketPage($0).change($0.id, $0.values) }
     }
 
     private func addReviews(to router: Router<some RequestContext>) {
-        get("/my/reviews", router) { visitor, _, _ in try await ReviewsPage(self, visitor).page() }
-        get("/my/reviews/{id}", router) { visitor, _, id in
-            try await ReviewsPage(self, visitor).page(of: id)
-        }
-        post("/my/reviews/{id}", router) { visitor, form, id in
-            try await ReviewsPage(self, visitor).judge(id, form)
-        }
-        get("/my/attestations", router) { visitor, _, _ in
-            try await AttestationsPage(self, visitor).page()
-        }
-        get("/my/attestations/{id}", router) { visitor, _, id in
-            try await AttestationsPage(self, visitor).page(of: id)
-        }
-        post("/my/attestations/{id}", router) { visitor, form, id in
-            try await AttestationsPage(self, visitor).revoke(id, form)
+        get("/my/reviews", router) { try await ReviewsPage($0).page() }
+        get("/my/reviews/{id}", router) { try await ReviewsPage($0).page(of: $0.id) }
+        post("/my/reviews/{id}", router) { try await ReviewsPage($0).judge($0.id, $0.values) }
+        get("/my/attestations", router) { try await AttestationsPage($0).page() }
+        get("/my/attestations/{id}", router) { try await AttestationsPage($0).page(of: $0.id) }
+        post("/my/attestations/{id}", router) {
+            try await AttestationsPage($0).revoke($0.id, $0.values)
         }
     }
 
@@ -260,7 +195,7 @@ package struct PortalRoutes: Sendable {
 
     func get(
         _ path: RouterPath, _ router: Router<some RequestContext>,
-        _ make: @Sendable @escaping (Visitor, FormValues, String) async throws -> PortalAnswer
+        _ make: @Sendable @escaping (Visit) async throws -> PortalAnswer
     ) {
         router.get(path) { request, context in
             try await answer(request) { visitor in
@@ -268,14 +203,15 @@ package struct PortalRoutes: Sendable {
                 let query = FormValues(encoded: request.uri.query ?? "")
                 if let page = answers.page(query, for: visitor) { return .page(page) }
                 try FormOwner.check(query, visitor, to: .question(request.uri.string))
-                return try await make(visitor, query, context.parameters.get("id") ?? "")
+                let id = context.parameters.get("id") ?? ""
+                return try await make(Visit(routes: self, visitor: visitor, values: query, id: id))
             }
         }
     }
 
     func post(
         _ path: RouterPath, _ router: Router<some RequestContext>,
-        _ make: @Sendable @escaping (Visitor, FormValues, String) async throws -> PortalAnswer
+        _ make: @Sendable @escaping (Visit) async throws -> PortalAnswer
     ) {
         router.post(path) { request, context in
             try await answer(request) { visitor in
@@ -289,9 +225,9 @@ package struct PortalRoutes: Sendable {
                             .login(values, problem: "Your session is over. Log in, and go on."))
                 }
                 try FormOwner.check(form, visitor, to: .form(request.uri.path))
-                return leading(
-                    try await make(visitor, form, context.parameters.get("id") ?? ""),
-                    at: request.uri.path, visitor)
+                let id = context.parameters.get("id") ?? ""
+                let visit = Visit(routes: self, visitor: visitor, values: form, id: id)
+                return leading(try await make(visit), at: request.uri.path, visitor)
             }
         }
     }

@@ -8,17 +8,12 @@ import Wire
 
 /// Readings of attested projects: auditors and operators compare them with their own, vouch for
 /// them, and take that back.
-struct AttestationsPage: Sendable {
+struct AttestationsPage: VisitorPage {
     static let place = "/my/attestations"
     private static let shown = 25
 
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     /// What waits for the visitor.
     func news() async throws -> [HTML] {
@@ -227,17 +222,15 @@ struct AttestationsPage: Sendable {
                 action.attestor = visitor.account.rawValue
                 action.verifications = [entry]
                 action.reason = reason
-                let receipt = try await routes.jobs.signer(visitor.account, visitor.key)
-                    .submit(.revokeAttestation(action), channel: .web)
+                let receipt = try await signed(.revokeAttestation(action))
                 let effect: HTML =
                     receipt.event("energyFrozen") == nil
                     ? .empty : " Their certificates are frozen until somebody vouches again."
-                return "<p class=\"notice\" role=\"status\">You took it back.\(effect)</p>\n"
+                return .done("You took it back.\(effect)")
             }
             return try await page(of: id, notice: notice)
         } catch ClientFailure.refused(let reason) {
-            return try await page(
-                of: id, notice: PortalPage.refusal(reason))
+            return try await page(of: id, notice: PortalPage.refusal(reason))
         }
     }
 }

@@ -179,10 +179,7 @@ struct ComparisonPage: Sendable {
                     routes.jobs.signer(visitor.account, visitor.key), channel: .web)
                 try? FileManager.default.removeItem(atPath: routes.jobs.file(job.id))
                 try await routes.store.end(job.id, .done, reason: "", at: Entrance.now)
-                return """
-                    <p class="notice" role="status">You vouch for these readings now.</p>
-
-                    """
+                return .done("You vouch for these readings now.")
             }
         } catch ClientFailure.refused(let reason) {
             notice = PortalPage.refusal(reason)

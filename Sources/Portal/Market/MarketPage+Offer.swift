@@ -93,7 +93,7 @@ extension MarketPage {
         let (action, problems) = try await MarketActions.extend.read(values, routes.client)
         guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
         return try await tried(values) {
-            _ = try await signed(.extendOffer(action))
+            try await signed(.extendOffer(action))
             return "The offer now ends on \(HTML.date(Timestamp(action.until)))."
         }
     }
@@ -103,7 +103,7 @@ extension MarketPage {
         if values["do"] == "extend" { return try await extend(id, values) }
         return try await tried(values) {
             guard values["do"] == "buy" else {
-                _ = try await signed(.withdrawOffer(.with { $0.offer = entry }))
+                try await signed(.withdrawOffer(.with { $0.offer = entry }))
                 return "The offer is over."
             }
             let receipt = try await signed(

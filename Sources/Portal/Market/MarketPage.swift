@@ -8,18 +8,11 @@ import SwiftProtobuf
 import Wire
 
 /// What is for sale, what the account sells, and readings that must be attested first.
-struct MarketPage: Sendable {
+struct MarketPage: VisitorPage {
     static let place = "/my/market"
 
     let routes: PortalRoutes
     let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
-
-    var isTrader: Bool { visitor.roles.contains(.trading) }
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
@@ -196,7 +189,7 @@ struct MarketPage: Sendable {
         }
         return try await tried {
             _ = try await VerifiedReads(LogIndex(entry), routes.client)
-                .issue(routes.jobs.signer(visitor.account, visitor.key), channel: .web)
+                .issue(signer, channel: .web)
             return "Their certificates are issued."
         }
     }
@@ -212,7 +205,7 @@ struct MarketPage: Sendable {
                 back: values.address(MarketPage.place, ["do", "to", "amount"]))
         }
         return try await tried(values) {
-            _ = try await signed(.transferUnits(payment))
+            try await signed(.transferUnits(payment))
             return "They are sent."
         }
     }
@@ -233,7 +226,7 @@ struct MarketPage: Sendable {
                 back: values.address(MarketPage.place, ["do", "range", "price", "until"]))
         }
         return try await tried(values) {
-            _ = try await signed(.offer(offer))
+            try await signed(.offer(offer))
             return "\(range.shortName) are for sale."
         }
     }
@@ -258,22 +251,17 @@ struct MarketPage: Sendable {
             """
     }
 
-    func signed(_ action: ProtoTransactionBody.OneOf_Action) async throws -> FinalReceipt {
-        try await routes.jobs.signer(visitor.account, visitor.key).submit(action, channel: .web)
-    }
-
     /// Does something once, and says on the page what came of it.
     func tried(
         _ values: FormValues = FormValues(), _ body: () async throws -> HTML
     ) async throws -> PortalAnswer {
         do {
             let notice = try await routes.once(values) {
-                "<p class=\"notice\" role=\"status\">\(try await body())</p>\n"
+                .done(try await body())
             }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
-            return try await page(
-                values, notice: PortalPage.refusal(reason))
+            return try await page(values, notice: PortalPage.refusal(reason))
         }
     }
 }

@@ -8,20 +8,13 @@ import Wire
 
 /// Official certificates of an account: those that it can ask a registry for, and those that it
 /// holds, to use, to sell or to pass on.
-struct OfficialPage: Sendable {
+struct OfficialPage: VisitorPage {
     static let place = "/my/official"
     /// What a form of them has.
     static let names = ["deed", "drecs", "beneficiary", "location", "purpose", "period", "to"]
 
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
-
-    private var isTrader: Bool { visitor.roles.contains(.trading) }
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
@@ -147,7 +140,7 @@ struct OfficialPage: Sendable {
             let programme = UInt64(decimal: values["programme"])
         else { return .redirect(OfficialPage.place) }
         do {
-            _ = try await routes.jobs.signer(visitor.account, visitor.key).submit(
+            _ = try await signer.submit(
                 .requestCertificates(
                     .with {
                         $0.project = range.series.project.rawValue
@@ -158,8 +151,7 @@ struct OfficialPage: Sendable {
         } catch ClientFailure.refused(let reason) {
             return try await page(notice: PortalPage.refusal(reason))
         }
-        return try await page(
-            notice: "<p class=\"notice\" role=\"status\">Your request is recorded.</p>\n")
+        return try await page(notice: .done("Your request is recorded."))
     }
 
     // MARK: What can be done with them

@@ -7,16 +7,11 @@ import Primitives
 import Wire
 
 /// Where those who speak for a registry say what it answered and what it has retired.
-struct RegistrarPage: Sendable {
+struct RegistrarPage: VisitorPage {
     static let place = "/my/registry"
 
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     private static let stranger = PortalAnswer.page(
         .problem(
@@ -148,9 +143,8 @@ struct RegistrarPage: Sendable {
         }
         do {
             let notice = try await routes.once(values) {
-                _ = try await routes.jobs.signer(visitor.account, visitor.key)
-                    .submit(action, channel: .web)
-                return "<p class=\"notice\" role=\"status\">It is on the ledger.</p>\n"
+                try await signed(action)
+                return .done("It is on the ledger.")
             }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {

@@ -7,14 +7,9 @@ import Primitives
 import Wire
 
 /// Who did what for an account, and how.
-struct ActivityPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct ActivityPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func page(_ values: FormValues) async throws -> PortalAnswer {
         let account = visitor.account

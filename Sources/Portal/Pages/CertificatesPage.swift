@@ -10,14 +10,9 @@ import Wire
 
 /// What an account holds, and passing it on, using it or taking it out of circulation: a form, a
 /// look at exactly what will happen, and then the signature.
-struct CertificatesPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct CertificatesPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:]
@@ -218,8 +213,7 @@ struct CertificatesPage: Sendable {
             let answer = try await routes.store.once(number) {
                 let deed = try await routes.deed(values, of: visitor.account)
                 do {
-                    let receipt = try await routes.jobs.signer(visitor.account, visitor.key)
-                        .submit(try deed.checked(), channel: .web)
+                    let receipt = try await signed(try deed.checked())
                     return "/my/receipts/\(receipt.index.rawValue) \(asked)"
                 } catch ClientFailure.unsettled(let transaction, _) {
                     return "/my/sent/\(transaction) \(asked)"

@@ -10,14 +10,9 @@ import SwiftProtobuf
 import Wire
 
 /// One device of an account, and what changes of it.
-struct DevicePage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct DevicePage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     /// Nil where it is not one of the account.
     private func device(_ id: String) async throws -> (id: DeviceID, record: CanonicalJSON)? {
@@ -144,16 +139,14 @@ struct DevicePage: Sendable {
                     values, to: "/my/devices/\(id)", "Yes, close it", place: "/my/devices",
                     isGrave: true)
             }
-            _ = try await routes.jobs.signer(visitor.account, visitor.key)
-                .submit(action, channel: .web)
+            try await signed(action)
         } catch let problem as RowProblem {
             return try await page(
                 text, values, problems: [problem.column ?? field: problem.message])
         } catch ClientFailure.refused(let reason) {
             return try await page(text, values, problems: [field: reason])
         }
-        return try await page(
-            text, notice: "<p class=\"notice\" role=\"status\">It is recorded.</p>\n")
+        return try await page(text, notice: .done("It is recorded."))
     }
 
     /// - Parameter field: the one whose moment or number counts.

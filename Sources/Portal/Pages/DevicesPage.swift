@@ -10,14 +10,9 @@ import Synchronization
 import Wire
 
 /// An account's devices, and registering more of them.
-struct DevicesPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct DevicesPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     static let kinds = [
         "Solar Home System", "Rooftop Solar", "Mini-Grid", "Micro-Grid", "Irrigation Pump",
@@ -132,7 +127,6 @@ struct DevicesPage: Sendable {
                 values, problems: ["capacity": "More than 0, at most \(most) kW."])
         }
         let told = Mutex<[CanonicalJSON]>([])
-        let signer = routes.jobs.signer(visitor.account, visitor.key)
         var importer = DeviceImport(
             signer, channel: .web, acceptsDoubts: values["accept"] == "yes",
             updates: values["accept"] == "yes",

@@ -7,14 +7,9 @@ import Markup
 import Primitives
 
 /// One file: what it says before it is recorded, how far it is, and what became of its rows.
-struct JobPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct JobPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     static func list(_ jobs: [Job]) -> HTML {
         HTML.table(

@@ -9,14 +9,9 @@ import Wire
 
 /// What is done each month by itself: using certificates for whoever has the devices, or passing
 /// them on.
-struct OrdersPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct OrdersPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     private static let deeds = [
         ("use", "use them in public"), ("transfer", "transfer them to somebody"),
@@ -146,7 +141,7 @@ struct OrdersPage: Sendable {
                 terms, for: visitor.account, login: visitor.login, by: signer)
             let when: HTML =
                 waits ? ", once the network has confirmed the order’s key" : " from now on"
-            return "<p class=\"notice\" role=\"status\">It is done each month\(when).</p>\n"
+            return .done("It is done each month\(when).")
         }
         return try await page(notice: notice)
     }
@@ -164,12 +159,10 @@ struct OrdersPage: Sendable {
             _ = try await signer.submit(
                 .changeKeys(.with { $0.remove = [Data(key.bytes)] }), channel: .web)
         } else if visitor.account != visitor.own {
-            return try await page(
-                notice: PortalPage.refusal("\(holder) has made it, and ends it."))
+            return try await page(notice: PortalPage.refusal("\(holder) has made it, and ends it."))
         }
         try await routes.store.forget(key)
-        return try await page(
-            notice: "<p class=\"notice\" role=\"status\">It has ended.</p>\n")
+        return try await page(notice: .done("It has ended."))
     }
 
     /// As they are kept, whoever gets certificates by the account’s number; and what is wrong.

@@ -8,14 +8,9 @@ import NIOCore
 import Primitives
 
 /// Where files of readings are handed in, and what became of earlier ones.
-struct ReadingsPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct ReadingsPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     /// A reading that somebody types in: it goes the way of a file with one row.
     func take(_ values: FormValues) async throws -> PortalAnswer {
@@ -67,16 +62,11 @@ struct ReadingsPage: Sendable {
 }
 
 /// A file on its way from a browser to the disk, a piece at a time.
-struct Upload: Sendable {
+struct Upload: VisitorPage {
     static let byteLimit = 100 * 1_024 * 1_024
 
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func take(_ request: Request) async throws -> PortalAnswer {
         do {

@@ -8,12 +8,10 @@ import SwiftProtobuf
 import Wire
 
 /// One reservation: its terms and deliveries, and what its buyer or an owner can do.
-struct ReservationPage: Sendable {
+struct ReservationPage: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
 
-    private var isTrader: Bool { visitor.roles.contains(.trading) }
-    private var signer: Signer { routes.jobs.signer(visitor.account, visitor.key) }
     private var now: Timestamp { Timestamp(Entrance.now) }
 
     func page(of id: String, notice: HTML = .empty) async throws -> PortalAnswer {
@@ -182,8 +180,7 @@ struct ReservationPage: Sendable {
                 return try await lastLook(entry, devices, values)
             }
             let done = try await sign(values["do"], entry, devices)
-            return try await page(
-                of: id, notice: "<p class=\"notice\" role=\"status\">\(done)</p>\n")
+            return try await page(of: id, notice: .done("\(done)"))
         } catch ClientFailure.refused(let reason) {
             return try await page(of: id, notice: PortalPage.refusal(reason))
         }

@@ -9,16 +9,9 @@ import Wire
 
 /// Energy that is promised before it is generated: what an account has asked others for, and what
 /// others ask of its devices.
-struct ReservationsPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
-
-    private var isTrader: Bool { visitor.roles.contains(.trading) }
+struct ReservationsPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
@@ -140,8 +133,7 @@ struct ReservationsPage: Sendable {
         guard let terms = wish.terms else { return try await page(values, problems: wish.problems) }
         do {
             let notice = try await routes.once(values) {
-                let receipt = try await routes.jobs.signer(visitor.account, visitor.key)
-                    .submit(.reserve(terms), channel: .web)
+                let receipt = try await signed(.reserve(terms))
                 return """
                     <p class="notice" role="status">The owners are asked: \
                     \(HTML.link(

@@ -6,18 +6,13 @@ import Markup
 import Primitives
 
 /// What an account has used in public, to print one by one or together.
-struct StatementsPage: Sendable {
+struct StatementsPage: VisitorPage {
     private static let shown = 200
     private static let none: HTML =
         "<p class=\"problem\" role=\"alert\">Choose some first.</p>\n"
 
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func page(problem: Bool = false) async throws -> PortalAnswer {
         let items = try await routes.client.all(

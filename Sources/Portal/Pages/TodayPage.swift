@@ -7,14 +7,9 @@ import Primitives
 import Wire
 
 /// What an account has, and what it can do next.
-struct TodayPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct TodayPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func page() async throws -> PortalAnswer {
         let client = routes.client

@@ -92,7 +92,7 @@ struct YouPage: Sendable {
         }
         switch try await entrance.change(values.exact("old"), to: new, cookie) {
         case .right:
-            return page(notice: "<p class=\"notice\" role=\"status\">It is changed.</p>\n")
+            return page(notice: .done("It is changed."))
         case .wrong: return page(["old": "That is not your password."])
         case .wait(let seconds):
             return page(["old": "Too many attempts. Try again in \(seconds) seconds."])

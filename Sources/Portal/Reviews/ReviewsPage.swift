@@ -7,14 +7,9 @@ import Wire
 
 /// Readings that are more than the sun explains: a reviewer lets them pass or not, and their owner
 /// takes wrong ones back.
-struct ReviewsPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct ReviewsPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     /// What waits for the visitor.
     func news() async throws -> [HTML] {
@@ -227,15 +222,12 @@ struct ReviewsPage: Sendable {
         let verdict: ProtoVerdict = values["do"] == "release" ? .release : .free
         do {
             let review = try await ReadReview(LogIndex(entry), routes.client)
-            let signer = routes.jobs.signer(visitor.account, visitor.key)
             _ =
                 try await values["do"] == "mint"
                 ? review.mint(signer, channel: .web) : review.submit(verdict, signer, channel: .web)
         } catch ClientFailure.refused(let reason) {
-            return try await page(
-                of: id, notice: PortalPage.refusal(reason))
+            return try await page(of: id, notice: PortalPage.refusal(reason))
         }
-        return try await page(
-            of: id, notice: "<p class=\"notice\" role=\"status\">It is on the ledger.</p>\n")
+        return try await page(of: id, notice: .done("It is on the ledger."))
     }
 }

@@ -8,14 +8,9 @@ import Primitives
 import Wire
 
 /// Accounts that others ask for, and those that one has registered or acts for.
-struct ClientsPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct ClientsPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     /// Whether applications are for this person to decide.
     private var decides: Bool { visitor.maySponsor && visitor.own == routes.sponsor }
@@ -256,7 +251,6 @@ struct ClientsPage: Sendable {
         }
         try await routes.store.decline(id, because: String(reason.prefix(500)))
         await tell(application, "Your account was declined")
-        return try await page(
-            notice: "<p class=\"notice\" role=\"status\">It is declined.</p>\n")
+        return try await page(notice: .done("It is declined."))
     }
 }

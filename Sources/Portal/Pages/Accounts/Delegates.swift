@@ -7,7 +7,7 @@ import SwiftProtobuf
 import Wire
 
 /// Other accounts that act for one: who they are, letting one in, and ending it.
-struct Delegates: Sendable {
+struct Delegates: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
 
@@ -73,8 +73,7 @@ struct Delegates: Sendable {
             $0.roles = roles.rawValue
         }
         do {
-            _ = try await routes.jobs.signer(visitor.account, visitor.key)
-                .submit(.changeDelegation(action), channel: .web)
+            try await signed(.changeDelegation(action))
             return nil
         } catch ClientFailure.refused(let reason) {
             return reason

@@ -9,14 +9,9 @@ import SwiftProtobuf
 import Wire
 
 /// What the initiative decides: who may act, and how much energy a country's sun can give.
-struct GovernancePage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct GovernancePage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
@@ -187,7 +182,7 @@ struct GovernancePage: Sendable {
             let field = values["do"] == "yield" ? "effective" : "account"
             return try await page(values, problems: [field: reason])
         }
-        return try await page(notice: "<p class=\"notice\" role=\"status\">\(done)</p>\n")
+        return try await page(notice: .done("\(done)"))
     }
 
     private func yield(

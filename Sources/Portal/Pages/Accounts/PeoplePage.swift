@@ -8,14 +8,9 @@ import SwiftProtobuf
 import Wire
 
 /// Who can act for an account, inviting others, and ending somebody's access.
-struct PeoplePage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-
-    init(_ routes: PortalRoutes, _ visitor: Visitor) {
-        self.routes = routes
-        self.visitor = visitor
-    }
+struct PeoplePage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     private static let roles: [(value: String, name: String, roles: KeyRoles)] = [
         ("site", "Devices and readings", [.devices, .metering]),
@@ -105,14 +100,12 @@ struct PeoplePage: Sendable {
                 .problem(
                     "Only administrators do that", "<p>Ask one of your account.</p>", .forbidden))
         }
-        let signer = routes.jobs.signer(visitor.account, visitor.key)
         if let key = PublicKey(hex: values["remove"]) {
             guard LastLook.isTaken(values) else { return try await ask(about: key, values) }
             let action = ProtoChangeKeys.with { $0.remove = [Data(key.bytes)] }
             _ = try await signer.submit(.changeKeys(action), channel: .web)
             try await routes.store.forget(key)
-            return try await page(
-                notice: "<p class=\"notice\" role=\"status\">The access has ended.</p>\n")
+            return try await page(notice: .done("The access has ended."))
         }
         if values["do"] == "program" {
             let programs = Programs(routes: routes, visitor: visitor)
@@ -125,8 +118,7 @@ struct PeoplePage: Sendable {
         if values.filled("delegate") != nil {
             let problem = try await Delegates(routes: routes, visitor: visitor).change(values)
             guard let problem else {
-                return try await page(
-                    notice: "<p class=\"notice\" role=\"status\">The change is saved.</p>\n")
+                return try await page(notice: .done("The change is saved."))
             }
             return try await page(values, problems: ["delegate": problem])
         }

@@ -5,7 +5,7 @@ import Markup
 import Primitives
 
 /// Letting programs act for an account.
-struct Programs: Sendable {
+struct Programs: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
 
