@@ -5,8 +5,24 @@ import Wire
 
 /// Records as the catalogue describes them.
 extension CanonicalJSON {
-    init<Record: Described>(_ record: Record) {
-        self = CanonicalJSON(Record.fields.type, Record.fields.values(of: record))
+    init<Record: Described>(_ record: Record) { self.init(record, as: Record.fields) }
+    init(_ record: BlockRecord) { self.init(record, as: ChainAnswers.block) }
+    init(_ record: NetworkStatistics) { self.init(record, as: ChainAnswers.statistics) }
+
+    init<Record>(_ record: Record, as fields: Fields<Record>) {
+        self = CanonicalJSON(fields.type, fields.values(of: record))
+    }
+
+    static func history(after base: FinalHeader?) -> CanonicalJSON {
+        CanonicalJSON(base.map(ChainAnswers.history.value) ?? FieldValue.none)
+    }
+
+    init(final record: TransactionRecord) {
+        self = CanonicalJSON(record).with([
+            "status": "final",
+            "action": record.body.action.map { CanonicalJSON($0) } ?? .null,
+            "events": .array(record.receipt.events.compactMap(\.event).map { CanonicalJSON($0) }),
+        ])
     }
 
     init(_ value: FieldValue) {

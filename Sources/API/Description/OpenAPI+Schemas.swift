@@ -4,12 +4,10 @@ import Ledger
 /// The records of the interface.
 extension OpenAPI {
     static let schemas: [String: Shape] = [
-        chainSchemas, holdingSchemas, governanceSchemas, transactionSchemas, recordSchemas,
+        chainSchemas, holdingSchemas, requestSchemas, transactionSchemas, recordSchemas,
     ].reduce(into: [:]) { $0.merge($1) { _, new in new } }
 
-    static let history = Shape.object([
-        "afterBlock": .number, "firstEntry": .number, "time": .time,
-    ])
+    static let history = Shape(ChainAnswers.history.type)
 
     private static let chainSchemas: [String: Shape] = [
         "Problem": .object(
@@ -25,43 +23,7 @@ extension OpenAPI {
                         ], optional: ["parameter", "pointer"])),
                 "refusal": .small, "limit": .number, "excess": .number, "history": history,
             ], optional: ["refusal", "limit", "excess", "history"]),
-        "Status": .object([
-            "network": .object(["name": .text("The network's name."), "hash": .hash]),
-            "height": .number, "headHash": .hash, "headTime": .time, "logSize": .number,
-            "logRoot": .hash, "stateRoot": .hash, "epoch": .number, "view": .number,
-            "authorities": .list(.text("A name.")), "pendingTransactions": .small,
-            "ready": .boolean, "notReadyBecause": .orNull(.text("Why.")),
-            "advice": .text("What whoever runs the node can do about that."),
-            "warning": .orNull(.text("What is wrong with a node that is ready.")),
-            "version": .text("Of the program."), "history": .orNull(history),
-        ]),
-        "Totals": .object([
-            "accounts": .number, "devices": .number, "projects": .number, "reads": .number,
-            "issuedWattHours": .number, "activeKilowattHours": .number,
-            "listedKilowattHours": .number, "registryLockedKilowattHours": .number,
-            "redeemedKilowattHours": .number, "retiredKilowattHours": .number,
-            "transactions": .number, "height": .number, "history": .orNull(history),
-        ]),
-        "Statistics": .object([
-            "accountsByKind": .list(.object(["kind": .word, "count": .number])),
-            "devicesByKind": .list(.object(["kind": .word, "count": .number])),
-            "devicesByCountry": .list(.object(["country": .country, "count": .number])),
-            "months": .list(.ref("StatisticsMonth")),
-            "issuedBeforeWattHours": .number,
-            "countries": .list(.ref("StatisticsCountry")),
-        ]),
         "Genesis": .open("The founding document, as its file has it."),
-        "Block": .object([
-            "hash": .hash, "height": .number, "epoch": .number, "view": .number,
-            "parentHash": .hash, "time": .time, "proposer": .small, "firstEntry": .number,
-            "transactionCount": .number, "logSize": .number, "logRoot": .hash,
-            "stateRoot": .hash, "authoritiesHash": .hash, "nextAuthoritiesHash": .hash,
-            "parametersHash": .hash,
-            "finalization": .object([
-                "epoch": .number, "view": .number, "parentView": .number,
-                "signers": .list(.small), "signatures": .list(.hex),
-            ]),
-        ]),
         "FinalTransaction": Shape(TransactionRecord.fields.type).with([
             "status": .words(["final"]), "action": .orNull(.anyOf(actionNames)),
             "events": .list(.anyOf(eventNames)),
@@ -97,7 +59,8 @@ extension OpenAPI {
         AccountRecord.fields.type, KeyRecord.fields.type, DelegationRecord.fields.type,
         DeviceMonthRecord.fields.type, ProjectRecord.fields.type, LotRecord.fields.type,
         RedemptionRecord.fields.type, RetirementRecord.fields.type,
-        NetworkStatistics.Month.fields.type, NetworkStatistics.Country.fields.type,
+        ChainAnswers.status.type, ChainAnswers.totals.type, ChainAnswers.statistics.type,
+        ChainAnswers.block.type, OperationAnswer.fields.type,
         ParametersRecord.fields.type, YieldRecord.fields.type, EvidenceRecord.fields.type,
         AuthoritySetRecord.fields.type, AuthorityChange.fields.type,
         AuthorityJoinsRecord.fields.type, DoubleVoteRecord.fields.type,

@@ -33,7 +33,8 @@ struct MemberRoutes: Sendable {
         table.get("/v1/operation") { request, _ in
             let operation = try await gateway.operation()
             let troubles = NodeTrouble.all(try await gateway.status(), operation)
-            return Answer(CanonicalJSON(operation, troubles: troubles), .none)
+            let answer = OperationAnswer(status: operation, troubles: troubles)
+            return Answer(CanonicalJSON(answer), .none)
                 .response(to: request)
         }
         table.add(.post, "/v1/transactions") { request, _ in try await submit(request) }

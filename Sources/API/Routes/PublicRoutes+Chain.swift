@@ -9,11 +9,12 @@ extension PublicRoutes {
     /// The node, the network, its blocks and transactions.
     func addChain(to table: inout RouteTable) {
         read("/v1/status", in: &table) { _ in
-            Answer(CanonicalJSON(try await gateway.status(), network: gateway.network), .head)
+            let status = try await gateway.status()
+            return Answer(CanonicalJSON((status, gateway.network), as: ChainAnswers.status), .head)
         }
         read("/v1/totals", in: &table) { _ in
             let totals = try await gateway.totals()
-            return Answer(CanonicalJSON(totals, after: await base), .head)
+            return Answer(CanonicalJSON((totals, await base), as: ChainAnswers.totals), .head)
         }
         read("/v1/genesis", in: &table) { _ in
             Answer(gateway.network.genesis, type: "application/json", .numbered)
