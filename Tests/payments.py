@@ -101,6 +101,20 @@ class PaymentTests(PortalNetwork):
         self.assertEqual([read["end"][:10] for read in self.json("device", "reads", device)["items"]],
                          ["2023-04-03", "2023-03-16"])
 
+    def test_a_part_of_the_payments_replaces_none_of_the_others(self):
+        device = self.lantern("0.05")
+        self.submit(HEADER + "LANTERN,2023-04-01,30\nLANTERN,2023-04-20,5\n")
+        before = self.json("device", "reads", device)["items"]
+        self.drec("reads", "submit", self.write("part.csv", HEADER + "LANTERN,2023-04-10,30\n"), "--replace",
+                  *self.owner, code=1, says="lacks the payment of 2023-04-20")
+        self.assertEqual(self.json("device", "reads", device)["items"], before)
+
+    def test_days_are_found_under_other_names_or_said_to_be_assumed(self):
+        self.lantern("0.05")
+        for name, words in ("Days paid", "to 2023-05-02"), ("Amount", "31 days assumed for 1 row"):
+            path = self.write("named.csv", f"device,paidAt,{name}\nLANTERN,2023-05-01,2\n")
+            self.drec("reads", "submit", path, "--dry-run", *self.owner, says=words)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -121,7 +121,9 @@ extension RecordedReads {
         var options = options
         if var payments = try PaymentFile(table, options) {
             try await PaymentEnergy(client).derive(&payments, &self)
-            isDerived = true
+            self.payments = payments.payments.reduce(into: [:]) {
+                $0[$1.device, default: []].insert($1.start)
+            }
             return try ReadFile(payments)
         }
         do throws(IntakeError) {

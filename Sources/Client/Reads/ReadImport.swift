@@ -144,7 +144,7 @@ package struct ReadImport {
     }
 
     /// Tells the sum of it; whether every row with a value is recorded.
-    package func finish(_ file: ReadFile) -> Bool { report.finish(file) }
+    package func finish(_ file: ReadFile) -> Bool { report.finish(file, replaces: plan.replaces) }
 
     // MARK: Which rows can be accepted
 
@@ -256,6 +256,16 @@ package struct ReadImport {
             }
             guard !reads.isEmpty else { continue }
             replaced.insert(record.place)
+            // A payment ends with the next one, so a part of the list would claim other days.
+            if let paid = recorded.payments?[record.externalID],
+                let missing = reads.first(where: { !paid.contains($0.row.start) })
+            {
+                signer.client.note(
+                    "line \(record.line) replaces nothing: the file lacks the payment of "
+                        + "\(missing.row.start) (entry \(missing.entry)). Send all of the "
+                        + "device's payments, or withdraw that one first.")
+                continue
+            }
             places.insert(record.place)
             for read in reads { wrong[read.entry, default: []].insert(Int(read.place)) }
         }
@@ -267,7 +277,9 @@ package struct ReadImport {
             } catch ClientFailure.refused(let reason) {
                 // Sold or used since, or a network without this rule: the rows are refused as ever.
                 if plan.replaces {
-                    signer.client.note("reads of entry \(entry) cannot be taken back: \(reason)")
+                    signer.client.note(
+                        "reads of entry \(entry) cannot be taken back: \(reason) All of their "
+                            + "D-RECs must be yours and unused; a buyer can send them back.")
                 }
             }
         }

@@ -214,7 +214,7 @@ package struct ReadReport {
     }
 
     /// - Returns: whether no row was refused.
-    func finish(_ file: ReadFile) -> Bool {
+    func finish(_ file: ReadFile, replaces: Bool) -> Bool {
         let blankRows = file.blankRows
         var text =
             "\(accepted) accepted (\(wattHours) Wh), \(known) already recorded, \(refused) refused"
@@ -227,7 +227,7 @@ package struct ReadReport {
                 text += "\n  \(count): " + (title ?? "cannot be read, or of an unknown meter")
             }
         }
-        if codes[UInt64(RefusalCode.windowsOverlap.rawValue)] != nil {
+        if !replaces, codes[UInt64(RefusalCode.windowsOverlap.rawValue)] != nil {
             text += "\n--replace records rows in place of others of the same time"
         }
         var summary: [String: CanonicalJSON] = [

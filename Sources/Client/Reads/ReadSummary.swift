@@ -30,6 +30,10 @@ package struct ReadSummary {
         case .counter: parts.append("a counter")
         case .counterOfDay: parts.append("a counter that starts again each day")
         }
+        if reads.assumedRows > 0 {
+            let rows = Self.count(reads.assumedRows, "row")
+            parts.append("\(PaymentFile.usualDays) days assumed for \(rows) without paidDays")
+        }
         if reads.blankRows > 0 {
             parts.append(Self.count(reads.blankRows, "row") + " " + reads.blankWords)
         }

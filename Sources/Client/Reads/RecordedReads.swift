@@ -37,11 +37,11 @@ package struct RecordedReads {
     let owner: AccountID
     private var devices: [ExternalID: OwnedDevice?] = [:]
     private var entries: [LogIndex: [ReadRow]] = [:]
-    /// Whether the energy was derived from payments, and not measured.
-    var isDerived = false
+    /// When each device was paid for; nil where the energy was measured.
+    var payments: [ExternalID: Set<Timestamp>]?
     /// Whose the rows are where a file names no device at all.
     package var unnamed: ExternalID?
-    var channel: ProtoChannel { isDerived ? .paymentEvent : .csv }
+    var channel: ProtoChannel { payments == nil ? .csv : .paymentEvent }
 
     package init(client: NodeClient, owner: AccountID) {
         self.client = client

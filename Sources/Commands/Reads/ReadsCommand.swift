@@ -86,9 +86,11 @@ struct ReadsCommand: AsyncParsableCommand {
 
         private func sayWhatIsLeft(_ count: Int, _ path: String, _ reads: ReadFile) {
             let options = reads.settledOptions.map { " \($0.name) \($0.value.shellWord)" }.joined()
-            Output.note(
-                "\(count) refused rows are in \(path). When they are right: "
-                    + "drec reads submit \(path.shellWord)\(options)")
+            let next =
+                reads.isDerived
+                ? "Correct them in the file of all payments, and submit that again."
+                : "When they are right: drec reads submit \(path.shellWord)\(options)"
+            Output.note("\(count) refused rows are in \(path). \(next)")
         }
     }
 

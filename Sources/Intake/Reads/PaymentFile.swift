@@ -14,7 +14,11 @@ package struct PaymentFile: Sendable {
     }
 
     /// What a payment is for where it does not say so.
-    private static let usualDays: UInt64 = 31
+    package static let usualDays: UInt64 = 31
+    private static let dayNames = [
+        "paiddays", "dayspaid", "paidday", "creditdays", "daysofcredit", "daysbought",
+        "dayspurchased", "days",
+    ]
     private static let rowLimit = 1_000_000
 
     let table: TableFile
@@ -22,6 +26,8 @@ package struct PaymentFile: Sendable {
     private(set) var reader: RowReader
     /// By device and time.
     package private(set) var payments: [Payment] = []
+    /// Payments that do not say for how many days they are.
+    private(set) var assumedRows = 0
 
     /// Nil for a table of another kind.
     package init?(_ table: TableFile, _ options: ReadOptions) throws(IntakeError) {
@@ -38,10 +44,11 @@ package struct PaymentFile: Sendable {
         var dates = DateSurvey()
         for row in rows { dates.add(reader.text(time, row)) }
         reader.order = try dates.order(unless: options.dateOrder)
-        let days = names.firstIndex(of: "paiddays")
+        let days = PaymentFile.dayNames.compactMap { names.firstIndex(of: $0) }.first
         for row in rows where !reader.isRemark(row) {
             do {
                 payments.append(try payment(row, time: time, days: days))
+                if days.map({ reader.text($0, row).isEmpty }) ?? true { assumedRows += 1 }
             } catch {
                 reader.derived?[row.line] = .failure(error)
             }

@@ -57,11 +57,14 @@ package struct ReadFile: Sendable {
     /// Payments whose energy was derived. Lines and refused rows stay those of their own file.
     package init(_ payments: PaymentFile) throws(IntakeError) {
         (table, columns, reader) = (payments.table, payments.reader.columns, payments.reader)
+        assumedRows = payments.assumedRows
         try survey(reader.options)
         // Lanterns of one size that are paid for alike are many lanterns all the same.
         doubles = [:]
     }
 
+    /// Payments that count for the usual number of days, since they name none.
+    package private(set) var assumedRows = 0
     package var isDerived: Bool { reader.derived != nil }
 
     /// Whether the rows must be put in order first: a counter counts from the one before it, and

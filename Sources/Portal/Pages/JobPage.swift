@@ -87,7 +87,7 @@ struct JobPage: VisitorPage {
                 \(HTML.lines(try reasons(job).map { HTML(user: $0) }))
                 <p><a class="button" href="/my/jobs/\(job.id)/refused.csv">Refused rows, with \
                 reasons</a></p><p>Correct them there and upload that file, or the whole one again: \
-                what is recorded stays as it is.</p>
+                what is recorded stays as it is. Of payments, always upload the whole file.</p>
 
                 """
         }
