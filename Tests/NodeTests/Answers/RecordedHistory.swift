@@ -161,7 +161,7 @@ struct RecordedHistory {
         let later = now + 40 * 86_400
         var parameters = Self.parameters
         parameters.scalerPpm += 1
-        parameters.rules = 3
+        parameters.rules = 5
         try apply(
             .setParameters(
                 .with {
