@@ -53,6 +53,17 @@ class PromiseTests(PortalNetwork):
         self.drec("reservation", "ask", "--devices", devices[0], "--year", str(YEAR), "--late-days", str(2 ** 63 - 1),
                   *self.buyer, code=1, says="At most")
 
+    def test_an_owner_who_has_answered_hears_of_added_devices(self):
+        owner, devices = self.devices("GHA")
+        entry = self.ask(devices[:2])
+        person, place = self.member("gifty", owner), f"/my/reservations/{entry}"
+        self.assertIn("not asked for", person.ask("POST", place, {"do": "give", "devices": devices[2]})[2])
+        self.assertIn("declined 1 device", person.ask("POST", place, {"do": "decline", "devices": devices[0]})[2])
+        self.assertNotIn("A buyer asks", person.ask("GET", "/my")[2])
+        self.drec("reservation", "change", entry, "--add", devices[2], *self.buyer)
+        self.assertIn("A buyer asks", person.ask("GET", "/my")[2])
+        self.drec("reservation", "show", entry, says=f"to {YEAR}-12-31")
+
     def test_what_anybody_finds_a_buyer_reserves_all_or_none(self):
         owner, _ = self.devices("TZA")
         buyer = self.member("bob", self.buyer)

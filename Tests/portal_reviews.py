@@ -62,6 +62,16 @@ class PortalReviewTests(PortalNetwork):
         right = self.write("right.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 10_000)]))
         self.assertEqual(len(self.rows("reads", "submit", right, *developer)["accepted"]), 1)
 
+        # A reviewer says no: the owner is told, until other readings are there.
+        more = self.write("again.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [70], 150_000)]))
+        row = self.rows("reads", "submit", more, *developer)["held"][0]
+        self.assertNotIn("were rejected", owner.ask("GET", "/my")[2])
+        self.drec("reads", "review", str(row["entry"]), "--free", *auditor)
+        self.assertIn("were rejected", owner.ask("GET", "/my")[2])
+        right = self.write("mended.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [70], 10_000)]))
+        self.drec("reads", "submit", right, *developer)
+        self.assertNotIn("were rejected", owner.ask("GET", "/my")[2])
+
     def test_a_month_is_judged_as_a_whole(self):
         account, developer = self.register("developer")
         self.device(developer, "BARN")

@@ -40,6 +40,9 @@ package struct ReservationAnswers: Sendable {
             throw ClientFailure.refused(
                 "it asks for no device of \(signer.account) that was not given already")
         }
+        if let others = chosen?.removing(DeviceRanges(meant, named: "device")), others.count > 0 {
+            throw ClientFailure.refused("not yours, or not asked for: \(others.text)")
+        }
         if declined, those("given").count > 0 {
             throw ClientFailure.refused(
                 "already given, and only the buyer can release them: \(those("given").text)")

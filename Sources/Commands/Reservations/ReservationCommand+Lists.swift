@@ -44,9 +44,10 @@ extension ReservationCommand {
 
     fileprivate static func line(_ item: CanonicalJSON) -> String {
         let target = item.text("targetKilowattHours")
+        let last = Timestamp(max(1, ProtoReservationValue(item).terms.end) - 1).description
         return "\(item.text("entry"))  \(item.text("buyer"))  "
             + "\(item.text("completedKilowattHours")) of \(target == "0" ? "all" : target) kWh  "
-            + "\(item.text("start").prefix(10)) to \(item.text("end").prefix(10))  "
+            + "\(item.text("start").prefix(10)) to \(last.prefix(10))  "
             + "\(item.text("givenDevices")) of \(item.text("askedDevices")) devices given"
     }
 }

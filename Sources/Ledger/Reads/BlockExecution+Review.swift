@@ -44,7 +44,10 @@ extension BlockExecution {
         let value = try requireAccount(owner, "evidence")
         guard account.kind.mayReview, id != owner,
             value.sponsor != id.rawValue, !value.delegates.contains(id.rawValue)
-        else { throw Refusal(.reviewerNotIndependent, "account") }
+        else {
+            let cause = value.sponsor == id.rawValue ? "\(id) registered \(owner)." : ""
+            throw Refusal(.reviewerNotIndependent, "account", cause)
+        }
     }
 
     /// Gives the windows back, for readings that are right.

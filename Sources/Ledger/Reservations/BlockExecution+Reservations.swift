@@ -40,10 +40,12 @@ extension BlockExecution {
             terms.lateSeconds <= LedgerLimits.lateSeconds, "late_seconds",
             "At most \(LedgerLimits.lateSeconds).")
         let latest = now + LedgerLimits.reservationSeconds
+        try require(terms.start < terms.end, "end", "It must be after the start.")
         try require(
-            terms.start < terms.end && terms.end <= min(latest, Timestamp.maximum.rawValue)
-                && terms.end + terms.lateSeconds > now, "end",
-            "After the start, not over yet, and not after \(Timestamp(latest)).")
+            terms.end <= min(latest, Timestamp.maximum.rawValue), "end",
+            "Not after \(Timestamp(latest)).")
+        try require(
+            terms.end + terms.lateSeconds > now, "end", "The time for its readings is over.")
         try require(
             terms.answerBy == 0 ? !terms.allOrNone : terms.answerBy > now, "answer_by",
             "In the future; it is needed where all devices are wanted.")
@@ -171,7 +173,11 @@ extension BlockExecution {
                 action.add, "add", limit: LedgerLimits.devicesPerReservation)
             try requireKnown(added, "add")
             guard !reservation.terms.allOrNone, let all = devices.adding(added) else {
-                throw Refusal(.reservationInvalid, "add", "Asked for already, or all are wanted.")
+                throw Refusal(
+                    .reservationInvalid, "add",
+                    reservation.terms.allOrNone
+                        ? "An all-or-none reservation takes no more devices."
+                        : "It asks for some of them already.")
             }
             try requireNoneReleased(added, from: reservation)
             devices = all

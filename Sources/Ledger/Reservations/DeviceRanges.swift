@@ -86,7 +86,7 @@ package struct DeviceRanges: Equatable, Sendable {
     }
 
     /// Without others.
-    func removing(_ others: DeviceRanges) -> DeviceRanges {
+    package func removing(_ others: DeviceRanges) -> DeviceRanges {
         var result = self
         for other in others.runs {
             result.runs = result.runs.flatMap { run -> [ClosedRange<UInt64>] in

@@ -9,10 +9,11 @@ struct ChartScale {
     /// The dashed line's part of the key, where there is one.
     let key: [(style: String, name: HTML)]
 
-    init(energies: [UInt64], ceilings: [UInt64]) {
+    init(energies: [UInt64], ceilings: [UInt64], expected: [UInt64] = []) {
         let highest = energies.max() ?? 0
         let reach = highest == 0 || highest > .max / 2 ? .max : 2 * highest
-        top = max(1, highest, ceilings.filter { $0 <= reach }.max() ?? 0)
+        let marks = ceilings.filter { $0 <= reach } + expected.map { min($0, reach) }
+        top = max(1, highest, marks.max() ?? 0)
         leavesOut = ceilings.contains { $0 > reach }
         key = ceilings.contains { $0 <= reach } ? [("limit", "Ceiling")] : []
     }

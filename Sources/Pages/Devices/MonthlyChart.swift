@@ -45,7 +45,8 @@ struct MonthlyChart {
         self.device = device
         isComplete = issuance.isComplete
         scale = ChartScale(
-            energies: rows.flatMap { [$0.generated, $0.issued] }, ceilings: rows.map(\.limit))
+            energies: rows.flatMap { [$0.generated, $0.issued] }, ceilings: rows.map(\.limit),
+            expected: rows.compactMap(\.expected?.upperBound))
     }
 
     var figure: HTML {

@@ -69,7 +69,7 @@ package struct OrderService: Service {
             isDone = done != nil
             note = done ?? "The outcome is unknown: check Activity."
         } catch ClientFailure.refused(let reason) {
-            note = "not done. \(reason)"
+            note = "\(StandingOrder.refused) \(reason)"
         } catch let failure as ClientFailure {
             logger.warning("order", metadata: ["error": "\(failure)"])
             (note, next) = (

@@ -22,6 +22,9 @@ struct StandingOrder: Sendable {
     let next: UInt64
     let note: String
 
+    static let refused = "not done."
+    var wasRefused: Bool { note.drop { $0 != ":" }.hasPrefix(": \(StandingOrder.refused)") }
+
     static func place(_ key: PublicKey) -> Seal.Place { Seal.Place(table: "order", id: key.hex) }
 
     /// The next time after a moment.

@@ -27,9 +27,10 @@ struct EntrySentences {
         case .retire: return "Took \(energy) out of circulation"
         case .submitReads:
             let accepted = EntrySentences.event("readsAccepted", of: entry)
+            let sum = accepted?.number("wattHours") ?? 0
             return """
                 Recorded \(count: accepted?.number("count") ?? 0, "reading", "readings"), \
-                \(grouped: (accepted?.number("wattHours") ?? 0) / WattHours.perDREC) kWh
+                \(decimal: sum < 10_000 ? sum.thousandth : String(sum / WattHours.perDREC)) kWh
                 """
         case .reviewEvidence:
             let isReleased = action.text("verdict") == "release"

@@ -23,8 +23,9 @@ struct OrdersPage: VisitorPage {
     }
 
     /// What came of the latest ones.
-    func news() async throws -> [HTML] {
-        try await routes.store.orders(of: visitor.account).filter { !$0.note.isEmpty }
+    func news(refused: Bool) async throws -> [HTML] {
+        try await routes.store.orders(of: visitor.account)
+            .filter { !$0.note.isEmpty && $0.wasRefused == refused }
             .map { "<a href=\"/my/orders\">Monthly order</a>, \(user: $0.note)." }
     }
 
@@ -42,7 +43,7 @@ struct OrdersPage: VisitorPage {
         for order in orders {
             items.append(
                 HTML.item(
-                    .document,
+                    order.wasRefused ? .cross : .document, tone: order.wasRefused ? "bad" : .empty,
                     "Each month, " + (try await OrderWords(order.values, routes.client).summary),
                     ["Next: \(HTML.day(Timestamp(order.next)))", HTML(order.note)],
                     HTML.button("End it", "/my/orders", ["end": order.publicKey.hex])))

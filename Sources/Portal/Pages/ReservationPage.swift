@@ -61,7 +61,9 @@ struct ReservationPage: VisitorPage {
                     <p>\(value.terms.conditions.joined(separator: " "))</p>
                     \(months.isEmpty ? .empty : deliveries)\(open > 0 ? rest : .empty)\
                     <p><a href="/v1/reservations/\(entry)/months?format=spreadsheet" download>\
-                    These months as CSV</a></p></section>
+                    These months as CSV</a> ·
+                    <a href="/v1/reservations/\(entry)/devices?format=spreadsheet" download>\
+                    Its devices as CSV</a></p></section>
                     \(buyer == "\(visitor.account)"
                         ? try await owners(entry) + changes(entry, value)
                         : try await answers(entry, isOpen: value.takesAnswers(at: now)))
@@ -80,18 +82,28 @@ struct ReservationPage: VisitorPage {
         var rows: [[HTML]] = []
         for answer in try await said(to: entry) {
             let action = answer["action"] ?? .null
-            let count = DeviceRanges(action.text("devices"))?.count ?? 0
+            let devices = DeviceRanges(action.text("devices"))
+            let count = devices?.count ?? 0
             rows.append([
                 HTML(user: try await routes.client.name(of: answer.text("account"))),
                 action["declined"] == true
                     ? "no" : "yes, \(count: count, "device", "devices")",
+                ReservationPage.some(devices),
                 HTML(String(answer.text("time").prefix(10))),
             ])
         }
         guard !rows.isEmpty else { return .empty }
         return HTML.section(
             "What the owners say",
-            HTML.table("The latest first", [.text("Owner"), .text("Answer"), .text("Day")], rows))
+            HTML.table(
+                "The latest first",
+                [.text("Owner"), .text("Answer"), .text("Devices"), .text("Day")], rows))
+    }
+
+    /// The first of up to 2 000 ranges.
+    private static func some(_ devices: DeviceRanges?) -> HTML {
+        let runs = devices?.text.split { $0 == "," || $0 == " " } ?? []
+        return HTML(runs.prefix(10).joined(separator: ", ") + (runs.count > 10 ? " …" : ""))
     }
 
     /// What the account can say to it, for its own devices.
@@ -116,11 +128,11 @@ struct ReservationPage: VisitorPage {
                 HTML(Country.named(device.text("country"))?.name ?? ""),
             ]
         }
-        let path = "/my/reservations/\(entry)"
         let free = DeviceRanges(open.filter { $0["promised"] != true }, named: "device")
         let give = form(entry, "give", "Give them", "Devices to give", free.text)
-        let buttons =
-            (free.count > 0 ? give : .empty) + HTML.button("Decline", path, ["do": "decline"])
+        let rest = DeviceRanges(open, named: "device").text
+        let decline = form(entry, "decline", "Decline them", "Devices to decline", rest)
+        let buttons = (free.count > 0 ? give : .empty) + HTML.folded("Decline", decline)
         return """
             <section><h2>Your devices that are asked for</h2>
             \(open.isEmpty || !isTrader || !isOpen ? .empty : buttons)\
@@ -180,7 +192,7 @@ struct ReservationPage: VisitorPage {
                 return try await lastLook(entry, devices, values)
             }
             let done = try await sign(values["do"], entry, devices)
-            return try await page(of: id, notice: .done("\(done)"))
+            return try await page(of: id, notice: .done(done))
         } catch ClientFailure.refused(let reason) {
             return try await page(of: id, notice: PortalPage.refusal(reason))
         }
@@ -197,7 +209,8 @@ struct ReservationPage: VisitorPage {
         let path = "/my/reservations/\(entry.rawValue)"
         return LastLook.page(
             """
-            The energy of <strong>\(count: devices.count, "device", "devices")</strong> from \
+            The energy of <strong>\(count: devices.count, "device", "devices")</strong> \
+            (\(ReservationPage.some(devices))) from \
             \(String(item.text("start").prefix(10))) to \(ReservationsPage.last(item)) goes to \
             \(user: buyer), \(target == 0 ? "all of it" : "at most \(grouped: target) kWh"). You
             cannot take that back.
@@ -219,7 +232,7 @@ struct ReservationPage: VisitorPage {
                 entry, devices, declined: !isGift)
             return "You have \(isGift ? "given" : "declined") \(count: count, "device", "devices")."
         }
-        _ = try await signer.submit(.changeReservation(change), channel: .web)
+        try await signed(.changeReservation(change))
         return deed == "end" ? "It ends now." : "Its devices are changed."
     }
 }

@@ -54,11 +54,29 @@ struct ReservationsPage: VisitorPage {
         guard !open.isEmpty else { return news }
         let answers = try await client.all(
             "/v1/transactions?account=\(visitor.account)&action=answerReservation", limit: 200)
-        let answered = Set(answers.map { $0["action"]?.text("reservation") ?? "" })
+        for item in open {
+            let entry = item.number("entry") ?? 0
+            let own = answers.first { $0["action"]?.number("reservation") == entry }
+            if let own, try await !asksForMore(item, since: own.number("entry") ?? 0) { continue }
+            news.append("\(link(item, "A buyer asks for your devices’ energy")).")
+        }
         return news
-            + open.filter { !answered.contains($0.text("entry")) }.map {
-                "\(link($0, "A buyer asks for your devices’ energy"))."
-            }
+    }
+
+    /// Whether its buyer has added devices of the account after an entry.
+    private func asksForMore(_ item: CanonicalJSON, since answer: UInt64) async throws -> Bool {
+        guard item["givenDevices"] != item["askedDevices"], let entry = item.number("entry")
+        else { return false }
+        let path = "/v1/transactions?account=\(item.text("buyer"))&action=changeReservation"
+        let added = try await routes.client.all(path, limit: 50)
+            .filter { $0["action"]?.number("reservation") == entry }
+            .filter { $0.number("entry") ?? 0 > answer }
+            .compactMap { DeviceRanges($0["action"]?.text("add") ?? "") }
+        guard added.contains(where: { $0.count > 0 }) else { return false }
+        let own = try await ReservationAnswers(signer, channel: .web).asked(by: LogIndex(entry))
+        return DeviceRanges(own, named: "device").devices.contains { device in
+            added.contains { $0.contains(device) }
+        }
     }
 
     private func table(_ items: [CanonicalJSON]) -> HTML {

@@ -110,12 +110,11 @@ struct TodayPage: VisitorPage {
             }
         }
         items += try await ReservationsPage(routes, visitor).news()
-        items += try await failedSources()
         items += try await ReviewsPage(routes, visitor).news()
         items += try await AttestationsPage(routes, visitor).news()
         items += try await RegistrarPage(routes, visitor).news()
         items += try await ClientsPage(routes, visitor).news()
-        items += try await OrdersPage(routes, visitor).news()
+        items += try await OrdersPage(routes, visitor).news(refused: false)
         if visitor.isInitiative {
             let pending = try await routes.client.all("/v1/accounts?status=pending", limit: 100)
             if !pending.isEmpty {
@@ -124,8 +123,11 @@ struct TodayPage: VisitorPage {
                 items.append("<a href=\"/my/network\">\(what) for approval</a>.")
             }
         }
-        guard !items.isEmpty else { return .empty }
-        return "<div class=\"notice\">\(HTML.lines(items))</div>\n"
+        let failures = try await failedSources() + OrdersPage(routes, visitor).news(refused: true)
+        func box(_ style: HTML, _ lines: [HTML]) -> HTML {
+            lines.isEmpty ? .empty : "<div class=\"\(style)\">\(HTML.lines(lines))</div>\n"
+        }
+        return box("notice bad", failures) + box("notice", items)
     }
 
     /// Readings that do not come are missed by nobody until the month is over.

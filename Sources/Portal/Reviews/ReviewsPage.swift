@@ -32,7 +32,23 @@ struct ReviewsPage: VisitorPage {
             let link = HTML.link("/my/reviews/\(item.text("entry"))", "Readings were released")
             news.append("\(link): their certificates can be made now.")
         }
+        if let item = try await rejected() {
+            let link = HTML.link("/my/reviews/\(item.text("entry"))", "Readings were rejected")
+            news.append("\(link): send the right ones for that whole month.")
+        }
         return news
+    }
+
+    /// The latest that a reviewer has freed, unless the account has sent readings since.
+    private func rejected() async throws -> CanonicalJSON? {
+        func latest(_ action: String) async throws -> UInt64 {
+            let path = "/v1/transactions?account=\(visitor.account)&action=\(action)"
+            return try await routes.client.all(path, limit: 1).first?.number("entry") ?? 0
+        }
+        guard let item = try await own("&status=freed").first,
+            item.text("reviewer") != "\(visitor.account)"
+        else { return nil }
+        return try await latest("submitReads") < latest("reviewEvidence") ? item : nil
     }
 
     private func own(_ filter: String = "") async throws -> [CanonicalJSON] {
