@@ -26,7 +26,8 @@ import processes  # noqa: E402
 
 CONNECTIONS = 32
 THREADS = 2
-BAR = 0.3
+#: Shares of nginx's rate.
+BARS = {"tile of the log": 0.5, "final transaction": 0.5, "page": 0.7}
 
 NGINX = """
 daemon off;
@@ -36,7 +37,7 @@ worker_processes 2;
 events {{ worker_connections 1024; }}
 http {{
     access_log off;
-    sendfile on;
+    sendfile {sendfile};
     tcp_nopush on;
     keepalive_requests 100000000;
     client_body_temp_path {folder}/body;
@@ -97,6 +98,8 @@ def main():
     parser.add_argument("--drec", required=True, type=lambda path: pathlib.Path(path).resolve())
     parser.add_argument("--seconds", type=int, default=4, help="of each run of wrk")
     parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--sendfile", choices=("on", "off"), default="on",
+                        help="off: nginx copies the bytes, as the node does")
     chosen = parser.parse_args()
     for program in ("nginx", "wrk"):
         if not shutil.which(program):
@@ -117,12 +120,11 @@ def main():
         (files / path[1:]).parent.mkdir(parents=True, exist_ok=True)
         (files / path[1:]).write_bytes(fetch(node + path))
     port = processes.free_port()
-    (folder / "nginx.conf").write_text(NGINX.format(folder=folder, port=port))
+    (folder / "nginx.conf").write_text(NGINX.format(folder=folder, port=port, sendfile=chosen.sendfile))
     processes.start(["nginx", "-c", folder / "nginx.conf", "-e", folder / "error.log"])
     nginx = f"http://127.0.0.1:{port}"
     print(f"load before: {os.getloadavg()[0]:.2f}; wrk: {THREADS} threads, {CONNECTIONS} "
           f"connections, {chosen.rounds} rounds of {chosen.seconds} s", flush=True)
-    misses = 0
     for name, path in objects.items():
         bytes_ = await_answer(nginx + path)
         if bytes_ != fetch(node + path):
@@ -130,11 +132,9 @@ def main():
         rates = [(rate(nginx + path, chosen.seconds), rate(node + path, chosen.seconds))
                  for _ in range(chosen.rounds)]
         theirs, ours = (statistics.median(side) for side in zip(*rates))
-        misses += ours < BAR * theirs
         print(f"{name}, {len(bytes_)} bytes: nginx {theirs:.0f}/s, node {ours:.0f}/s, "
-              f"{ours / theirs:.2f}", flush=True)
-    print(f"load after: {os.getloadavg()[0]:.2f}; the bar is {BAR}"
-          + (f", missed by {misses}" if misses else ""))
+              f"{ours / theirs:.2f} (bar {BARS[name]})", flush=True)
+    print(f"load after: {os.getloadavg()[0]:.2f}")
 
 
 if __name__ == "__main__":

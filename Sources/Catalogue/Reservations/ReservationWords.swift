@@ -14,7 +14,7 @@ extension ProtoReservationValue {
         if hasLapsed(at: time) { return "It has lapsed: not every device was given in time." }
         if isOver(at: time) { return "It is over." }
         if terms.allOrNone, !isWhole { return "It waits until every device is given." }
-        if given == 0 { return "No device has been given." }
+        if given == 0 { return "Energy comes once an owner gives a device." }
         if time.rawValue >= terms.end { return "Its period has ended; late readings still count." }
         return time.rawValue < terms.start ? "Its period has not begun yet." : "It is running."
     }
