@@ -114,6 +114,29 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual(cleo.ask("GET", "/my")[0], 303)
         self.assertEqual(lost.ask("POST", "/my/recover", values)[0], 422)
 
+    def make_orders_due(self, account):
+        """Their day comes while the node is away; gives their number."""
+        self.network.kill()
+        file = sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"))
+        count = file.execute("UPDATE standing_order SET next = ? WHERE account = ?",
+                             (int(time.time()) - 1, int(account[1:]))).rowcount
+        file.commit()
+        file.close()
+        self.network.start()
+        return count
+
+    def test_an_order_that_fails_is_a_warning(self):
+        (account, owner), (other, _) = self.register("developer"), self.register("buyer")
+        home = self.member("shed", owner)
+        home.ask("POST", "/my/orders", {"deed": "transfer", "share": "100", "to": other})
+        self.device(owner, "shed")
+        path = self.write("shed.csv", "device,start,end,wh\nshed,2023-06-01,2023-06-02,9000\n")
+        self.drec("reads", "submit", path, *owner)
+        self.drec("account", "suspend", other, *self.initiative)
+        self.assertEqual(self.make_orders_due(account), 1)
+        processes.poll("the order has failed", lambda: "not done" in home.ask("GET", "/my/orders")[2])
+        self.assertRegex(home.ask("GET", "/my")[2], r'(?s)notice bad">((?!</div>).)*not done')
+
     def test_a_monthly_order_is_done_by_itself_and_once(self):
         home = self.member("home", self.developer)
         order = {"deed": "use", "share": "50", "beneficiary": "The Otieno family", "location": "KEN",
@@ -133,14 +156,7 @@ class PortalAccountTests(PortalNetwork):
         path = self.write("home.csv", "device,start,end,wh\nroof-of-home,2023-06-01,2023-06-02,9000\n")
         self.drec("reads", "submit", path, *self.developer)
         held = self.json("account", "show", "A4")
-        # Its day has come while the node was away.
-        self.network.kill()
-        file = sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"))
-        self.assertEqual(file.execute("SELECT count(*) FROM standing_order").fetchone(), (1,))
-        file.execute("UPDATE standing_order SET next = ?", (int(time.time()) - 1,))
-        file.commit()
-        file.close()
-        self.network.start()
+        self.assertEqual(self.make_orders_due("A4"), 1)
         processes.poll("the order is done", lambda: "kWh used" in home.ask("GET", "/my/orders")[2])
         uses = [use for use in self.json("redemption", "list")["items"]
                 if use["beneficiary"] == "The Otieno family"]

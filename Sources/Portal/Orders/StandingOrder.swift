@@ -1,3 +1,4 @@
+import Client
 import Foundation
 import GRDB
 import Ledger
@@ -62,9 +63,12 @@ extension PortalStore {
     ) async throws {
         let terms = String(decoding: try JSONEncoder().encode(values), as: UTF8.self)
         try await queue.write { db in
+            // SQLite would reuse the id of an order that has ended, and with it its done months.
+            let last = try Int64.fetchOne(db, sql: "SELECT max(id) FROM standing_order") ?? 0
             try db.execute(
-                sql: "INSERT INTO standing_order VALUES (NULL, ?, ?, ?, ?, ?, ?, '')",
+                sql: "INSERT INTO standing_order VALUES (?, ?, ?, ?, ?, ?, ?, '')",
                 arguments: [
+                    max(last + 1, Int64(clamping: SystemClock.milliseconds())),
                     Int64(bitPattern: key.account.rawValue), Data(key.publicKey.bytes),
                     Data(key.seed), terms, login, Int64(next),
                 ])
