@@ -14,6 +14,7 @@ package struct Scenario: Sendable {
     package var usesRealSignatures = false
     /// The work budget of a block.
     package var blockSignatures: UInt64 = 20_000
+    var hasSmallBlocks: Bool { blockSignatures <= 2 }
     package var heartbeatMilliseconds: UInt64 = 0
 
     /// How long things break.

@@ -94,14 +94,22 @@ extension Simulation {
     // MARK: What must come of it
 
     /// L1: with a quorum alive and good links, something new is final soon.
+    ///
+    /// Those that came earlier go first, and a small block takes one of them: the time counts from
+    /// the last of these that became final.
     func expectProgress() throws {
         let bytes = workload.account()
         guard let id = memo.transaction(bytes, network: world.network)?.id else { return }
-        let start = now
+        var ahead = handovers.keys.filter { !auditor.isFinal($0) }
+        var start = now
         var isFinal = false
         while now - start < patience, !isFinal {
             try submit(bytes)
             isFinal = try run(for: 4_000) { self.auditor.isFinal(id) }
+            let count = ahead.count
+            ahead.removeAll { auditor.isFinal($0) }
+            // Only a full block is a reason to wait.
+            if ahead.count < count, scenario.hasSmallBlocks { start = now }
         }
         if !isFinal {
             auditor.report("L1", "nothing new is final within \(patience) ms")
