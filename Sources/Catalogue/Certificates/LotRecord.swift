@@ -86,10 +86,7 @@ extension LotRecord: Listed {
         ]
     )
 
-    package static var isDescending: Bool { false }
     package var position: LotPosition { LotPosition(range) }
-    package static func position(_ text: String) -> LotPosition? { LotPosition(text) }
-    package static func text(of position: LotPosition) -> String { position.description }
 
     package static func page(
         _ query: ListQuery<LotRecord>, behind position: LotPosition?, limit: Int,
@@ -97,10 +94,19 @@ extension LotRecord: Listed {
     ) throws -> ListPage<LotRecord, LotPosition> {
         try records.lots(query, behind: position, limit: limit)
     }
+}
+
+/// Lists in the order of the axes.
+extension Listed where Position == LotPosition {
+    package static var isDescending: Bool { false }
+
+    package static func position(_ text: String) -> LotPosition? { LotPosition(text) }
+
+    package static func text(of position: LotPosition) -> String { position.description }
 
     package static func count(
-        _ query: ListQuery<LotRecord>, upTo limit: Int, in records: some RecordReader
+        _ query: ListQuery<Self>, upTo limit: Int, in records: some RecordReader
     ) throws -> ListCount {
-        ListCount(of: try records.lots(query, behind: nil, limit: limit))
+        ListCount(of: try page(query, behind: nil, limit: limit, from: records))
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 package import Primitives
 package import Wire
 
@@ -16,5 +17,21 @@ package struct BlockRecord: Sendable {
         self.header = header
         self.finalization = finalization
         self.firstEntry = firstEntry
+    }
+
+    package var height: Height { Height(header.height) }
+
+    package var transactionCount: UInt64 {
+        header.logSize - min(header.logSize, firstEntry.rawValue)
+    }
+}
+
+extension ProtoFinalization {
+    /// Who signed, by place in the set of authorities, ascending: bit i % 8 of byte i / 8 is
+    /// authority i.
+    package var seats: [Int] {
+        signers.enumerated().flatMap { index, byte in
+            (0..<8).filter { byte & (1 << UInt8($0)) != 0 }.map { 8 * index + $0 }
+        }
     }
 }

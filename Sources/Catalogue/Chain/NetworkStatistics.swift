@@ -57,7 +57,7 @@ package struct NetworkStatistics: Sendable {
 
 extension NetworkStatistics.Month: Described {
     package static let fields = Fields<NetworkStatistics.Month>("StatisticsMonth") {
-        Field("month", "Month", .code("^[0-9]{4,}-[0-9]{2}$", "2021-11")) { $0.month.text }
+        Field("month", "Month", .month) { $0.month }
         Field("issuedWattHours", "Issued", .wattHours) { $0.issued.rawValue }
         Field("redeemedKilowattHours", "Redeemed", .kilowattHours) { $0.redeemed }
         Field("retiredKilowattHours", "Retired", .kilowattHours) { $0.retired }

@@ -31,7 +31,7 @@ extension TransactionRecord {
 }
 
 extension TransactionRecord: NumberedItem {
-    package static let fields = Fields<TransactionRecord> {
+    package static let fields = Fields<TransactionRecord>("FinalTransaction") {
         Field("id", "Id", .transaction) { $0.id }
         Field("entry", "Entry", .entry) { $0.index.rawValue }
         Field("block", "Block", .block) { $0.height.rawValue }

@@ -25,7 +25,7 @@ package struct DeviceMonthRecord: Sendable {
 
 extension DeviceMonthRecord: Described {
     package static let fields = Fields<DeviceMonthRecord>("Month") {
-        Field("month", "Month", .code("^[0-9]{4,}-[0-9]{2}$", "2021-11")) { $0.month.text }
+        Field("month", "Month", .month) { $0.month }
         Field("wattHours", "Energy", .wattHours) { $0.days.reduce(0, &+) }
         Field("dayWattHours", "By day", .list(.wattHours)) { $0.days }
         Field("dayLimitWattHours", "Ceiling of a day", .wattHours) { $0.dayLimit }

@@ -53,6 +53,8 @@ package struct DoubleVoteRecord: Sendable {
         self.value = value
     }
 
+    package var position: Position { Position(epoch: epoch, seat: seat) }
+
     /// What the votes break; nil for a record that the rules did not make.
     package var fault: DoubleVote.Fault? { (try? DoubleVote(value.first, value.second))?.fault }
 }

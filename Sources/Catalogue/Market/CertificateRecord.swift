@@ -58,22 +58,13 @@ extension CertificateRecord: Listed {
         ]
     )
 
-    package static var isDescending: Bool { false }
     package var position: LotPosition { LotPosition(series: series, serial: DRECSerial(first)) }
-    package static func position(_ text: String) -> LotPosition? { LotPosition(text) }
-    package static func text(of position: LotPosition) -> String { position.description }
 
     package static func page(
         _ query: ListQuery<CertificateRecord>, behind position: LotPosition?, limit: Int,
         from records: some RecordReader
     ) throws -> ListPage<CertificateRecord, LotPosition> {
         try records.certificates(query, behind: position, limit: limit)
-    }
-
-    package static func count(
-        _ query: ListQuery<CertificateRecord>, upTo limit: Int, in records: some RecordReader
-    ) throws -> ListCount {
-        ListCount(of: try records.certificates(query, behind: nil, limit: limit))
     }
 }
 

@@ -72,7 +72,7 @@ package struct ReservedMonth: Described {
     }
 
     package static let fields = Fields<ReservedMonth>("ReservedMonth") {
-        Field("month", "Month", .code("^[0-9]{4,}-[0-9]{2}$", "2021-11")) { $0.month.text }
+        Field("month", "Month", .month) { $0.month }
         Field("wattHours", "Energy", .wattHours) { $0.energy.rawValue }
         Field(
             "lateWattHours", "Of it late", .wattHours,
