@@ -61,9 +61,7 @@ package protocol LedgerGateway: Sendable {
     /// The bytes that were submitted, with the detached reads.
     func transactionBytes(at index: LogIndex) async throws -> [UInt8]?
 
-    func account(_ id: AccountID) async throws -> AccountRecord?
     func key(_ key: PublicKey) async throws -> KeyRecord?
-    func device(_ id: DeviceID) async throws -> DeviceRecord?
     func device(externalID hash: Digest) async throws -> DeviceRecord?
     /// The latest months first.
     func months(
@@ -72,10 +70,11 @@ package protocol LedgerGateway: Sendable {
     /// How much of a device's energy was issued and spent, by month from a first one on.
     func issuance(of device: DeviceID, from first: CivilMonth) async throws -> IssuanceRecord
     /// Newest first by start.
+    ///
+    /// - Parameter month: only those that start in it (UTC); nil for all.
     func reads(
-        of device: DeviceID, before: Timestamp?, limit: Int
+        of device: DeviceID, in month: CivilMonth?, before: Timestamp?, limit: Int
     ) async throws -> [ReadRecord]
-    func project(_ id: ProjectID) async throws -> ProjectRecord?
     /// The lots that hold a range now; nil where a part of it was never minted.
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
@@ -104,10 +103,7 @@ package protocol LedgerGateway: Sendable {
     /// The reads of an entry in the order of its rows, as the rules took them, from a row on; nil
     /// where the node does not hold the entry.
     func reads(by entry: LogIndex, from row: Int, limit: Int) async throws -> [ReadRecord]?
-    /// Reads of a device that start in a month (UTC), newest first.
-    func reads(
-        of device: DeviceID, in month: CivilMonth, before: Timestamp?, limit: Int
-    ) async throws -> [ReadRecord]
+
     /// What came to the projects of a reservation, the latest month first.
     func reservedMonths(of projects: [ProjectID]) async throws -> [ReservedMonth]
     /// Devices that a reservation asks for, in ascending order; nil where there is none.
@@ -179,7 +175,20 @@ package protocol LedgerGateway: Sendable {
     func evidence(before: LogIndex?, limit: Int) async throws -> [EvidenceRecord]
 }
 
+/// Items of lists by their ids.
 extension LedgerGateway {
+    package func account(_ id: AccountID) async throws -> AccountRecord? {
+        try await item(id.rawValue)
+    }
+
+    package func device(_ id: DeviceID) async throws -> DeviceRecord? {
+        try await item(id.rawValue)
+    }
+
+    package func project(_ id: ProjectID) async throws -> ProjectRecord? {
+        try await item(id.rawValue)
+    }
+
     package func redemption(_ entry: LogIndex) async throws -> RedemptionRecord? {
         try await item(entry.rawValue)
     }
@@ -196,6 +205,12 @@ package struct NetworkIdentity: Sendable {
         self.name = name
         self.hash = hash
         self.genesis = genesis
+    }
+
+    /// An id in any form; a device's DID too, where it is of this network.
+    package func identifier(_ text: String) -> Identifier? {
+        if let did = DeviceDID(text), did.isOf(hash) { return .device(did.device) }
+        return Identifier(text)
     }
 }
 

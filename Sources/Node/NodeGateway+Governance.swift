@@ -5,19 +5,13 @@ import Store
 
 extension NodeGateway {
     package func parameters(before: Timestamp?, limit: Int) async throws -> [ParametersRecord] {
-        let time = now
-        return try await read {
-            try $0.parametersHistory(before: before, limit: limit, at: time)
-        }
+        try await readNow { try $0.parametersHistory(before: before, limit: limit, at: $1) }
     }
 
     package func yields(
         of country: CountryCode?, after: YieldRecord.Position?, limit: Int
     ) async throws -> [YieldRecord] {
-        let time = now
-        return try await read {
-            try $0.yields(of: country, after: after, limit: limit, at: time)
-        }
+        try await readNow { try $0.yields(of: country, after: after, limit: limit, at: $1) }
     }
 
     package func delegations(
@@ -29,10 +23,7 @@ extension NodeGateway {
     package func revisions(
         of device: DeviceID, before: Timestamp?, limit: Int
     ) async throws -> [DeviceRecord] {
-        let time = now
-        return try await read {
-            try $0.revisions(of: device, before: before, limit: limit, at: time)
-        }
+        try await readNow { try $0.revisions(of: device, before: before, limit: limit, at: $1) }
     }
 
     package func evidence(_ entry: LogIndex) async throws -> EvidenceRecord? {

@@ -7,22 +7,17 @@ extension NodeGateway {
     package func list<Item: Listed>(
         _ query: ListQuery<Item>, behind position: Item.Position?, limit: Int
     ) async throws -> ListPage<Item, Item.Position> {
-        let time = now
-        return try await read {
-            try $0.list(query, behind: position, limit: limit, at: time)
-        }
+        try await readNow { try $0.list(query, behind: position, limit: limit, at: $1) }
     }
 
     package func count<Item: Listed>(
         _ query: ListQuery<Item>, upTo limit: Int
     ) async throws -> ListCount {
-        let time = now
-        return try await read { try $0.count(query, upTo: limit, at: time) }
+        try await readNow { try $0.count(query, upTo: limit, at: $1) }
     }
 
     package func item<Item: NumberedItem>(_ number: UInt64) async throws -> Item? {
-        let time = now
-        return try await read { try $0.item(number, at: time) }
+        try await readNow { try $0.item(number, at: $1) }
     }
 
     package func reads(
@@ -32,9 +27,14 @@ extension NodeGateway {
     }
 
     package func reads(
-        of device: DeviceID, in month: CivilMonth, before: Timestamp?, limit: Int
+        of device: DeviceID, in month: CivilMonth?, before: Timestamp?, limit: Int
     ) async throws -> [ReadRecord] {
-        try await read { try $0.reads(of: device, in: month, before: before, limit: limit) }
+        try await read { access in
+            guard let month else {
+                return try access.reads(of: device, before: before, limit: limit)
+            }
+            return try access.reads(of: device, in: month, before: before, limit: limit)
+        }
     }
 
     package func reservedMonths(of projects: [ProjectID]) async throws -> [ReservedMonth] {
@@ -44,20 +44,17 @@ extension NodeGateway {
     package func reservedDevices(
         of entry: LogIndex, owner: AccountID?, after last: DeviceID?, limit: Int
     ) async throws -> [ReservedDevice]? {
-        let time = now
-        return try await read {
-            try $0.reservedDevices(of: entry, owner: owner, after: last, limit: limit, at: time)
+        try await readNow {
+            try $0.reservedDevices(of: entry, owner: owner, after: last, limit: limit, at: $1)
         }
     }
 
     package func promises(of device: DeviceID) async throws -> [DevicePromise] {
-        let time = now
-        return try await read { try $0.promises(of: device, at: time) }
+        try await readNow { try $0.promises(of: device, at: $1) }
     }
 
     package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection {
-        let time = now
-        return try await read { try $0.selection(criteria, at: time) }
+        try await readNow { try $0.selection(criteria, at: $1) }
     }
 
     package func matching(

@@ -8,8 +8,7 @@ extension NodeGateway {
     }
 
     package func quote(of offer: LogIndex, units: UInt64) async throws -> QuoteRecord? {
-        let time = now
-        return try await read { try $0.quote(of: offer, units: units, at: time) }
+        try await readNow { try $0.quote(of: offer, units: units, at: $1) }
     }
 
     package func granules(of range: DRECRange, limit: Int) async throws -> [GranuleRecord] {

@@ -41,6 +41,14 @@ package struct NodeGateway: LedgerGateway {
         }
     }
 
+    /// The same, of things as they are at the node's time.
+    func readNow<Result: Sendable>(
+        _ body: @Sendable @escaping (ChainAccess, Timestamp) throws -> Result
+    ) async throws -> Result {
+        let time = now
+        return try await read { try body($0, time) }
+    }
+
     package func status() async throws -> NodeStatus { presentStatus }
 
     var presentStatus: NodeStatus {
@@ -153,12 +161,6 @@ extension NodeGateway {
         try await read { try $0.transactionBytes(at: index).map { Array($0) } }
     }
 
-    package func account(_ id: AccountID) async throws -> AccountRecord? {
-        try await read { access in
-            try access.account(id).map { AccountRecord(id: id, value: $0) }
-        }
-    }
-
     package func key(_ key: PublicKey) async throws -> KeyRecord? {
         try await read { access in
             try access.message(ProtoKeyValue.self, for: .key(key))
@@ -166,14 +168,8 @@ extension NodeGateway {
         }
     }
 
-    package func device(_ id: DeviceID) async throws -> DeviceRecord? {
-        let time = now
-        return try await read { try $0.deviceRecord(id, at: time) }
-    }
-
     package func device(externalID hash: Digest) async throws -> DeviceRecord? {
-        let time = now
-        return try await read { access in
+        try await readNow { access, time in
             try access.message(ProtoReferenceValue.self, for: .externalID(hash))
                 .flatMap { try access.deviceRecord(DeviceID($0.number), at: time) }
         }
@@ -182,26 +178,13 @@ extension NodeGateway {
     package func months(
         of device: DeviceID, before: CivilMonth?, limit: Int
     ) async throws -> [DeviceMonthRecord] {
-        let time = now
-        return try await read {
-            try $0.months(of: device, before: before, limit: limit, at: time)
-        }
+        try await readNow { try $0.months(of: device, before: before, limit: limit, at: $1) }
     }
 
     package func issuance(
         of device: DeviceID, from first: CivilMonth
     ) async throws -> IssuanceRecord {
         try await read { try $0.issuance(of: device, from: first) }
-    }
-
-    package func reads(
-        of device: DeviceID, before: Timestamp?, limit: Int
-    ) async throws -> [ReadRecord] {
-        try await read { try $0.reads(of: device, before: before, limit: limit) }
-    }
-
-    package func project(_ id: ProjectID) async throws -> ProjectRecord? {
-        try await read { try $0.project(id) }
     }
 
     package func lots(holding range: DRECRange) async throws -> [LotRecord]? {

@@ -7,16 +7,8 @@ import Verifier
 import Wire
 
 extension SampleGateway {
-    func account(_ id: AccountID) async throws -> AccountRecord? {
-        records.accounts.first { $0.id == id }
-    }
-
     func key(_ key: PublicKey) async throws -> KeyRecord? {
         key == records.key.key ? records.key : nil
-    }
-
-    func device(_ id: DeviceID) async throws -> DeviceRecord? {
-        records.devices.first { $0.id == id }
     }
 
     func device(externalID hash: Digest) async throws -> DeviceRecord? {
@@ -44,10 +36,6 @@ extension SampleGateway {
         of device: DeviceID, before: Timestamp?, limit: Int
     ) async throws -> [ReadRecord] {
         Array(records.reads.filter { $0.window.start < before ?? .maximum }.prefix(limit))
-    }
-
-    func project(_ id: ProjectID) async throws -> ProjectRecord? {
-        id == records.project.id ? records.project : nil
     }
 
     func lots(holding range: DRECRange) async throws -> [LotRecord]? {

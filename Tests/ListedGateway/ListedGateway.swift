@@ -20,6 +20,9 @@ package protocol ListedGateway: LedgerGateway {
     var lotsPause: LotPosition? { get }
     /// What every list is said to have, where it is to be another number.
     var toldCount: ListCount? { get }
+
+    /// Of whatever month, newest first.
+    func reads(of device: DeviceID, before: Timestamp?, limit: Int) async throws -> [ReadRecord]
 }
 
 extension ListedGateway {
@@ -153,8 +156,9 @@ extension ListedGateway {
     }
 
     package func reads(
-        of device: DeviceID, in month: CivilMonth, before: Timestamp?, limit: Int
+        of device: DeviceID, in month: CivilMonth?, before: Timestamp?, limit: Int
     ) async throws -> [ReadRecord] {
+        guard let month else { return try await reads(of: device, before: before, limit: limit) }
         let found = try await reads(of: device, before: before, limit: .max)
         return Array(found.filter { CivilMonth($0.window.start) == month }.prefix(limit))
     }

@@ -94,11 +94,7 @@ struct MemoryGateway: ListedGateway {
     var listedTransactions: [TransactionRecord] { transactionRecords.reversed() }
     func transactionBytes(at index: LogIndex) async throws -> [UInt8]? { nil }
 
-    func account(_ id: AccountID) async throws -> AccountRecord? {
-        accounts.first { $0.id == id }
-    }
     func key(_ key: PublicKey) async throws -> KeyRecord? { keys.first { $0.key == key } }
-    func device(_ id: DeviceID) async throws -> DeviceRecord? { devices.first { $0.id == id } }
     func device(externalID hash: Digest) async throws -> DeviceRecord? {
         devices.first { $0.value.externalIDHash == Data(hash.bytes) }
     }
@@ -115,9 +111,6 @@ struct MemoryGateway: ListedGateway {
         of device: DeviceID, before: Timestamp?, limit: Int
     ) async throws -> [ReadRecord] {
         Array(readRecords.filter { $0.window.device == device }.prefix(limit))
-    }
-    func project(_ id: ProjectID) async throws -> ProjectRecord? {
-        projects.first { $0.id == id }
     }
     func lots(holding range: DRECRange) async throws -> [LotRecord]? {
         if let tooWide { throw RangeTooWideError(range: range, lots: tooWide) }

@@ -6,11 +6,25 @@ import Wire
 /// Records as the catalogue describes them.
 extension CanonicalJSON {
     init<Record: Described>(_ record: Record) { self.init(record, as: Record.fields) }
-    init(_ record: BlockRecord) { self.init(record, as: ChainAnswers.block) }
-    init(_ record: NetworkStatistics) { self.init(record, as: ChainAnswers.statistics) }
 
     init<Record>(_ record: Record, as fields: Fields<Record>) {
         self = CanonicalJSON(fields.type, fields.values(of: record))
+    }
+
+    /// The same with what devices, reads and transactions have besides their fields.
+    ///
+    /// - Parameter network: the network's hash, which a device's DID and a claim's names cover.
+    init<Record>(_ record: Record, as fields: Fields<Record>, network: Digest) {
+        self =
+            switch record {
+            case let device as DeviceRecord:
+                CanonicalJSON(device).with(["did": .id(DeviceDID(device.id, network: network))])
+            case let read as ReadRecord:
+                CanonicalJSON(read).with(
+                    CanonicalJSON(claimOf: read.window, network: network).object ?? [:])
+            case let transaction as TransactionRecord: CanonicalJSON(final: transaction)
+            default: CanonicalJSON(record, as: fields)
+            }
     }
 
     static func history(after base: FinalHeader?) -> CanonicalJSON {
@@ -77,17 +91,6 @@ extension CanonicalJSON {
         let event = event.described
         self = CanonicalJSON(event.type, event.values()).with(["name": .string(event.name.rawValue)]
         )
-    }
-
-    /// - Parameter network: the network's hash, which the device's DID names.
-    init(_ record: DeviceRecord, network: Digest) {
-        self = CanonicalJSON(record).with(["did": .id(DeviceDID(record.id, network: network))])
-    }
-
-    /// - Parameter network: the network's hash, which the claim's names cover.
-    init(_ record: ReadRecord, network: Digest) {
-        self = CanonicalJSON(record).with(
-            CanonicalJSON(claimOf: record.window, network: network).object ?? [:])
     }
 
     /// The names of a read's claim, which anybody can compute from its other members.

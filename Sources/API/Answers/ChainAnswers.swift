@@ -83,6 +83,19 @@ enum ChainAnswers {
         return .list(row)
     }
 
+    /// What an id means, and where it is found.
+    typealias Found = (kind: String, id: String, path: String)
+
+    static let found = Fields<Found>("Found") {
+        Field("kind", .text, "What it is.") { $0.kind }
+        Field("id", .text, "Its id.") { $0.id }
+        Field("path", .text, "Its address.") { $0.path }
+    }
+
+    static let names = Fields<NameMatches>("Names") {
+        Field("accounts", .list(.record(AccountRecord.fields))) { $0.accounts }
+    }
+
     static let block = Fields<BlockRecord>("Block") {
         Field("hash", .digest) { $0.hash }
         Field("height", .block) { $0.header.height }
@@ -91,9 +104,7 @@ enum ChainAnswers {
         Field("time", .milliseconds) { $0.header.timeMilliseconds }
         Field("proposer", .small) { $0.header.proposer }
         Field("firstEntry", .entry) { $0.firstEntry.rawValue }
-        Field("transactionCount", .number) {
-            $0.header.logSize - min($0.header.logSize, $0.firstEntry.rawValue)
-        }
+        Field("transactionCount", .number) { $0.transactionCount }
         Field("logSize", .number) { $0.header.logSize }
         Field("logRoot", .hash) { $0.header.logRoot }
         Field("stateRoot", .hash) { $0.header.stateRoot }
@@ -106,11 +117,7 @@ enum ChainAnswers {
     private static let finalization = Kind<ProtoFinalization>.object {
         place.of { (Epoch($0.epoch), View($0.view)) }
         Field("parentView", .number) { $0.parentView }
-        Field("signers", .list(.small)) { seats(Array($0.signers)) }
+        Field("signers", .list(.small)) { $0.seats }
         Field("signatures", .list(.bytes)) { $0.signatures }
-    }
-
-    private static func seats(_ bits: [UInt8]) -> [Int] {
-        (0..<8 * bits.count).filter { (seat: Int) in bits[seat / 8] >> UInt8(seat % 8) & 1 == 1 }
     }
 }

@@ -37,6 +37,11 @@ struct JSONMembers {
         }
         return value
     }
+
+    /// The same of a text.
+    func value<Value>(_ name: String, _ form: TextForm<Value>) throws -> Value {
+        try value(name, form.wanted) { $0.string.flatMap(form.read) }
+    }
 }
 
 /// What is asked of a dry run: `{"account": "A17", "reads": {columns}}`.
@@ -46,9 +51,7 @@ struct DryRunOrder {
 
     init(parsing bytes: [UInt8]) throws {
         let members = try JSONMembers(parsing: bytes, names: ["account", "reads"])
-        account = try members.value("account", IDText.account) { json in
-            json.string.flatMap { IDText.account($0) }
-        }
+        account = try members.value("account", .account)
         let columns = try members.value("reads", "columns of reads") { json in
             let columns = try? ProtoReadColumns(jsonUTF8Data: Data(json.canonicalBytes))
             return columns.flatMap { $0.hasKindsOf32Bits ? $0 : nil }

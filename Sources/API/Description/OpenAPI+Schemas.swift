@@ -45,14 +45,6 @@ extension OpenAPI {
                 "id": .hash, "status": .words(["pending", "refused", "received"]),
                 "problem": .ref("Problem"),
             ], optional: ["problem"]),
-        "Names": .object(["accounts": .list(.ref("Account"))]),
-        "Matching": .object([
-            "kilowattHours": .number, "ranges": .list(.range),
-        ]),
-        "Found": .object([
-            "kind": .text("What it is."), "id": .text("Its id."),
-            "path": .text("Its address."),
-        ]),
     ]
 
     private static let recordSchemas = schemas([
@@ -60,7 +52,8 @@ extension OpenAPI {
         DeviceMonthRecord.fields.type, ProjectRecord.fields.type, LotRecord.fields.type,
         RedemptionRecord.fields.type, RetirementRecord.fields.type,
         ChainAnswers.status.type, ChainAnswers.totals.type, ChainAnswers.statistics.type,
-        ChainAnswers.block.type, OperationAnswer.fields.type,
+        ChainAnswers.block.type, ChainAnswers.found.type, ChainAnswers.names.type,
+        EnergyAnswers.eac.type, EnergyAnswers.matching.type, OperationAnswer.fields.type,
         ParametersRecord.fields.type, YieldRecord.fields.type, EvidenceRecord.fields.type,
         AuthoritySetRecord.fields.type, AuthorityChange.fields.type,
         AuthorityJoinsRecord.fields.type, DoubleVoteRecord.fields.type,
@@ -77,7 +70,7 @@ extension OpenAPI {
             "did": .form(
                 "^did:drec:[0-9a-f]{16}:[0-9]+$", example: "did:drec:0123456789abcdef:5")
         ]),
-        "Read": claim.with(Shape(ReadRecord.fields.type)),
+        "Read": Shape(ReadRecord.fields.type).with(claim),
         "Holding": holding,
         "Provenance": holding.with([
             "truncated": .list(.text("The name of a list that is only a part.")),
@@ -85,7 +78,7 @@ extension OpenAPI {
             "owners": .list(
                 .object(["account": .account, "range": .range, "status": .word])),
             "sources": .list(
-                claim.with([
+                Shape.object(claim).with([
                     "device": .device, "start": .time, "end": .time, "readWattHours": .number,
                     "shareWattHours": .number, "entry": .number, "row": .small,
                     "derived": .boolean,
@@ -100,10 +93,6 @@ extension OpenAPI {
                 ])),
             "redemptions": .list(.ref("Redemption")),
         ]).with(optional: ["verified": .ref("VerifiedEnergy")]),
-        "EAC": .object([
-            "range": .range, "records": .list(.ref("Granule")),
-            "verified": .orNull(.ref("VerifiedEnergy")),
-        ]),
     ]
 
     private static let holding = Shape.object([
@@ -111,8 +100,8 @@ extension OpenAPI {
         "lots": .list(Shape(LotRecord.fields.type).with(["part": .range])),
     ])
 
-    private static let claim = Shape.object([
+    private static let claim: [String: Shape] = [
         "evidenceHash": .hash, "claimId": .hash,
         "methodId": .text("How it was measured; a member of the claim."),
-    ])
+    ]
 }

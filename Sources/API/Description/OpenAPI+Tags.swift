@@ -1,4 +1,3 @@
-import HTTPTypes
 import Primitives
 
 extension OpenAPI {
@@ -10,23 +9,6 @@ extension OpenAPI {
         case governance
         case log
         case members
-
-        /// - Parameter path: as the route table or the document has it.
-        init(_ method: HTTPRequest.Method, _ path: String) {
-            if method != .get || MemberRoutes.own(path) {
-                self = .members
-            } else if path.hasPrefix("/log/") {
-                self = .log
-            } else if !path.hasPrefix("/v1/") || path == "/v1/status" {
-                self = .node
-            } else if ledgerOperations["GET \(path)"] != nil {
-                self = .ledger
-            } else if governanceOperations["GET \(path)"] != nil {
-                self = .governance
-            } else {
-                self = .chain
-            }
-        }
 
         var json: CanonicalJSON { ["name": .string(rawValue), "description": .string(about)] }
 

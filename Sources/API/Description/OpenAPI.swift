@@ -3,8 +3,8 @@ import Primitives
 
 /// The description of a port's routes in OpenAPI 3.1, served at `/openapi.json`.
 ///
-/// Paths, methods and query parameters are those of the route table itself; what is answered is
-/// told by ``operations`` and ``schemas``, and tests hold both against the routes' answers.
+/// Each route of the table comes with its ``Operation``; records are told by ``schemas``, and tests
+/// hold both against the routes' answers.
 enum OpenAPI {
     static let path = "/openapi.json"
 
@@ -24,6 +24,10 @@ enum OpenAPI {
         let summary: String
         /// What the path's `{id}` is; nil where it has none.
         var id: Shape?
+        /// The query parameters that it takes.
+        var queries: Set<String> = []
+        /// What those take and mean that are filters of a list.
+        var filters: [String: (shape: Shape, about: String?)] = [:]
         let answer: Body
         var status = "200"
         /// Other answers than the usual ones, by status.
@@ -36,30 +40,31 @@ enum OpenAPI {
         var headers: [String: String] = [:]
         /// Whether the field `Authorization` must say who asks (``signedRequest``).
         var isSigned = false
-        /// Whether the address names something that may not exist.
-        var mayMiss: Bool { id != nil }
+
+        /// One that answers with JSON, by the name of its schema.
+        static func json(_ summary: String, _ schema: String, id: Shape? = nil) -> Operation {
+            Operation(summary: summary, id: id, answer: .json(.ref(schema)))
+        }
+
+        static func bytes(_ summary: String, _ type: String, id: Shape? = nil) -> Operation {
+            Operation(summary: summary, id: id, answer: .bytes(type: type))
+        }
     }
 
     static func document(of table: RouteTable) -> CanonicalJSON {
         var paths: [String: CanonicalJSON] = [:]
         var tags: Set<Tag> = []
         var isSigned = false
-        for (route, methods) in table.routes {
+        for (pattern, routes) in table.routes {
             // A rest of an address is one parameter, whose slashes stay as they are.
-            let path = route.replacing("/**", with: "/{id}")
+            let path = pattern.replacing("/**", with: "/{id}")
             var item: [String: CanonicalJSON] = [:]
-            for method in methods {
-                guard let operation = operations["\(method.rawValue) \(route)"] else { continue }
-                let names = method == .get ? table.queries[route] ?? [] : []
-                item[method.rawValue.lowercased()] = json(
-                    operation, path: path, method: method,
-                    queries: names.sorted().map { name in
-                        query(name, at: path, table.domains["\(route) \(name)"])
-                    })
-                isSigned = isSigned || operation.isSigned
-                tags.insert(Tag(method, route))
+            for (method, route) in routes {
+                item[method.rawValue.lowercased()] = json(route.operation, route.tag, method, path)
+                isSigned = isSigned || route.operation.isSigned
+                tags.insert(route.tag)
             }
-            if !item.isEmpty { paths[path] = .object(item) }
+            paths[path] = .object(item)
         }
         var components: [String: CanonicalJSON] = [
             "schemas": .object(schemas.mapValues(\.schema))
@@ -77,21 +82,20 @@ enum OpenAPI {
     }
 
     private static func json(
-        _ operation: Operation, path: String, method: HTTPRequest.Method,
-        queries: [CanonicalJSON]
+        _ operation: Operation, _ tag: Tag, _ method: HTTPRequest.Method, _ path: String
     ) -> CanonicalJSON {
         var parameters: [CanonicalJSON] = []
         if let id = operation.id {
             parameters.append(parameter("id", in: "path", id, isRequired: true))
         }
-        parameters += queries
+        parameters += operation.queries.sorted().map { query($0, at: path, operation.filters[$0]) }
         for (name, about) in operation.headers.sorted(by: { $0.key < $1.key }) {
             parameters.append(parameter(name, in: "header", .text(about), isRequired: false))
         }
         var object: [String: CanonicalJSON] = [
             "summary": .string(operation.summary), "operationId": .string(name(method, path)),
             "responses": responses(operation, method),
-            "tags": [.string(Tag(method, path).rawValue)],
+            "tags": [.string(tag.rawValue)],
         ]
         if operation.isSigned { object["security"] = [[signedRequest.name: []]] }
         if !parameters.isEmpty { object["parameters"] = .array(parameters) }
@@ -139,7 +143,8 @@ enum OpenAPI {
         var responses: [String: CanonicalJSON] = [operation.status: response(operation.answer)]
         for (status, body) in operation.further { responses[status] = response(body) }
         var problems = ["400", "429", "500", "503"]
-        if operation.mayMiss { problems.append("404") }
+        // What an address names may not exist.
+        if operation.id != nil { problems.append("404") }
         if method == .get {
             responses["304"] = ["description": "The client has these bytes."]
         } else {
@@ -173,8 +178,7 @@ enum OpenAPI {
                     "text/csv": ["schema": Shape.text("All of the list, a line each.").schema],
                 ],
             ]
-        case .bytes(let type):
-            ["description": "The answer.", "content": .object([type: .object([:])])]
+        case .bytes(let type): response(.either([type]))
         case .either(let types):
             [
                 "description": "The answer.",

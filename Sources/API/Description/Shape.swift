@@ -34,6 +34,7 @@ indirect enum Shape: Sendable {
     static let time = Shape.form(
         "^[0-9]{4,}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{3})?Z$",
         example: "2026-01-01T00:00:00Z")
+    static let entry = Shape.form("^#?[0-9]{1,19}$", example: "1234")
     static let account = Shape.form("^A[0-9]+$", example: "A17")
     static let device = Shape.form("^D[0-9]+$", example: "D5")
     static let project = Shape.form("^P[0-9]+$", example: "P101")
@@ -74,12 +75,6 @@ indirect enum Shape: Sendable {
             ]
         case .open(let about): ["type": "object", "description": .string(about)]
         }
-    }
-
-    /// This object with the members of another one.
-    func with(_ other: Shape) -> Shape {
-        guard case .object(let members, _) = other else { return self }
-        return with(members)
     }
 
     /// This object with further members.

@@ -31,20 +31,18 @@ package struct EncodedEvent: Sendable {
     /// That a block is final.
     init(_ block: BlockRecord) {
         kind = .block
-        place = .block(Height(block.header.height))
+        place = .block(block.height)
         accounts = []
         devices = []
-        let first = block.firstEntry.rawValue
-        let end = block.header.logSize
         let moment = CanonicalJSON.time(milliseconds: block.header.timeMilliseconds)
         time = moment.string ?? ""
         json =
             CanonicalJSON.object([
                 "kind": .string(kind.rawValue), "block": .unsigned(block.header.height),
                 "hash": .id(block.hash), "time": moment,
-                "firstEntry": .unsigned(first),
-                "transactionCount": .unsigned(end > first ? end - first : 0),
-                "logSize": .unsigned(end), "logRoot": .hex(block.header.logRoot),
+                "firstEntry": .unsigned(block.firstEntry.rawValue),
+                "transactionCount": .unsigned(block.transactionCount),
+                "logSize": .unsigned(block.header.logSize), "logRoot": .hex(block.header.logRoot),
             ]).canonicalBytes
     }
 
@@ -83,7 +81,7 @@ package struct EncodedBlock: Sendable {
     let size: Int
 
     init(_ block: BlockRecord, events: [EncodedEvent]) {
-        height = Height(block.header.height)
+        height = block.height
         logSize = block.header.logSize
         self.events = events + [EncodedEvent(block)]
         size = self.events.reduce(0) {

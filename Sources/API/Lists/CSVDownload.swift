@@ -1,3 +1,4 @@
+import Catalogue
 import Gateway
 import HTTPTypes
 import Hummingbird
@@ -17,18 +18,18 @@ struct CSVDownload: Sendable {
     private static let pause = Duration.milliseconds(100)
     private static let lineBreak = "\r\n"
 
-    private let source: ListSource
+    private let source: ListSource<CanonicalJSON>
     /// Whether it begins with U+FEFF.
     private let isMarked: Bool
     private let columns: [String]
-    private let first: ListSource.Page
+    private let first: ListPage<CanonicalJSON, String>
 
     /// - Throws: what the first page throws, so that it has an answer of its own.
-    init(_ source: ListSource, of schema: String, isMarked: Bool) async throws {
+    init(_ source: ListSource<CanonicalJSON>, of schema: String, isMarked: Bool) async throws {
         self.source = source
         self.isMarked = isMarked
         columns = CSVText.columns(of: schema)
-        first = try await source.page(nil, limit: CSVDownload.pageSize)
+        first = try await source.page(nil, CSVDownload.pageSize)
     }
 
     func response() -> Response {
@@ -53,7 +54,7 @@ struct CSVDownload: Sendable {
             page = try await whileBusy(
                 pausing: CSVDownload.pause, attempts: CSVDownload.attempts
             ) {
-                try await source.page(next, limit: CSVDownload.pageSize)
+                try await source.page(next, CSVDownload.pageSize)
             }
         }
         try await writer.write(ByteBuffer(string: CSVDownload.lineBreak))

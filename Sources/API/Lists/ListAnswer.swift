@@ -1,3 +1,4 @@
+import Catalogue
 import HTTPTypes
 import Hummingbird
 import Ledger
@@ -14,52 +15,15 @@ enum ListForm: String, CaseIterable, Sendable {
     case spreadsheet
 }
 
-extension PublicRoutes {
-    /// What every list takes.
-    static let listParameters: Set = ["limit", "cursor", "format"]
-
-    /// Adds a route of a list: a page of it as JSON, all of it as CSV.
-    ///
-    /// - Parameters:
-    ///   - names: its filters.
-    ///   - schema: what the description calls its items.
-    ///   - isHistory: whether it is a part of the history, of which a node may hold the end alone.
-    func list(
-        _ path: String, of schema: String, taking names: Set<String> = [],
-        isHistory: Bool = false, in table: inout RouteTable,
-        _ make: @escaping @Sendable (RequestParameters) async throws -> ListSource
-    ) {
-        let names = names.union(PublicRoutes.listParameters)
-        table.take(names, at: path)
-        table.get(path) { request, context in
-            let asked = try RequestParameters(request, context, taking: names)
-            let form = try asked.listForm(accept: request.headers[values: .accept])
-            let source = try await make(asked)
-            var response: Response
-            switch form {
-            case .json:
-                let base = isHistory ? await base : nil
-                response = try await Answer.list(source, asked, after: base).response(to: request)
-            case .csv, .spreadsheet:
-                response = try await CSVDownload(source, of: schema, isMarked: form == .spreadsheet)
-                    .response()
-            }
-            // One address, two forms.
-            response.headers[.vary] = "Accept"
-            return response
-        }
-    }
-}
-
 extension Answer {
     /// A page of a list: `{items, next}` and the `Link` to the page after it.
     ///
     /// - Parameter base: the block after which the node's history begins, where the list is a part
     ///   of it: its end then says so.
     static func list(
-        _ source: ListSource, _ asked: RequestParameters, after base: FinalHeader?
+        _ source: ListSource<CanonicalJSON>, _ asked: RequestParameters, after base: FinalHeader?
     ) async throws -> Answer {
-        let page = try await source.page(try asked.position(in: source.name), limit: asked.limit())
+        let page = try await source.page(try asked.position(in: source.name), asked.limit())
         let next = page.next.map {
             Cursor(list: asked.cursorName(source.name), position: $0).encoded
         }

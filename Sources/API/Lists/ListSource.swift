@@ -1,57 +1,62 @@
 import Catalogue
-import Ledger
-import Primitives
 
-/// A list as its route sees it, page by page: where it goes on is text, an item is JSON.
-struct ListSource: Sendable {
-    struct Page: Sendable {
-        let items: [CanonicalJSON]
-        /// Behind what the list goes on; nil at its end. A page without items may go on.
-        let next: String?
-    }
-
+/// A list as its route sees it, page by page: where it goes on is text.
+struct ListSource<Item: Sendable>: Sendable {
     /// What its cursors are of.
     let name: String
-    private let fetch: @Sendable (String?, Int) async throws -> Page
+    /// The page behind a position, with so many items at most; one without items may go on.
+    ///
+    /// - Throws: ``Problem`` for a position that is none of this list; what fetching throws.
+    let page: @Sendable (String?, Int) async throws -> ListPage<Item, String>
 
-    /// - Parameters:
-    ///   - read: a position of ``position``, nil for any other text.
-    ///   - fetch: the page behind a position.
-    init<Item: Sendable, Position: Sendable>(
-        _ name: String, at read: @escaping @Sendable (String) -> Position?,
-        _ fetch: @escaping @Sendable (Position?, Int) async throws -> ListPage<Item, Position>,
-        position: @escaping @Sendable (Position) -> String,
-        json: @escaping @Sendable (Item) -> CanonicalJSON
-    ) {
-        self.init(name) { text, limit in
-            let page = try await fetch(try ListSource.after(text, read), limit)
-            return Page(items: page.items.map(json), next: page.next.map(position))
+    func map<Other>(_ transform: @escaping @Sendable (Item) -> Other) -> ListSource<Other> {
+        ListSource<Other>(name: name) { text, limit in
+            let found = try await page(text, limit)
+            return ListPage(items: found.items.map(transform), next: found.next)
+        }
+    }
+}
+
+extension ListSource {
+    /// A list as the catalogue describes it.
+    init(
+        fetch:
+            @escaping @Sendable (Item.Position?, Int) async throws -> ListPage<Item, Item.Position>
+    ) where Item: Listed {
+        self.init(name: Item.list.name) { text, limit in
+            let page = try await fetch(try Self.position(text, Item.position(_:)), limit)
+            return ListPage(items: page.items, next: page.next.map(Item.text(of:)))
         }
     }
 
     /// A list that is asked for one item more than a page has, which tells whether there is a next
     /// page.
-    static func oneFurther<Item: Sendable, Position: Sendable>(
-        _ name: String, at read: @escaping @Sendable (String) -> Position?,
-        _ fetch: @escaping @Sendable (Position?, Int) async throws -> [Item],
-        position: @escaping @Sendable (Item) -> String,
-        json: @escaping @Sendable (Item) -> CanonicalJSON
-    ) -> ListSource {
-        ListSource(name) { text, limit in
-            let found = try await fetch(try after(text, read), limit + 1)
-            let page = ListPage(found, limit: limit, position: position)
-            return Page(items: page.items.map(json), next: page.next)
+    init<Position>(
+        _ name: String, _ form: CursorForm<Position>,
+        by position: @escaping @Sendable (Item) -> Position,
+        fetch: @escaping @Sendable (Position?, Int) async throws -> [Item]
+    ) {
+        self.init(name: name) { text, limit in
+            let found = try await fetch(try Self.position(text, form.read), limit + 1)
+            return ListPage(found, limit: limit) { form.write(position($0)) }
         }
     }
 
-    private init(
-        _ name: String, fetch: @escaping @Sendable (String?, Int) async throws -> Page
+    /// A list that is short enough to be fetched whole.
+    init<Position: Comparable>(
+        _ name: String, _ form: CursorForm<Position>,
+        by position: @escaping @Sendable (Item) -> Position,
+        isDescending: Bool,
+        all: @escaping @Sendable () async throws -> [Item]
     ) {
-        self.name = name
-        self.fetch = fetch
+        self.init(name, form, by: position) { last, _ in
+            try await all().filter { item in
+                last.map { isDescending ? position(item) < $0 : position(item) > $0 } ?? true
+            }
+        }
     }
 
-    private static func after<Position>(
+    private static func position<Position>(
         _ text: String?, _ read: (String) -> Position?
     ) throws -> Position? {
         try text.map { text in
@@ -60,10 +65,5 @@ struct ListSource: Sendable {
             }
             return position
         }
-    }
-
-    /// - Throws: ``Problem`` for a position that is none of this list; what fetching throws.
-    func page(_ position: String?, limit: Int) async throws -> Page {
-        try await fetch(position, limit)
     }
 }

@@ -53,10 +53,23 @@ struct RequestParameters: Sendable {
 
     /// The path's id as what the route is about.
     ///
-    /// - Throws: ``Problem`` naming the parameter when `read` does not take it.
-    func identified<Value>(_ wanted: String, _ read: (String) -> Value?) throws -> Value {
-        guard let value = read(id) else { throw Problem.badParameter("id", wanted: wanted) }
+    /// - Throws: ``Problem`` naming the parameter when it is not of the form.
+    func identified<Value>(by form: TextForm<Value>) throws -> Value {
+        guard let value = form.read(id) else {
+            throw Problem.badParameter("id", wanted: form.wanted)
+        }
         return value
+    }
+
+    /// What the path names.
+    ///
+    /// - Throws: ``Problem`` for what is no id, and where there is no such thing.
+    func found<ID: CustomStringConvertible, Thing>(
+        _ name: String, by form: TextForm<ID>, _ find: (ID) async throws -> Thing?
+    ) async throws -> Thing {
+        let id = try identified(by: form)
+        guard let thing = try await find(id) else { throw Problem.unknown(name, id.description) }
+        return thing
     }
 
     /// A query parameter, nil where it is missing.
@@ -68,6 +81,27 @@ struct RequestParameters: Sendable {
         guard let text = query[name] else { return nil }
         guard let value = read(text) else { throw Problem.badParameter(name, wanted: wanted) }
         return value
+    }
+
+    func value<Value>(_ name: String, _ form: TextForm<Value>) throws -> Value? {
+        try value(name, form.wanted, form.read)
+    }
+
+    /// What is wanted of a list. What no item can have is refused, and so is what two filters can
+    /// never agree on.
+    ///
+    /// - Parameter place: what the path itself names.
+    func query<Item: Listed>(
+        _ type: Item.Type, in place: [Facet: FilterValue] = [:]
+    ) throws -> ListQuery<Item> {
+        var query = ListQuery<Item>(place)
+        for filter in Item.list.filters where place[filter.facet] == nil {
+            query[filter.facet] = try value(filter.name, filter.domain.wanted, filter.domain.read)
+        }
+        if query.seriesOfAnotherVintage != nil {
+            throw Problem.badParameter("vintage", wanted: "the year of the series, or left out")
+        }
+        return query
     }
 
     /// What stays as it is in an address (RFC 3986 §2.3).
@@ -94,63 +128,5 @@ struct RequestParameters: Sendable {
             return name + "=" + (value.addingPercentEncoding(withAllowedCharacters: allowed) ?? "")
         }
         return path + "?" + text.joined(separator: "&")
-    }
-}
-
-/// What ids and other parameters look like; the same words stand in every refusal.
-enum IDText {
-    static let account = "an account's id, such as A17"
-    static let device = "a device's id, such as D5"
-    static let project = "a project's id, such as P101"
-    static let drecs = "D-RECs, such as DREC101-2021-42 or DREC101-2021-42..99"
-    static let entry = "a log entry's index, such as 1234"
-    static let block = "a block's height or its hash"
-    static let logSize = "the size of an earlier log, at most the head's"
-    static let hash = "64 hexadecimal digits"
-    static let country = "a country's three letters, such as KEN"
-    static let month = "a month, such as 2021-11"
-
-    static func account(_ text: String) -> AccountID? {
-        if case .account(let id) = Identifier(text) { id } else { nil }
-    }
-
-    static func device(_ text: String) -> DeviceID? {
-        if case .device(let id) = Identifier(text) { id } else { nil }
-    }
-
-    static func project(_ text: String) -> ProjectID? {
-        if case .project(let id) = Identifier(text) { id } else { nil }
-    }
-
-    /// `1234`, or `#1234` as people write it.
-    static func entry(_ text: String) -> LogIndex? {
-        UInt64(decimal: text.hasPrefix("#") ? text.dropFirst() : text[...]).map { LogIndex($0) }
-    }
-
-    /// Seconds since 1970, as cursors have them.
-    static func time(_ text: String) -> Timestamp? { UInt64(decimal: text).map { Timestamp($0) } }
-
-    static func height(_ text: String) -> Height? { UInt64(decimal: text).map { Height($0) } }
-
-    static func country(_ text: String) -> CountryCode? { CountryCode(text) }
-
-    /// `2021`
-    static func year(_ text: String) -> UInt32? {
-        UInt64(decimal: text).flatMap { (1_970...9_999).contains($0) ? UInt32($0) : nil }
-    }
-
-    /// `2021-11`
-    static func month(_ text: String) -> CivilMonth? {
-        let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-        guard parts.count == 2, let year = year(String(parts[0])), parts[1].utf8.count == 2,
-            let month = UInt64(decimal: parts[1].hasPrefix("0") ? parts[1].dropFirst() : parts[1]),
-            (1...12).contains(month)
-        else { return nil }
-        return CivilMonth(ordinal: 12 * year + UInt32(month) - 1)
-    }
-
-    /// A month's number, as cursors have it.
-    static func ordinal(_ text: String) -> CivilMonth? {
-        UInt64(decimal: text).flatMap { UInt32(exactly: $0) }.map { CivilMonth(ordinal: $0) }
     }
 }

@@ -1,4 +1,5 @@
 import Gateway
+import HTTPTypes
 import Hummingbird
 
 /// What whoever runs a node asks: whether it lives, whether it is ready, and its metrics.
@@ -10,8 +11,11 @@ struct HealthRoutes: Sendable {
     /// Who is sent elsewhere by `/readyz` is a reader: a node that answers rightly is ready,
     /// whatever else is wrong with it. That stands in the answer.
     func add(to table: inout RouteTable) {
-        table.get("/livez") { request, _ in HealthRoutes.text("ok\n", request) }
-        table.get("/readyz") { request, _ in
+        table.add(.get, "/livez", .bytes("Whether the node lives.", "text/plain")) { request, _ in
+            HealthRoutes.text("ok\n", request)
+        }
+        table.add(.get, "/readyz", .bytes("Whether the node is ready.", "text/plain")) {
+            request, _ in
             let status = try await gateway.status()
             if let reason = status.notReadyBecause {
                 throw Problem.notReady(
@@ -20,7 +24,8 @@ struct HealthRoutes: Sendable {
             let warning = status.warning.map { "warning: \($0)\n" } ?? ""
             return HealthRoutes.text("ok\n" + warning, request)
         }
-        table.get("/metrics") { request, _ in
+        table.add(.get, "/metrics", .bytes("Metrics in Prometheus' text format.", "text/plain")) {
+            request, _ in
             HealthRoutes.text(metrics(), type: "text/plain; version=0.0.4; charset=utf-8", request)
         }
     }

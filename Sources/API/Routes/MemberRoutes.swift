@@ -30,44 +30,93 @@ struct MemberRoutes: Sendable {
     }
 
     func add(to table: inout RouteTable) {
-        table.get("/v1/operation") { request, _ in
+        table.tag = .members
+        table.add(
+            .get, "/v1/operation", .json("How the network is, for its operator.", "Operation")
+        ) { request, _ in
             let operation = try await gateway.operation()
             let troubles = NodeTrouble.all(try await gateway.status(), operation)
             let answer = OperationAnswer(status: operation, troubles: troubles)
-            return Answer(CanonicalJSON(answer), .none)
-                .response(to: request)
+            return Answer(CanonicalJSON(answer), .none).response(to: request)
         }
-        table.add(.post, "/v1/transactions") { request, _ in try await submit(request) }
-        table.add(.post, "/v1/submissions") { request, _ in try await submitAll(request) }
-        table.add(.post, "/v1/dry-run") { request, _ in try await dryRun(request) }
-        table.add(.put, "/v1/profiles") { request, _ in
-            try MemberRoutes.requireJSON(request)
-            let bytes = try await MemberRoutes.body(of: request, limit: Profile.byteLimit)
-            try await gateway.storeProfile(bytes)
+        addSubmissions(to: &table)
+        addProfiles(to: &table)
+    }
+
+    private func addSubmissions(to table: inout RouteTable) {
+        let preferences = """
+            `wait=N`: up to N seconds, at most \(Preferences.longestWaitSeconds), until it is \
+            final. `return=minimal`: where it became final, not what it did.
+            """
+        table.add(
+            .post, "/v1/transactions",
+            OpenAPI.Operation(
+                summary: "Submits a signed transaction.", answer: .json(.ref("PendingTransaction")),
+                status: "202",
+                further: ["200": .json(.anyOf(["FinalTransaction", "SettledTransaction"]))],
+                takes: [
+                    "application/json": .ref("SignedTransaction"),
+                    "application/protobuf": .text("SignedTransaction."),
+                ], headers: ["Prefer": preferences])
+        ) { request, _ in try await submit(request) }
+        table.add(
+            .post, "/v1/submissions",
+            OpenAPI.Operation(
+                summary: "Submits several signed transactions, in their order.",
+                answer: .json(.ref("SubmissionResults")),
+                takes: [
+                    "application/json": .ref("Submissions"),
+                    "application/protobuf": .text("Transactions, of transaction.proto."),
+                ], longestBody: MemberRoutes.transactionsLimit, headers: ["Prefer": preferences])
+        ) { request, _ in try await submitAll(request) }
+        table.add(
+            .post, "/v1/dry-run",
+            OpenAPI.Operation(
+                summary: "Which reads the rules would refuse.", answer: .json(.ref("RefusedRows")),
+                takes: ["application/json": .ref("DryRun")])
+        ) { request, _ in try await dryRun(request) }
+    }
+
+    private func addProfiles(to table: inout RouteTable) {
+        table.add(
+            .put, "/v1/profiles",
+            OpenAPI.Operation(
+                summary: "Keeps a profile that an account has committed to.", answer: .nothing,
+                status: "204", takes: ["application/json": .ref("Profile")])
+        ) { request, _ in
+            try await gateway.storeProfile(MemberRoutes.json(of: request, limit: Profile.byteLimit))
             return MemberRoutes.noContent
         }
-        table.get("/v1/profiles/{id}") { request, context in
-            let asked = try RequestParameters(request, context)
-            let root = try asked.identified(IDText.hash) { Digest(hex: $0) }
-            guard
-                let order = request.headers[.authorization].flatMap({
-                    ProfileRequest(authorization: $0, root: root)
-                })
-            else { throw Problem.unauthorized }
-            guard let bytes = try await gateway.profile(order) else {
-                throw Problem.unknown("profile", root.hex)
+        table.add(
+            .get, "/v1/profiles/{id}",
+            OpenAPI.Operation(
+                summary: "A profile, for those who may see it.", id: .hash,
+                answer: .json(.ref("Profile")), further: ["401": .problem, "403": .problem],
+                // Readers ignore it, and see the scheme; who looked for it here finds it.
+                headers: ["Authorization": "As `\(OpenAPI.signedRequest.name)` says."],
+                isSigned: true)
+        ) { request, context in
+            let bytes = try await RequestParameters(request, context).found("profile", by: .hash) {
+                root in
+                guard let header = request.headers[.authorization],
+                    let order = ProfileRequest(authorization: header, root: root)
+                else { throw Problem.unauthorized }
+                return try await gateway.profile(order)
             }
             return Answer(bytes, type: "application/json", .none).response(to: request)
         }
-        table.add(.post, "/v1/profiles/{id}/erase") { request, context in
-            try await erase(request, RequestParameters(request, context))
-        }
+        table.add(
+            .post, "/v1/profiles/{id}/erase",
+            OpenAPI.Operation(
+                summary: "Erases a profile, by its owner's order.", id: .hash, answer: .nothing,
+                status: "204", further: ["403": .problem],
+                takes: ["application/json": .ref("EraseOrder")])
+        ) { request, context in try await erase(request, RequestParameters(request, context)) }
     }
 
     /// Which rows the rules would refuse, the others being accepted.
     private func dryRun(_ request: Request) async throws -> Response {
-        try MemberRoutes.requireJSON(request)
-        let bytes = try await MemberRoutes.body(of: request, limit: MemberRoutes.jsonLimit)
+        let bytes = try await MemberRoutes.json(of: request)
         let order = try DryRunOrder(parsing: bytes)
         let refusals = try await gateway.dryRun(reads: order.rows, of: order.account)
         let refused = refusals.map { CanonicalJSON(row: $0.row, $0.refusal) }
@@ -79,13 +128,10 @@ struct MemberRoutes: Sendable {
     }
 
     private func erase(_ request: Request, _ asked: RequestParameters) async throws -> Response {
-        let root = try asked.identified(IDText.hash) { Digest(hex: $0) }
-        try MemberRoutes.requireJSON(request)
-        let bytes = try await MemberRoutes.body(of: request, limit: MemberRoutes.jsonLimit)
+        let root = try asked.identified(by: .hash)
+        let bytes = try await MemberRoutes.json(of: request)
         let members = try JSONMembers(parsing: bytes, names: ["publicKey", "signature"])
-        let key = try members.value("publicKey", IDText.hash) { json in
-            json.string.flatMap { PublicKey(hex: $0) }
-        }
+        let key = try members.value("publicKey", .key)
         let signature = try members.value("signature", "128 hexadecimal digits") { json in
             json.string.flatMap { [UInt8](hex: $0) }.flatMap { Signature(bytes: $0) }
         }
@@ -121,10 +167,12 @@ struct MemberRoutes: Sendable {
         }
     }
 
-    static func requireJSON(_ request: Request) throws {
+    /// The whole body, which must be JSON.
+    private static func json(of request: Request, limit: Int = jsonLimit) async throws -> [UInt8] {
         guard mediaType(of: request) == "application/json" else {
             throw Problem.unsupportedMediaType("application/json")
         }
+        return try await body(of: request, limit: limit)
     }
 
     /// The media type in lower case, without its parameters.

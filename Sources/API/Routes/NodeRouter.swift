@@ -37,8 +37,8 @@ package func makeRouter(
 package func routeNames(for audience: Audience, gateway: any LedgerGateway) -> [String] {
     let events = EventFeed(gateway: gateway)
     let table = routeTable(for: audience, events: events, metrics: { "" })
-    return table.routes.flatMap { path, methods in
-        methods.map { "\($0.rawValue) \(path)" }
+    return table.routes.flatMap { path, routes in
+        routes.keys.map { "\($0.rawValue) \(path)" }
     }.sorted()
 }
 
@@ -46,14 +46,18 @@ private func routeTable(
     for audience: Audience, events: EventFeed, metrics: @escaping @Sendable () -> String
 ) -> RouteTable {
     let gateway = events.gateway
-    var table = RouteTable()
+    var table = RouteTable(gateway: gateway)
     HealthRoutes(gateway: gateway, metrics: metrics).add(to: &table)
     PublicRoutes(gateway: gateway, events: events).add(to: &table)
     if audience == .members { MemberRoutes(gateway: gateway).add(to: &table) }
+    table.tag = .node
     // A place first, so that the document describes its own address.
-    table.get(OpenAPI.path) { _, _ in throw Problem.notFound }
+    let operation = OpenAPI.Operation.bytes("This document.", "application/json")
+    table.add(.get, OpenAPI.path, operation) { _, _ in throw Problem.notFound }
     let description = RouteDescription(of: table)
-    table.get(OpenAPI.path) { request, _ in description.answer.response(to: request) }
+    table.add(.get, OpenAPI.path, operation) { request, _ in
+        description.answer.response(to: request)
+    }
     return table
 }
 

@@ -1,55 +1,50 @@
 import Catalogue
 import Gateway
-import Hummingbird
-import Ledger
 import Primitives
 
 extension PublicRoutes {
     /// Accounts, what belongs to them, and keys.
     func addAccounts(to table: inout RouteTable) {
-        list(AccountRecord.self, in: &table)
-        read("/v1/accounts/{id}", in: &table) { asked in
-            Answer(CanonicalJSON(try await account(asked)), .head)
+        table.list(AccountRecord.self, "Accounts.")
+        table.read("/v1/accounts/{id}", "An account.", as: AccountRecord.fields, id: .account) {
+            try await account($0)
         }
-        list(
-            DeviceRecord.self, at: "/v1/accounts/{id}/devices", without: [.deviceOwner], in: &table
+        addOwn(DeviceRecord.self, by: .deviceOwner, "Its devices.", to: &table)
+        addOwn(LotRecord.self, by: .lotOwner, "Its lots.", to: &table)
+        addOwn(
+            TransactionRecord.self, by: .transactionAccount, "Its transactions, newest first.",
+            to: &table)
+        table.list(
+            "/v1/accounts/{id}/delegations", "Who may act for it, and who might once.",
+            of: DelegationRecord.fields, id: .account
         ) { asked in
-            let owner = FilterValue.number(try await account(asked).id.rawValue)
-            return devices(try asked.query(DeviceRecord.self, in: [.deviceOwner: owner]))
-        }
-        list(
-            LotRecord.self, at: "/v1/accounts/{id}/lots", without: [.lotOwner], in: &table
-        ) { asked in
-            let owner = FilterValue.number(try await account(asked).id.rawValue)
-            return source(try asked.query(LotRecord.self, in: [.lotOwner: owner]))
-        }
-        list("/v1/accounts/{id}/delegations", of: "Delegation", in: &table) { asked in
             let id = try await account(asked).id
-            return delegations(of: id)
-        }
-        list(
-            TransactionRecord.self, at: "/v1/accounts/{id}/transactions",
-            without: [.transactionAccount], in: &table
-        ) { asked in
-            let account = FilterValue.number(try await account(asked).id.rawValue)
-            return transactions(
-                try asked.query(TransactionRecord.self, in: [.transactionAccount: account]))
-        }
-        read("/v1/keys/{id}", in: &table) { asked in
-            let key = try asked.identified(IDText.hash) { PublicKey(hex: $0) }
-            guard let record = try await gateway.key(key) else {
-                throw Problem.unknown("key", key.hex)
+            return ListSource("delegations", .text(TextForm.account.read), by: \.delegate) {
+                try await gateway.delegations(of: id, after: $0, limit: $1)
             }
-            return Answer(CanonicalJSON(record), .head)
+        }
+        table.item(
+            "/v1/keys/{id}", "Whose key it is.", as: KeyRecord.fields, called: "key", by: .key
+        ) {
+            try await gateway.key($0)
+        }
+    }
+
+    /// An account's part of a list: the path names what one of its filters would.
+    private func addOwn<Item: Listed>(
+        _ type: Item.Type, by facet: Facet, _ summary: String, to table: inout RouteTable
+    ) {
+        table.list(
+            "/v1/accounts/{id}/\(Item.list.name)", summary, of: Item.fields, id: .account,
+            filters: Item.list.filters.filter { $0.facet != facet }, isHistory: Item.list.isHistory
+        ) { asked in
+            let id = try await account(asked).id
+            return gateway.source(try asked.query(type, in: [facet: .number(id.rawValue)]))
         }
     }
 
     /// The account that the path names.
     func account(_ asked: RequestParameters) async throws -> AccountRecord {
-        let id = try asked.identified(IDText.account, IDText.account(_:))
-        guard let record = try await gateway.account(id) else {
-            throw Problem.unknown("account", id.description)
-        }
-        return record
+        try await asked.found("account", by: .account, gateway.account)
     }
 }

@@ -10,14 +10,17 @@ extension PublicRoutes {
 
     /// What becomes final, as server-sent events.
     func addEvents(to table: inout RouteTable) {
-        let names: Set = ["after", "kind", "account", "device"]
-        table.take(names, at: PublicRoutes.eventsPath)
-        table.get(PublicRoutes.eventsPath) { request, context in
-            let asked = try RequestParameters(request, context, taking: names)
+        let operation = OpenAPI.Operation(
+            summary: "Final blocks and what happened in them, as server-sent events.",
+            queries: ["after", "kind", "account", "device"],
+            answer: .bytes(type: PublicRoutes.eventType), further: ["404": .problem],
+            headers: [EventStart.header: "The `id` after which to go on; it goes before `after`."])
+        table.add(.get, PublicRoutes.eventsPath, operation) { request, context in
+            let asked = try RequestParameters(request, context, taking: operation.queries)
             let filter = EventFilter(
                 kinds: try asked.value("kind", PublicRoutes.eventKinds, EventFilter.kinds(_:)),
-                account: try asked.value("account", IDText.account, IDText.account(_:)),
-                device: try asked.value("device", IDText.device, IDText.device(_:)))
+                account: try asked.value("account", .account),
+                device: try asked.value("device", .device))
             let place = try EventStart.place(asked, request, in: gateway.network.hash)
             let start = try await EventStart(behind: place, gateway: gateway)
             guard let seat = events.seat() else { throw Problem.tooManyListeners }

@@ -24,10 +24,10 @@ enum PlaceInHistory: Sendable {
     }
 }
 
-extension PublicRoutes {
+extension LedgerGateway {
     /// The block after which the node's own history begins, if it does not hold all of it.
     var base: FinalHeader? {
-        get async { (try? await gateway.status())?.base }
+        get async { (try? await status())?.base }
     }
 
     /// Why something is not found: there is no such thing, or it lies before the history that this

@@ -10,11 +10,19 @@ extension PublicRoutes {
     /// Its tiles and entries never change, but their paths are numbers: after a network was founded
     /// anew at the same address, a tile that was kept from before would not fit the checkpoint.
     func addLog(to table: inout RouteTable) {
-        read("/log/checkpoint", in: &table) { _ in
+        table.read(
+            "/log/checkpoint", .bytes("The log's signed note (C2SP tlog-checkpoint).", "text/plain")
+        ) { _ in
             guard let note = try await gateway.checkpoint() else { throw Problem.notCosigned }
             return Answer(Array(note.utf8), type: "text/plain; charset=utf-8", .head)
         }
-        read("/log/tile/**", in: &table) { asked in
+        table.read(
+            "/log/tile/**",
+            .bytes(
+                "A tile of the log or of its entries (C2SP tlog-tiles).",
+                "application/octet-stream",
+                id: .form("^(entries|[0-9]+)/", example: "0/000"))
+        ) { asked in
             let path = String(asked.path.dropFirst("/log/".count))
             let bytes: [UInt8]?
             if let tile = LogTile(path: path) {
@@ -24,10 +32,18 @@ extension PublicRoutes {
             } else {
                 throw Problem.notFound
             }
-            guard let bytes else { throw await missing("tile", path, at: .anywhere) }
+            guard let bytes else { throw await gateway.missing("tile", path, at: .anywhere) }
             return Answer(bytes, type: "application/octet-stream", .numbered)
         }
-        read("/log/entry/**", in: &table) { asked in
+        table.read(
+            "/log/entry/**",
+            OpenAPI.Operation(
+                summary: "An entry's transaction or receipt, or its C2SP tlog-proof.",
+                id: .form(
+                    "^(x[0-9]{3}/)*[0-9]{3}\\.(transaction|receipt|tlog-proof)$",
+                    example: "000.receipt"),
+                answer: .either(["application/protobuf", "text/plain"]))
+        ) { asked in
             let path = String(asked.path.dropFirst("/log/".count))
             guard let place = LogEntryPath(path: path) else { throw Problem.notFound }
             return try await entry(LogIndex(place.index), place.part)
@@ -49,7 +65,7 @@ extension PublicRoutes {
             case .proof: try await proof(of: index)
             }
         guard let found else {
-            throw await missing("entry", index.description, at: .entry(index))
+            throw await gateway.missing("entry", index.description, at: .entry(index))
         }
         return found
     }

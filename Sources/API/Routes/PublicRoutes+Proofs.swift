@@ -1,6 +1,5 @@
 import Catalogue
 import Gateway
-import Hummingbird
 import Ledger
 import Primitives
 import Verifier
@@ -8,32 +7,36 @@ import Verifier
 extension PublicRoutes {
     /// Proof files: what anybody can check offline.
     func addProofs(to table: inout RouteTable) {
-        read("/v1/drecs/{id}/proof", taking: ["after"], in: &table) { asked in
-            let range = try asked.identified(IDText.drecs) { DRECRange($0) }
-            return try await proof(.drecs(range), asked)
+        let all = OpenAPI.Body.either(ProofFile.Version.allCases.map(\.mediaType))
+        table.read("/v1/drecs/{id}/proof", operation(of: .range, all)) { asked in
+            try await proof(.drecs(asked.identified(by: .drecs)), asked)
         }
-        read("/v1/accounts/{id}/proof", taking: ["after"], in: &table) { asked in
-            let id = try asked.identified(IDText.account, IDText.account(_:))
-            return try await proof(.account(id), asked)
+        table.read("/v1/accounts/{id}/proof", operation(of: .account)) { asked in
+            try await proof(.account(asked.identified(by: .account)), asked)
         }
-        read("/v1/devices/{id}/proof", taking: ["after"], in: &table) { asked in
-            let id = try asked.identified(IDText.device, IDText.device(_:))
-            guard let device = try await gateway.device(id) else {
-                throw Problem.unknown("device", id.description)
-            }
-            return try await proof(.device(id, effective: device.effective), asked)
+        table.read("/v1/devices/{id}/proof", operation(of: .device)) { asked in
+            let device = try await device(asked)
+            return try await proof(.device(device.id, effective: device.effective), asked)
         }
-        read("/v1/redemptions/{id}/proof", taking: ["after"], in: &table) { asked in
-            let entry = try asked.identified(IDText.entry, IDText.entry(_:))
-            return try await proof(.redemption(entry), asked)
+        table.read("/v1/redemptions/{id}/proof", operation(of: .entry)) { asked in
+            try await proof(.redemption(asked.identified(by: .entry)), asked)
         }
+    }
+
+    private func operation(
+        of id: Shape, _ answer: OpenAPI.Body = .bytes(type: ProofFile.Version.first.mediaType)
+    ) -> OpenAPI.Operation {
+        OpenAPI.Operation(
+            summary: "A proof of it that needs no node.", id: id, queries: ["after"], answer: answer
+        )
     }
 
     /// What proves a subject offline, as of the head.
     private func proof(_ subject: ProofSubject, _ asked: RequestParameters) async throws -> Answer {
-        let earlier = try asked.value("after", IDText.logSize) { UInt64(decimal: $0) }
+        let wanted = "the size of an earlier log, at most the head's"
+        let earlier = try asked.value("after", wanted) { UInt64(decimal: $0) }
         if let earlier, try await gateway.status().logSize < earlier {
-            throw Problem.badParameter("after", wanted: IDText.logSize)
+            throw Problem.badParameter("after", wanted: wanted)
         }
         guard let file = try await gateway.proof(of: subject, goingOnFrom: earlier) else {
             throw Problem.unknown("subject of a proof", subject.id)

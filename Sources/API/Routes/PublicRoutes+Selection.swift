@@ -1,52 +1,45 @@
 import Catalogue
 import Gateway
-import Ledger
 import Primitives
-import SwiftProtobuf
 import Wire
 
 /// Finding energy: what can be reserved, and what an account has of some origin.
 extension PublicRoutes {
     func addSelection(to table: inout RouteTable) {
-        read(
-            "/v1/selection",
+        table.read(
+            "/v1/selection", "Devices by what they are now, as one reservation can ask for them.",
+            as: DeviceSelection.fields,
             taking: [
                 "country", "kind", "offTaker", "owner", "leastWatts", "mostWatts",
                 "commissionedFrom", "freeFrom", "freeUntil",
-            ], in: &table
+            ]
         ) { asked in
             var criteria = DeviceCriteria()
             criteria.country = try country(asked)
-            criteria.kind = try choice(asked, "kind")
-            criteria.offTaker = try choice(asked, "offTaker")
-            criteria.owner = try asked.value("owner", IDText.account, IDText.account(_:))
-            criteria.leastWatts = try number(asked, "leastWatts")
-            criteria.mostWatts = try number(asked, "mostWatts")
-            criteria.commissionedFrom = try number(asked, "commissionedFrom").map { Timestamp($0) }
-            criteria.freeFrom = try number(asked, "freeFrom").map { Timestamp($0) }
-            criteria.freeUntil = try number(asked, "freeUntil").map { Timestamp($0) }
-            return Answer(CanonicalJSON(try await gateway.selection(criteria)), .head)
+            criteria.kind = try asked.value("kind", .choice)
+            criteria.offTaker = try asked.value("offTaker", .choice)
+            criteria.owner = try asked.value("owner", .account)
+            criteria.leastWatts = try asked.value("leastWatts", .number)
+            criteria.mostWatts = try asked.value("mostWatts", .number)
+            criteria.commissionedFrom = try time(asked, "commissionedFrom")
+            criteria.freeFrom = try time(asked, "freeFrom")
+            criteria.freeUntil = try time(asked, "freeUntil")
+            return try await gateway.selection(criteria)
         }
-        read(
+        table.read(
             "/v1/accounts/{id}/matching",
-            taking: ["kilowattHours", "country", "vintage", "kind", "offTaker"], in: &table
+            "Its active D-RECs that are wholly of some origin, the oldest first.",
+            as: EnergyAnswers.matching, id: .account,
+            taking: ["kilowattHours", "country", "vintage", "kind", "offTaker"]
         ) { asked in
-            let owner = try asked.identified(IDText.account, IDText.account(_:))
-            guard try await gateway.account(owner) != nil else {
-                throw Problem.unknown("account", owner.description)
-            }
+            let owner = try await account(asked).id
             var origin = EnergyOrigin()
             origin.country = try country(asked)
-            origin.kind = try choice(asked, "kind")
-            origin.offTaker = try choice(asked, "offTaker")
-            origin.vintage = try number(asked, "vintage").map { UInt32(clamping: $0) }
-            let count = try number(asked, "kilowattHours") ?? .max
-            let ranges = try await gateway.matching(origin, of: owner, atMost: count)
-            return Answer(
-                [
-                    "kilowattHours": .unsigned(ranges.reduce(0) { $0 + $1.count }),
-                    "ranges": .array(ranges.map { .id($0) }),
-                ], .head)
+            origin.kind = try asked.value("kind", .choice)
+            origin.offTaker = try asked.value("offTaker", .choice)
+            origin.vintage = try asked.value("vintage", .number).map { UInt32(clamping: $0) }
+            let count = try asked.value("kilowattHours", .number) ?? .max
+            return try await gateway.matching(origin, of: owner, atMost: count)
         }
     }
 
@@ -54,16 +47,7 @@ extension PublicRoutes {
         try asked.value("country", "a country’s code, such as KEN") { CountryCode($0) }
     }
 
-    func number(_ asked: RequestParameters, _ name: String) throws -> UInt64? {
-        try asked.value(name, "a whole number") { UInt64(decimal: $0) }
-    }
-
-    private func choice<Value: Labelled>(
-        _ asked: RequestParameters, _ name: String
-    ) throws -> Value? {
-        let names = Value.choices.compactMap(\.name).joined(separator: ", ")
-        return try asked.value(name, "one of \(names)") { text in
-            Value.allCases.first { $0.rawValue != 0 && Choice($0).name == text }
-        }
+    private func time(_ asked: RequestParameters, _ name: String) throws -> Timestamp? {
+        try asked.value(name, .number).map { Timestamp($0) }
     }
 }

@@ -1,46 +1,37 @@
 import Catalogue
 import Gateway
-import Ledger
 import Primitives
 
 extension PublicRoutes {
     /// The network's numbers, all at once and as lists.
     func addStatistics(to table: inout RouteTable) {
-        read("/v1/statistics", in: &table) { _ in
-            let statistics = try await gateway.statistics()
-            return Answer(CanonicalJSON(statistics), .head)
+        table.read("/v1/totals", "The network in numbers.", as: ChainAnswers.totals) { _ in
+            (try await gateway.totals(), await gateway.base)
         }
-        list(
-            "/v1/statistics/months", of: "StatisticsMonth", isHistory: true, in: &table
-        ) { _ in months }
-        list("/v1/statistics/countries", of: "StatisticsCountry", in: &table) { _ in countries }
-    }
-
-    /// Latest first.
-    private var months: ListSource {
-        ListSource.oneFurther("statistics-months", at: IDText.ordinal(_:)) { before, limit in
-            let found = try await gateway.statistics().months.reversed().filter { row in
-                before.map { row.month < $0 } ?? true
-            }
-            return Array(found.prefix(limit))
-        } position: {
-            String($0.month.ordinal)
-        } json: {
-            CanonicalJSON($0)
+        table.read(
+            "/v1/statistics", "The network by kind, country and month.", as: ChainAnswers.statistics
+        ) { _ in
+            try await gateway.statistics()
         }
-    }
-
-    /// In the order of their codes.
-    private var countries: ListSource {
-        ListSource.oneFurther("statistics-countries", at: IDText.country(_:)) { after, limit in
-            let found = try await gateway.statistics().countries.filter { row in
-                after.map { row.country > $0 } ?? true
+        table.list(
+            "/v1/statistics/months",
+            "What was issued, redeemed and retired by month, latest first.",
+            of: NetworkStatistics.Month.fields, isHistory: true
+        ) { _ in
+            ListSource("statistics-months", .ordinal, by: \.month, isDescending: true) {
+                try await gateway.statistics().months.reversed()
             }
-            return Array(found.prefix(limit))
-        } position: {
-            $0.country.description
-        } json: {
-            CanonicalJSON($0)
+        }
+        table.list(
+            "/v1/statistics/countries", "What was issued by country, and what became of it.",
+            of: NetworkStatistics.Country.fields
+        ) { _ in
+            ListSource(
+                "statistics-countries", .text { CountryCode($0) }, by: \.country,
+                isDescending: false
+            ) {
+                try await gateway.statistics().countries
+            }
         }
     }
 }

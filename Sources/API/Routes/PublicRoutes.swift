@@ -1,6 +1,4 @@
 import Gateway
-import Hummingbird
-import Primitives
 
 /// The routes that anyone may read: everything that is on the chain under `/v1`, the log for tools
 /// under `/log`.
@@ -11,8 +9,15 @@ struct PublicRoutes: Sendable {
     let events: EventFeed
 
     func add(to table: inout RouteTable) {
+        table.read("/v1/status", "The node and its head.", as: ChainAnswers.status) { _ in
+            (try await gateway.status(), gateway.network)
+        }
+        table.tag = .chain
         addChain(to: &table)
+        addSearch(to: &table)
         addStatistics(to: &table)
+        addEvents(to: &table)
+        table.tag = .ledger
         addAccounts(to: &table)
         addDevices(to: &table)
         addDRECs(to: &table)
@@ -20,23 +25,10 @@ struct PublicRoutes: Sendable {
         addVerification(to: &table)
         addSelection(to: &table)
         addProofs(to: &table)
+        table.tag = .governance
         addGovernance(to: &table)
         addAuthorities(to: &table)
+        table.tag = .log
         addLog(to: &table)
-        addEvents(to: &table)
-    }
-
-    /// Adds a read route whose answer bears an entity tag and a lifetime.
-    ///
-    /// - Parameter names: the query parameters that it takes.
-    func read(
-        _ path: String, taking names: Set<String> = [], in table: inout RouteTable,
-        _ make: @escaping @Sendable (RequestParameters) async throws -> Answer
-    ) {
-        table.take(names, at: path)
-        table.get(path) { request, context in
-            let asked = try RequestParameters(request, context, taking: names)
-            return try await make(asked).response(to: request)
-        }
     }
 }

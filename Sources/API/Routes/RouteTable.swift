@@ -1,3 +1,4 @@
+import Gateway
 import HTTPTypes
 import Hummingbird
 
@@ -6,54 +7,44 @@ import Hummingbird
 struct RouteTable {
     typealias Handler = @Sendable (Request, BasicRequestContext) async throws -> Response
 
+    /// What a route is said to do, and what it does.
+    struct Route {
+        let operation: OpenAPI.Operation
+        let tag: OpenAPI.Tag
+        let handler: Handler
+    }
+
     private static let methods: [HTTPRequest.Method] = [
         .get, .post, .put, .patch, .delete, .trace, .connect,
     ]
-    private var handlers: [String: [HTTPRequest.Method: Handler]] = [:]
+    let gateway: any LedgerGateway
+    /// Under which the description has the routes that are added from now on.
+    var tag = OpenAPI.Tag.node
+    /// By path and method.
+    private(set) var routes: [String: [HTTPRequest.Method: Route]] = [:]
 
-    /// The query parameters that reads take, by path.
-    private(set) var queries: [String: Set<String>] = [:]
+    init(gateway: any LedgerGateway) { self.gateway = gateway }
 
-    /// The paths and the methods that they take, as documentation and tests read them.
-    var routes: [String: [HTTPRequest.Method]] {
-        handlers.mapValues { handlers in RouteTable.methods.filter { handlers[$0] != nil } }
-    }
-
-    mutating func get(_ path: String, _ handler: @escaping Handler) {
-        add(.get, path, handler)
-    }
-
-    /// What such a parameter takes and means, where its list tells: by path and name.
-    private(set) var domains: [String: (shape: Shape, about: String?)] = [:]
-
-    mutating func take(_ names: Set<String>, at path: String) { queries[path] = names }
-
-    mutating func describe(_ name: String, at path: String, _ shape: Shape, _ about: String?) {
-        domains["\(path) \(name)"] = (shape, about)
-    }
-
-    mutating func add(_ method: HTTPRequest.Method, _ path: String, _ handler: @escaping Handler) {
-        handlers[path, default: [:]][method] = handler
+    mutating func add(
+        _ method: HTTPRequest.Method, _ path: String, _ operation: OpenAPI.Operation,
+        _ handler: @escaping Handler
+    ) {
+        routes[path, default: [:]][method] = Route(operation: operation, tag: tag, handler: handler)
     }
 
     func install(in router: Router<BasicRequestContext>) {
-        for (path, handlers) in handlers.sorted(by: { $0.key < $1.key }) {
-            let allow = RouteTable.allow(Set(handlers.keys))
-            let isRead = handlers[.get] != nil
+        for (path, routes) in routes.sorted(by: { $0.key < $1.key }) {
+            let allow = RouteTable.allow(Set(routes.keys))
+            let isRead = routes[.get] != nil
+            let refuse: Handler = { _, _ in throw Problem.methodNotAllowed(allow: allow) }
             for method in RouteTable.methods {
-                let handler =
-                    handlers[method] ?? { _, _ in throw Problem.methodNotAllowed(allow: allow) }
-                router.on(RouterPath(path), method: method, use: handler)
+                router.on(RouterPath(path), method: method, use: routes[method]?.handler ?? refuse)
             }
             let isOpen = isRead && !MemberRoutes.own(path)
             router.on(RouterPath(path), method: .options) { _, _ in
                 RouteTable.preflight(allow: allow, isOpen: isOpen)
             }
-            if !isRead {
-                router.on(RouterPath(path), method: .head) { _, _ -> Response in
-                    throw Problem.methodNotAllowed(allow: allow)
-                }
-            }
+            if !isRead { router.on(RouterPath(path), method: .head, use: refuse) }
         }
     }
 

@@ -27,7 +27,8 @@ struct DevicePage: Sendable {
         let first = months.map(\.month).min()
         var issuance = IssuanceRecord(months: [], isComplete: true)
         if let first { issuance = try await gateway.issuance(of: id, from: first) }
-        let reads = try await gateway.reads(of: id, before: nil, limit: DevicePage.readsShown)
+        let reads = try await gateway.reads(
+            of: id, in: nil, before: nil, limit: DevicePage.readsShown)
         var names = AccountNames(gateway)
         let owner = try await names.link(AccountID(record.value.owner))
         let details = record.value.details

@@ -85,10 +85,7 @@ struct ListPages: Sendable {
         let month = list.month("month", "Month (UTC)")
         let before = try list.number("before").map { Timestamp($0) }
         let limit = ListPages.size + 1
-        let records =
-            if let month {
-                try await gateway.reads(of: id, in: month, before: before, limit: limit)
-            } else { try await gateway.reads(of: id, before: before, limit: limit) }
+        let records = try await gateway.reads(of: id, in: month, before: before, limit: limit)
         let found = ListPage(records, limit: ListPages.size) { $0.window.start }
         list.end = try await end(found.next == nil)
         return list.page(

@@ -1,0 +1,73 @@
+import Catalogue
+import Gateway
+import Primitives
+
+extension PublicRoutes {
+    /// Things by any id, and accounts by their names.
+    func addSearch(to table: inout RouteTable) {
+        table.read(
+            "/v1/search",
+            OpenAPI.Operation(
+                summary: "Where any id is found.", queries: ["q"], answer: .json(.ref("Found")),
+                further: ["404": .problem])
+        ) { asked in
+            let text = asked.parameter("q") ?? ""
+            guard let identifier = gateway.network.identifier(text) else {
+                throw Problem.badParameter("q", wanted: "an id: A17, DREC101-2021-42, a hash …")
+            }
+            guard let found = try await find(identifier) else {
+                throw await gateway.missing("thing", text, at: PlaceInHistory(identifier))
+            }
+            return Answer(CanonicalJSON(found, as: ChainAnswers.found), .head)
+        }
+        table.read(
+            "/v1/names",
+            "Accounts with words in their names that begin as those of a text, 20 at most.",
+            as: ChainAnswers.names, taking: ["q"]
+        ) { asked in
+            try await gateway.named(asked.parameter("q") ?? "", limit: 20)
+        }
+    }
+
+    private func find(_ identifier: Identifier) async throws -> ChainAnswers.Found? {
+        switch identifier {
+        case .account(let id):
+            try await gateway.account(id).map { _ in ("account", "\(id)", "/v1/accounts/\(id)") }
+        case .device(let id):
+            try await gateway.device(id).map { _ in ("device", "\(id)", "/v1/devices/\(id)") }
+        case .project(let id):
+            try await gateway.project(id).map { _ in ("project", "\(id)", "/v1/projects/\(id)") }
+        case .drecs(let range):
+            try await gateway.lots(holding: range).map { _ in
+                ("drecs", "\(range)", "/v1/drecs/\(range)")
+            }
+        case .logEntry(let index):
+            try await gateway.transaction(at: index).map { _ in
+                ("entry", "\(index)", "/v1/entries/\(index.rawValue)")
+            }
+        case .block(let height):
+            try await gateway.block(height).map { _ in
+                ("block", "\(height)", "/v1/blocks/\(height)")
+            }
+        case .digest(let digest): try await find(digest)
+        }
+    }
+
+    /// 64 digits may be a transaction, a block, a key, or the hash of a device's external id.
+    private func find(_ digest: Digest) async throws -> ChainAnswers.Found? {
+        let hex = digest.hex
+        let isPending = await gateway.isPending(digest)
+        if try await gateway.transaction(digest) != nil || isPending {
+            return ("transaction", hex, "/v1/transactions/\(hex)")
+        }
+        if try await gateway.block(hash: digest) != nil {
+            return ("block", hex, "/v1/blocks/\(hex)")
+        }
+        if let key = PublicKey(hex: hex), try await gateway.key(key) != nil {
+            return ("key", hex, "/v1/keys/\(hex)")
+        }
+        return try await gateway.device(externalID: digest).map { device in
+            ("device", "\(device.id)", "/v1/devices/\(device.id)")
+        }
+    }
+}
