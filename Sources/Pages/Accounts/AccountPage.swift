@@ -8,8 +8,6 @@ import Wire
 
 /// A participant: who it is, what it has used, its certificates and devices, what it did, its keys.
 struct AccountPage: Sendable {
-    private static let shown = 6
-
     let gateway: any LedgerGateway
 
     func page(_ asked: PageRequest) async throws -> Page {
@@ -19,17 +17,23 @@ struct AccountPage: Sendable {
         guard let record = try await gateway.account(id) else {
             return Notices.notFound("Account \(id)")
         }
-        let limit = AccountPage.shown
-        let own = FilterValue.number(id.rawValue)
-        let devices = try await gateway.list(
-            ListQuery<DeviceRecord>([.deviceOwner: own]), behind: nil, limit: limit)
-        let lots = try await gateway.list(
-            ListQuery<LotRecord>([.lotOwner: own]), behind: nil, limit: limit)
-        let transactions = try await gateway.list(
-            ListQuery<TransactionRecord>([.transactionAccount: own]), behind: nil, limit: limit)
-        let uses = try await gateway.list(
-            ListQuery<RedemptionRecord>([.redemptionAccount: own]), behind: nil, limit: 5)
         var teller = ItemTeller(gateway, for: id)
+        let uses: [RedemptionRecord] = try await items(of: id, .redemptionAccount, limit: 5)
+        let lots: [LotRecord] = try await items(of: id, .lotOwner)
+        let devices: [DeviceRecord] = try await items(of: id, .deviceOwner)
+        let entries: [TransactionRecord] = try await items(of: id, .transactionAccount)
+        let sections = [
+            try await teller.section(
+                "Latest statements of use", uses,
+                all("/redemptions?account=\(id)", "All its statements") + sheet(uses)),
+            try await teller.section(
+                "Certificates", lots, all("/lots?owner=\(id)", "All its certificates")),
+            try await teller.section(
+                "Solar devices", devices, all("/devices?owner=\(id)", "All its devices")),
+            try await teller.section(
+                "Latest activity", entries,
+                all("/transactions?account=\(id)", "All its entries in the ledger")),
+        ]
         let value = record.value
         let heading: HTML =
             value.legalName.isEmpty ? "Account \(id.description)" : HTML(user: value.legalName)
@@ -40,28 +44,20 @@ struct AccountPage: Sendable {
                 ? heading : "\(heading) \(HTML.badge(value.status))",
             body: """
                 <p class="lead">\(record.inWords) · \(id.description)</p>
-                \(uses.items.isEmpty ? .empty : HTML.section(
-                    "Latest statements of use",
-                    try await teller.list(uses.items)
-                        + all("/redemptions?account=\(id)", "All its statements")
-                        + sheet(uses.items)))\
-                \(lots.items.isEmpty ? .empty : HTML.section(
-                    "Certificates",
-                    try await teller.list(lots.items)
-                        + all("/lots?owner=\(id)", "All its certificates")))\
-                \(devices.items.isEmpty ? .empty : HTML.section(
-                    "Solar devices",
-                    try await teller.list(devices.items)
-                        + all("/devices?owner=\(id)", "All its devices")))\
-                \(transactions.items.isEmpty ? .empty : HTML.section(
-                    "Latest activity",
-                    try await teller.list(transactions.items)
-                        + all("/transactions?account=\(id)", "All its entries in the ledger")))\
+                \(sections)\
                 \(HTML.folded(
                     "Who may act for it, keys and proof",
                     try await facts(record, &teller.feed.names)))
                 """,
             json: "/v1/accounts/\(id)", path: "/accounts/\(id)", commands: ["drec show \(id)"])
+    }
+
+    /// The first of an account's items in a list.
+    private func items<Item: Listed>(
+        of id: AccountID, _ facet: Facet, limit: Int = 6
+    ) async throws -> [Item] {
+        let query = ListQuery<Item>([facet: .number(id.rawValue)])
+        return try await gateway.list(query, behind: nil, limit: limit).items
     }
 
     /// Several statements to print as one.
@@ -70,8 +66,6 @@ struct AccountPage: Sendable {
         let numbers = uses.map { String($0.entry.rawValue) }.joined(separator: ",")
         return all("/redemptions/\(numbers)", "These on one sheet")
     }
-
-    private func hash(_ bytes: Data) -> HTML { .code(Array(bytes).hex) }
 
     private func all(_ path: String, _ text: HTML) -> HTML {
         "<p>\(HTML.link(path, text))</p>\n"
@@ -89,7 +83,7 @@ struct AccountPage: Sendable {
         }
         var keys: [HTML] = []
         for bytes in value.keys {
-            let text = HTML.code(Array(bytes).hex)
+            let text = HTML.hex(bytes)
             guard let key = PublicKey(bytes: bytes), let found = try await gateway.key(key) else {
                 keys.append(text)
                 continue
@@ -108,8 +102,8 @@ struct AccountPage: Sendable {
             ("Sponsor", sponsor),
             ("May act for this account", delegates.joined(by: ", ")),
             ("Keys", keys.joined(by: "<br>\n")),
-            ("Takeover key", value.takeoverKey.isEmpty ? "None" : hash(value.takeoverKey)),
-            ("Profile", value.profileRoot.isEmpty ? .empty : hash(value.profileRoot)),
+            ("Takeover key", value.takeoverKey.isEmpty ? "None" : .hex(value.takeoverKey)),
+            ("Profile", value.profileRoot.isEmpty ? .empty : .hex(value.profileRoot)),
             (
                 "Proof",
                 HTML.proof(of: record.id.description, at: "/v1/accounts/\(record.id)/proof")

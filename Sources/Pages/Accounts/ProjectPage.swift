@@ -64,7 +64,7 @@ struct ProjectPage: Sendable {
                 let all = DRECRange(
                     series: series.id, first: DRECSerial(1), last: DRECSerial(minted))
                 return [HTML(String(series.id.vintage))]
-                    + shown.map { HTML(Words.grouped($0.count(series.value))) }
+                    + shown.map { HTML(Digits.grouped($0.count(series.value))) }
                     + [all.map { HTML.link($0) } ?? "None yet"]
             })
     }

@@ -67,7 +67,7 @@ struct DRECPage: Sendable {
     ) async throws -> HTML {
         let range = record.range
         let devices = Set(record.sources.map(\.device)).sorted()
-        var device = HTML(Words.count(UInt64(devices.count), "device", "devices"))
+        var device = HTML(Digits.count(UInt64(devices.count), "device", "devices"))
         if let only = devices.first, devices.count == 1, let known = try await gateway.device(only)
         {
             let details = known.value.details
@@ -76,9 +76,7 @@ struct DRECPage: Sendable {
                 \(String(CivilDay(Timestamp(details.commissioned)).year)) (\(HTML.link(only)))
                 """
         }
-        let owners = Set(record.lots.map(\.owner))
-        var owner: HTML = "\(owners.count) owners"
-        if let one = owners.first, owners.count == 1 { owner = try await names.link(one) }
+        let owner = try await names.owner(of: record.lots)
         let isOfficial = record.verified?.certificates.isEmpty == false
         let programmes = isOfficial ? try await gateway.programmes() : []
         let registry = programmes.first { $0.number == project?.value.programme }?.value.registry
@@ -183,8 +181,8 @@ struct DRECPage: Sendable {
     private func sources(_ record: ProvenanceRecord) -> HTML {
         let rows = record.sources.prefix(DRECPage.maximumRows).map { source -> [HTML] in
             [
-                HTML.link(source.device), HTML(Words.grouped(source.share.rawValue)),
-                HTML(Words.grouped(source.read.energy.rawValue)), HTML.time(source.read.start),
+                HTML.link(source.device), HTML(Digits.grouped(source.share.rawValue)),
+                HTML(Digits.grouped(source.read.energy.rawValue)), HTML.time(source.read.start),
                 HTML.time(source.read.end),
                 "\(HTML.link(entry: source.entry)), row \(source.row)",
             ]

@@ -34,6 +34,7 @@ struct OfferPage: Sendable {
                 """
             } ?? .empty
         let what = try await self.goods(range, &names)
+        let all = try await HTML.facts(of: offer, names: &names)
         return Page(
             title: "Offer \(number)",
             heading: """
@@ -43,11 +44,7 @@ struct OfferPage: Sendable {
                 <p class="lead">\(try await names.link(AccountID(offer.value.seller))) sells \
                 \(goods), until \(HTML.date(Timestamp(terms.until))).</p>
                 \(buy)\(HTML.section("What is sold", HTML.facts(what)))
-                \(HTML.folded(
-                    "The offer in the ledger",
-                    try await HTML.facts(
-                        OfferRecord.fields.type, OfferRecord.fields.values(of: offer),
-                        names: &names)))
+                \(HTML.folded("The offer in the ledger", all))
                 """,
             json: "/v1\(path)", path: path,
             commands: ["drec market list"])

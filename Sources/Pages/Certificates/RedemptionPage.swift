@@ -22,13 +22,7 @@ struct RedemptionPage: Sendable {
     let site: PublicSite
 
     func page(_ asked: PageRequest) async throws -> Page {
-        let entry = try asked.identified("a redemption’s entry number") { id -> LogIndex? in
-            switch id {
-            case .logEntry(let index): index
-            case .block(let number): LogIndex(number.rawValue)
-            default: nil
-            }
-        }
+        let entry = try asked.entry("a redemption’s entry number")
         guard let record = try await gateway.redemption(entry) else {
             return Notices.notFound(
                 "A redemption at entry \(entry)",
@@ -117,15 +111,12 @@ struct RedemptionPage: Sendable {
 
     /// Who used how much of what, as the largest words of the sheet.
     private func whom(_ record: RedemptionRecord, _ countries: [String]) -> HTML {
-        let value = record.value
-        let period = Words.during(
-            from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))
         let places = Words.list(countries.map { CountryNames.name(of: $0) })
         return """
-            <p class="whom">\(user: value.beneficiary)</p>
+            <p class="whom">\(user: record.value.beneficiary)</p>
             <p class="lead">has used <strong>\(Words.energy(record.count &* WattHours.perDREC)) of \
             solar energy</strong>\(places.isEmpty ? "" : " from \(places)") for its electricity \
-            \(period).</p>
+            \(record.during).</p>
 
             """
     }
@@ -189,7 +180,7 @@ struct RedemptionPage: Sendable {
                 """)
         }
         if all.count > lines.count {
-            lines.append("and \(Words.count(UInt64(all.count - lines.count), "more", "more"))")
+            lines.append("and \(Digits.count(UInt64(all.count - lines.count), "more", "more"))")
         }
         return lines
     }
@@ -213,10 +204,7 @@ struct RedemptionPage: Sendable {
             ("Generated in", HTML(Words.list(countries.map { CountryNames.label(of: $0) }))),
             ("Generated", generated),
             ("Used in", HTML(CountryNames.label(of: value.location))),
-            (
-                "Used for the time",
-                HTML(Words.days(from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd)))
-            ),
+            ("Used for the time", HTML(record.days)),
             ("Purpose", HTML(user: value.purpose)),
             ("Redeemed by", try await names.link(AccountID(value.account))),
             ("Redeemed on", HTML.time(seconds: value.time)),
@@ -239,7 +227,7 @@ struct RedemptionPage: Sendable {
             "D-RECs redeemed", [.text("D-RECs"), .number("kWh"), .number("Vintage")],
             ranges.map { range in
                 [
-                    HTML.link(range), HTML(Words.grouped(range.count)),
+                    HTML.link(range), HTML(Digits.grouped(range.count)),
                     HTML(String(range.series.vintage)),
                 ]
             })

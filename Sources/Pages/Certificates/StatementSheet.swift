@@ -70,11 +70,9 @@ struct StatementSheet: Sendable {
             zip(records, origins).map { record, origin in
                 let value = record.value
                 return [
-                    HTML(user: value.beneficiary), HTML(Words.grouped(record.count)), origin,
+                    HTML(user: value.beneficiary), HTML(Digits.grouped(record.count)), origin,
                     HTML(CountryNames.label(of: value.location)),
-                    HTML(
-                        Words.days(
-                            from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))),
+                    HTML(record.days),
                     HTML(user: value.purpose),
                     HTML.link(
                         "/redemptions/\(record.entry.rawValue)", HTML(record.entry.description)),

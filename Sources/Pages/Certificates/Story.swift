@@ -15,7 +15,7 @@ struct Story {
         let devices = Set(sources.map(\.device)).count
         if devices > 0 {
             text += isComplete ? " from " : " from at least "
-            text += Words.count(UInt64(devices), "device", "devices")
+            text += Digits.count(UInt64(devices), "device", "devices")
         }
         if let country { text += " in " + CountryNames.name(of: country) }
         if isComplete, let start = sources.map(\.read.start).min(),

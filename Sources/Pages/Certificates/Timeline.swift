@@ -57,12 +57,6 @@ struct Timeline {
         return "<ol class=\"life\">\n\(items)</ol>\n"
     }
 
-    private static func item(
-        _ icon: Icon, _ tone: HTML, _ sentence: HTML, _ more: HTML, _ time: Timestamp
-    ) -> HTML {
-        HTML.event(icon, tone, sentence, more, HTML.date(time))
-    }
-
     /// When the energy was generated.
     private var generation: HTML {
         let sources = records.flatMap(\.sources)
@@ -70,14 +64,14 @@ struct Timeline {
         else { return .empty }
         let energy = sources.reduce(UInt64(0)) { $0 + $1.share.rawValue }
         let devices = Set(sources.map(\.device))
-        var by: HTML = "\(Words.count(UInt64(devices.count), "device", "devices"))"
+        var by: HTML = "\(Digits.count(UInt64(devices.count), "device", "devices"))"
         if let only = devices.first, devices.count == 1 { by = "device \(HTML.link(only))" }
         if records.contains(where: \.hasDerivedEnergy) {
             by += ", with energy derived from payments"
         }
-        return Timeline.item(
+        return HTML.event(
             .sun, .empty, "<strong>Generated</strong> by \(by)",
-            "\(Words.energy(energy)) \(Words.during(from: start, to: end))", start)
+            "\(Words.energy(energy)) \(Words.during(from: start, to: end))", HTML.date(start))
     }
 
     private func item(_ event: Event, _ names: inout AccountNames) async throws -> HTML {
@@ -86,28 +80,26 @@ struct Timeline {
         let energy = Words.energy(event.count * WattHours.perDREC)
         let entry = HTML.link("/entries/\(step.entry.rawValue)", "entry \(step.entry.rawValue)")
         let more: HTML = "\(energy) · \(entry)"
+        func told(
+            _ sentence: HTML, _ icon: Icon, _ tone: HTML = .empty, _ lead: HTML = .empty
+        ) -> HTML {
+            HTML.event(icon, tone, sentence, lead + more, HTML.date(step.time))
+        }
         switch step.kind {
-        case .mint:
-            return Timeline.item(
-                .check, .empty, "<strong>Certified</strong> for \(owner)", more, step.time)
+        case .mint: return told("<strong>Certified</strong> for \(owner)", .check)
         case .moved(.trade), .moved(.sell):
             var from = HTML.empty
             if let account = step.from { from = " by \(try await names.link(account))" }
             let what: HTML = step.kind == .moved(.sell) ? "Sold" : "Transferred"
-            return Timeline.item(
-                .transfer, .empty, "<strong>\(what)</strong>\(from) to \(owner)", more,
-                step.time)
+            return told("<strong>\(what)</strong>\(from) to \(owner)", .transfer)
         case .moved(.redeem):
             let use = records.flatMap(\.redemptions).first { $0.entry == step.entry }
             let whose = use.map { HTML(user: $0.value.beneficiary) } ?? owner
             let purpose = use.map { "“\(user: $0.value.purpose)” · " as HTML } ?? .empty
-            return Timeline.item(
-                .document, "spent", "<strong>Used</strong> by \(whose)", purpose + more, step.time)
+            return told("<strong>Used</strong> by \(whose)", .document, "spent", purpose)
         case .moved(let action):
-            let isOver = action == .retire
-            return Timeline.item(
-                isOver ? .cross : .transfer, isOver ? "waiting" : .empty,
-                "<strong>\(action.label)</strong> by \(owner)", more, step.time)
+            let sentence: HTML = "<strong>\(action.label)</strong> by \(owner)"
+            return action == .retire ? told(sentence, .cross, "waiting") : told(sentence, .transfer)
         }
     }
 }

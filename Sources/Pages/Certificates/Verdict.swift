@@ -27,21 +27,20 @@ struct Verdict {
             more = Story.parts(of: record)
             return
         }
-        let owners = Set(record.lots.map(\.owner))
-        var owner: HTML = "\(owners.count) owners"
-        if let one = owners.first, owners.count == 1 { owner = try await names.link(one) }
+        let owner = try await names.owner(of: record.lots)
         let it: HTML = isOne ? "It" : "They"
+        let belongs: HTML = "\(it) \(isOne ? "belongs" : "belong") to \(owner)"
         switch only.status {
         case .redeemed:
             (icon, tone) = (.check, "spent")
             answer = "Used. \(it) cannot be sold or claimed again."
-            more = try await Verdict.uses(record, owner)
+            more = Verdict.uses(record, owner)
         case .active, .listed:
             (icon, tone) = (.check, "good")
             answer =
                 only.status == .listed
                 ? "Valid, and offered for sale." : "Valid, and not used yet."
-            more = "\(it) \(isOne ? "belongs" : "belong") to \(owner)."
+            more = belongs + "."
         case .retired:
             (icon, tone) = (.cross, "waiting")
             answer = "Taken out of circulation. Nobody can use \(isOne ? "it" : "them")."
@@ -49,28 +48,23 @@ struct Verdict {
         case .registryLocked:
             (icon, tone) = (.check, "good")
             answer = "Valid, and not used yet."
-            more = """
-                \(it) \(isOne ? "belongs" : "belong") to \(owner), as a part of an official \
-                registry’s certificates.
-                """
+            more = belongs + ", as a part of an official registry’s certificates."
         case .unspecified, .UNRECOGNIZED:
             (icon, tone) = (.clock, "waiting")
             answer = "\(HTML(only.status.label))."
-            more = "\(it) \(isOne ? "belongs" : "belong") to \(owner)."
+            more = belongs + "."
         }
     }
 
     /// Who used them, where and for which time.
-    private static func uses(_ record: ProvenanceRecord, _ owner: HTML) async throws -> HTML {
+    private static func uses(_ record: ProvenanceRecord, _ owner: HTML) -> HTML {
         guard let use = record.redemptions.first, record.redemptions.count == 1 else {
             return "By \(owner), in \(record.redemptions.count) statements."
         }
         let value = use.value
-        let period = Words.during(
-            from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))
         return """
             \(user: value.beneficiary), for electricity used in \
-            \(CountryNames.name(of: value.location)) \(period) · \
+            \(CountryNames.name(of: value.location)) \(use.during) · \
             \(HTML.link("/redemptions/\(use.entry.rawValue)", "statement \(use.entry.rawValue)"))
             """
     }

@@ -13,21 +13,14 @@ struct BlockPage: Sendable {
     let gateway: any LedgerGateway
 
     func page(_ asked: PageRequest) async throws -> Page {
-        let id = try asked.identified("a block’s number or its hash") { identifier -> Asked? in
-            switch identifier {
-            case .block(let height): Asked.height(height)
-            case .digest(let hash): Asked.hash(hash)
-            default: nil
-            }
-        }
-        switch id {
-        case .hash(let hash):
+        switch Identifier(asked.id) {
+        case .digest(let hash):
             guard let record = try await gateway.block(hash: hash) else {
                 return Notices.notFound(
                     "Block \(hash)", hint: HTML.history(after: try await gateway.status().base))
             }
             return try await page(of: record, json: "/v1/blocks/\(hash)", .final)
-        case .height(let height):
+        case .block(let height):
             guard let record = try await gateway.block(height) else {
                 let status = try await gateway.status()
                 if let base = status.base, height <= base.height, height > Height(0) {
@@ -38,21 +31,16 @@ struct BlockPage: Sendable {
                     : Notices.notFound("Block \(height)")
             }
             return try await page(of: record, json: "/v1/blocks/\(height)", .numbered)
+        default: throw BadParameter(text: asked.id, wanted: "a block’s number or its hash")
         }
-    }
-
-    /// By what a block was asked for.
-    private enum Asked {
-        case height(Height)
-        case hash(Digest)
     }
 
     private func page(
         of record: BlockRecord, json: String, _ lifetime: Page.Lifetime
     ) async throws -> Page {
-        let height = Height(record.header.height)
+        let height = record.height
         let set = try await authorities(of: record)
-        let count = Rows.transactionCount(record)
+        let count = record.transactionCount
         var teller = ItemTeller(gateway)
         var list = try await teller.list(try await transactions(of: record))
         if count > BlockPage.maximumRows {
@@ -62,10 +50,10 @@ struct BlockPage: Sendable {
             title: "Block \(height)", heading: "Block \(grouped: height.rawValue)",
             body: """
                 <p class="lead">Final since \(time(record)), proposed by \
-                \(Signers.names(of: [Int(record.header.proposer)], in: set)).</p>
+                \(names(of: [Int(record.header.proposer)], in: set)).</p>
                 \(count == 0
                     ? "<p>Nothing happened in it.</p>\n"
-                    : HTML.section(HTML(Words.count(count, "transaction", "transactions")), list))
+                    : HTML.section(HTML(Digits.count(count, "transaction", "transactions")), list))
                 \(HTML.folded("Signatures and hashes", facts(record, set)))
                 \(neighbours(height))
                 """,
@@ -83,12 +71,22 @@ struct BlockPage: Sendable {
 
     private func transactions(of record: BlockRecord) async throws -> [TransactionRecord] {
         let first = record.firstEntry.rawValue
-        let count = min(Rows.transactionCount(record), BlockPage.maximumRows)
+        let count = min(record.transactionCount, BlockPage.maximumRows)
         var found: [TransactionRecord] = []
         for index in first..<(first + count) {
             if let one = try await gateway.transaction(at: LogIndex(index)) { found.append(one) }
         }
         return found
+    }
+
+    /// The names of the set that are at some places, or `Authority 1` where it has none there.
+    private func names(of places: [Int], in set: AuthoritySet?) -> HTML {
+        places.map { place in
+            guard let set, set.members.indices.contains(place) else {
+                return HTML("Authority \(place)")
+            }
+            return HTML(user: set.members[place].name)
+        }.joined(by: ", ")
     }
 
     private func time(_ record: BlockRecord) -> HTML {
@@ -98,10 +96,9 @@ struct BlockPage: Sendable {
     private func facts(_ record: BlockRecord, _ set: AuthoritySet?) -> HTML {
         let header = record.header
         let signatures = UInt64(record.finalization.signatures.count)
-        let signers = Signers.places(in: record.finalization)
-        let who: HTML =
-            signers.isEmpty ? .empty : ": \(Signers.names(of: signers, in: set))"
-        let parent = HTML.code(Array(header.parentHash).hex)
+        let signers = record.finalization.seats
+        let who: HTML = signers.isEmpty ? .empty : ": \(names(of: signers, in: set))"
+        let parent = HTML.hex(header.parentHash)
         return HTML.facts([
             ("Hash", HTML.link("/blocks/\(record.hash)", HTML.code(record.hash.hex))),
             (
@@ -112,11 +109,11 @@ struct BlockPage: Sendable {
             ("Epoch and view", "\(header.epoch), \(header.view)"),
             (
                 "Finalized by",
-                "\(Words.count(signatures, "authority", "authorities"))\(who)"
+                "\(Digits.count(signatures, "authority", "authorities"))\(who)"
             ),
-            ("Log size", HTML(Words.grouped(header.logSize))),
-            ("Log root", HTML.code(Array(header.logRoot).hex)),
-            ("State root", HTML.code(Array(header.stateRoot).hex)),
+            ("Log size", HTML(Digits.grouped(header.logSize))),
+            ("Log root", HTML.hex(header.logRoot)),
+            ("State root", HTML.hex(header.stateRoot)),
         ])
     }
 

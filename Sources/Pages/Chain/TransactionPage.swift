@@ -26,13 +26,7 @@ struct TransactionPage: Sendable {
 
     /// By its place in the log.
     func page(at asked: PageRequest) async throws -> Page {
-        let index = try asked.identified("an entry’s number") { identifier -> LogIndex? in
-            switch identifier {
-            case .logEntry(let index): index
-            case .block(let number): LogIndex(number.rawValue)
-            default: nil
-            }
-        }
+        let index = try asked.entry("an entry’s number")
         if let record = try await gateway.transaction(at: index) {
             return try await page(of: record, isEntry: true)
         }
@@ -52,7 +46,7 @@ struct TransactionPage: Sendable {
         """
 
     private func page(of record: TransactionRecord, isEntry: Bool = false) async throws -> Page {
-        let action = Words.action(record.body.action)
+        let action = record.body.action?.described.type.label ?? "Unknown action"
         var feed = ActivityFeed(gateway)
         let sentence = try await feed.told(record).sentence
         var names = feed.names
@@ -110,7 +104,7 @@ struct TransactionPage: Sendable {
     private func facts(_ record: TransactionRecord, account: HTML) -> HTML {
         let body = record.body
         let signers = body.signers.map { signer -> HTML in
-            "\(HTML.code(Array(signer.publicKey).hex)), nonce \(signer.nonce)"
+            "\(HTML.hex(signer.publicKey)), nonce \(signer.nonce)"
         }
         return HTML.facts([
             ("Id", HTML.link("/transactions/\(record.id)", HTML.code(record.id.hex))),
@@ -127,7 +121,7 @@ struct TransactionPage: Sendable {
                     ? .empty
                     : """
                     \(grouped: UInt64(body.readsCount)), bound by the root \
-                    \(HTML.code(Array(body.readsRoot).hex))
+                    \(HTML.hex(body.readsRoot))
                     """
             ),
         ])

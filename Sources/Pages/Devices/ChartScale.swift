@@ -24,4 +24,35 @@ struct ChartScale {
     var remark: HTML {
         leavesOut ? " A ceiling of more than twice the highest bar is only in the table." : .empty
     }
+
+    // MARK: Geometry
+
+    /// Where the plot lies in its picture, which is 640 by 274.
+    static let left: UInt64 = 30
+    static let width: UInt64 = 600
+    static let bottom: UInt64 = 240
+    private static let height: UInt64 = 200
+
+    func length(_ wattHours: UInt64) -> UInt64 {
+        UInt64(clamping: UInt128(wattHours) * UInt128(ChartScale.height) / UInt128(top))
+    }
+
+    func y(_ wattHours: UInt64) -> UInt64 { ChartScale.bottom - length(wattHours) }
+
+    /// Both axes with the top of the scale, large ones in whole kWh, and what is drawn at them.
+    ///
+    /// - Parameter name: tells the chart from others on its page.
+    func picture(_ name: String, title: HTML, description: String, _ content: HTML) -> HTML {
+        """
+        <svg class="chart" viewBox="0 0 640 274" role="img" \
+        aria-labelledby="\(name)-title \(name)-desc">
+        <title id="\(name)-title">\(title)</title>
+        <desc id="\(name)-desc">\(description)</desc>
+        <path class="axis" d="M30 240H630M30 40V240" fill="none"/>
+        <text class="soft" x="30" y="30">\(top < 10_000 ? Words.energy(top) : Words.about(top))\
+        </text>
+        <text class="soft" x="24" y="246" text-anchor="end">0</text>
+        \(content)</svg>
+        """
+    }
 }

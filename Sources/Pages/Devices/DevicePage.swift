@@ -16,9 +16,7 @@ struct DevicePage: Sendable {
     let gateway: any LedgerGateway
 
     func page(_ asked: PageRequest) async throws -> Page {
-        let id = try asked.identified("a device’s id, such as D5") {
-            if case .device(let id) = $0 { id } else { nil }
-        }
+        let id = try asked.device()
         guard let record = try await gateway.device(id) else {
             return Notices.notFound("Device \(id)")
         }
@@ -46,7 +44,7 @@ struct DevicePage: Sendable {
             body: """
                 <p class="lead">Device \(id.description) of \(owner) has generated \
                 \(Words.energy(record.energy.rawValue)), by \
-                \(Words.count(record.readCount, "reading", "readings"))\(later).\
+                \(Digits.count(record.readCount, "reading", "readings"))\(later).\
                 \(derived(details))</p>
                 \(try await promises(id, &names))\
                 <div class="plots">\(HTML.section("Generation by month", monthly))
@@ -54,9 +52,9 @@ struct DevicePage: Sendable {
                 <div class="grid"><section class="w7"><h2>About this device</h2>
                 \(about(details, owner: owner))
                 <details><summary>Hashes, codes and proof</summary>
-                \(facts(record))<p class="screen"><a \
-                href="/v1/devices/\(id.description)/revisions?format=spreadsheet" \
-                download>All its revisions as CSV</a></p></details></section>
+                \(facts(record))\
+                \(HTML.download("/v1/devices/\(id)/revisions", "All its revisions as CSV"))\
+                </details></section>
                 <section class="w5"><h2>Where it is</h2>
                 \(WorldMap.figure([.init(country: details.country, words: "")]))</section></div>
                 \(HTML.folded(
@@ -136,7 +134,7 @@ struct DevicePage: Sendable {
             ("Meter signs its readings", details.meterKey.isEmpty ? "No" : "Yes"),
             ("Submitted with", HTML(value.channel.label)),
             ("Ledger entry", HTML.link(entry: LogIndex(value.entry))),
-            ("Hash of the owner’s id for it", HTML.code(Array(value.externalIDHash).hex)),
+            ("Hash of the owner’s id for it", HTML.hex(value.externalIDHash)),
         ])
     }
 

@@ -31,16 +31,14 @@ struct FindPage: Sendable {
             if let device = try await gateway.device(id) { devices.append(device) }
         }
         var teller = ItemTeller(gateway)
-        let list = HTML.section(
-            devices.count == found?.devices.count ? "The devices" : "The first of them",
-            try await teller.list(devices))
+        let list = try await teller.section(
+            devices.count == found?.devices.count ? "The devices" : "The first of them", devices)
         let form = HTML.form(FindPage.path, "Find devices", isQuestion: true, HTML.fields(fields))
         return Page(
             title: "Find energy", heading: "Find energy to reserve",
             body: """
                 \(found.map { answer($0, wish, given) } ?? .empty)<section>\(form)</section>
-                \(devices.isEmpty ? .empty : list)\
-                <p>Energy that was generated already: <a href="/lots">certificates</a>.</p>
+                \(list)<p>Energy that was generated already: <a href="/lots">certificates</a>.</p>
 
                 """, path: ListView.address(FindPage.path, given))
     }

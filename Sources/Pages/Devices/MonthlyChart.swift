@@ -9,11 +9,6 @@ struct MonthlyChart {
     /// Months of a chart; the table of the JSON has all of them.
     static let maximumMonths = 60
 
-    private static let left: UInt64 = 30
-    private static let top: UInt64 = 40
-    private static let height: UInt64 = 200
-    private static let width: UInt64 = 600
-
     /// One month's numbers, all in Wh.
     private struct Row {
         let month: CivilMonth
@@ -23,6 +18,9 @@ struct MonthlyChart {
         let issued: UInt64
         let redeemed: UInt64
         let retired: UInt64
+
+        /// As the table and the file have them.
+        var numbers: [UInt64] { [generated, limit, issued, redeemed, retired] }
     }
 
     private let rows: [Row]
@@ -53,19 +51,16 @@ struct MonthlyChart {
         let generated = rows.reduce(UInt64(0)) { $0 &+ $1.generated }
         let issued = rows.reduce(UInt64(0)) { $0 &+ $1.issued }
         let redeemed = rows.reduce(UInt64(0)) { $0 &+ $1.redeemed }
-        let first = rows.first.map { Words.month($0.month) } ?? ""
-        let last = rows.last.map { Words.month($0.month) } ?? ""
         let description = """
-            \(first == last ? first : "\(first) to \(last)"): \(Words.energy(generated)) \
+            \(Words.span(of: rows.map(\.month))): \(Words.energy(generated)) \
             generated, \(Words.energy(issued)) issued, \(Words.energy(redeemed)) redeemed. Dashed \
             lines are the most that a month may have. The table below has the numbers.
             """
+        let picture = scale.picture(
+            "months", title: "Months of \(device.description)", description: description,
+            ticks + bars)
         return """
-            <figure><svg class="chart" viewBox="0 0 640 274" role="img" \
-            aria-labelledby="months-title months-desc">
-            <title id="months-title">Months of \(device.description)</title>
-            <desc id="months-desc">\(description)</desc>
-            \(axes)\(bars)</svg>
+            <figure>\(picture)
             \(HTML.key(
                 [("bar", "Generated"), ("owned", "Issued"), ("redeemed", "Redeemed")] + scale.key
                     + (hasExpectations ? [("expected", "Expected")] : [])))
@@ -73,8 +68,7 @@ struct MonthlyChart {
             Issued and redeemed count in the month in which their read begins.\
             \(scale.remark)\(cut)</figcaption>
             </figure>
-            <details><summary>The same as a table</summary>
-            \(table)</details>
+            \(HTML.folded("The same as a table", table))\
             \(file.line("These months as CSV"))
 
             """
@@ -92,32 +86,21 @@ struct MonthlyChart {
     // MARK: Geometry
 
     private func x(_ index: Int) -> UInt64 {
-        MonthlyChart.left + UInt64(index) * MonthlyChart.width / UInt64(rows.count)
-    }
-
-    private func length(_ wattHours: UInt64) -> UInt64 {
-        UInt64(clamping: UInt128(wattHours) * UInt128(MonthlyChart.height) / UInt128(scale.top))
+        ChartScale.left + UInt64(index) * ChartScale.width / UInt64(rows.count)
     }
 
     // MARK: Parts
 
-    private var axes: HTML {
-        let label = Words.energy(
-            scale.top < 10_000 ? scale.top : scale.top / 1_000 * 1_000)
-        var result: HTML = """
-            <path class="axis" d="M30 240H630M30 40V240" fill="none"/>
-            <text class="soft" x="30" y="30">\(label)</text>
-            <text class="soft" x="24" y="246" text-anchor="end">0</text>
-
-            """
-        let group = max(1, Int(MonthlyChart.width) / rows.count)
+    private var ticks: HTML {
+        var result = HTML.empty
+        let group = max(1, Int(ChartScale.width) / rows.count)
         // A phone’s larger letters need as much.
         let every = max(1, (110 + group - 1) / group)
         for (index, row) in rows.enumerated() {
             result += "<path class=\"axis\" d=\"M\(x(index)) 240v6\"/>\n"
             guard index.isMultiple(of: every) else { continue }
             result += """
-                <text class="soft" x="\(x(index) + 3)" y="266">\(Words.numbered(row.month))</text>
+                <text class="soft" x="\(x(index) + 3)" y="266">\(row.month.text)</text>
 
                 """
         }
@@ -132,11 +115,12 @@ struct MonthlyChart {
             let width = max(1, min(40, group * 8 / 10 / 3))
             if let expected = row.expected, scale.shows(expected.lowerBound) {
                 let (from, to) = (
-                    length(expected.lowerBound), length(min(expected.upperBound, scale.top))
+                    scale.length(expected.lowerBound),
+                    scale.length(min(expected.upperBound, scale.top))
                 )
                 result += """
-                    <rect class="expected" x="\(start)" y="\(240 - to)" width="\(group)" \
-                    height="\(max(1, to - from))"/>
+                    <rect class="expected" x="\(start)" y="\(ChartScale.bottom - to)" \
+                    width="\(group)" height="\(max(1, to - from))"/>
 
                     """
             }
@@ -144,16 +128,16 @@ struct MonthlyChart {
                 ("bar", row.generated), ("owned", row.issued), ("redeemed", row.redeemed),
             ]
             for (place, part) in parts.enumerated() where part.energy > 0 {
-                let height = max(1, length(part.energy))
+                let height = max(1, scale.length(part.energy))
                 result += """
                     <rect class="\(part.style)" x="\(start + 2 + UInt64(place) * width)" \
-                    y="\(240 - height)" width="\(width)" height="\(height)"/>
+                    y="\(ChartScale.bottom - height)" width="\(width)" height="\(height)"/>
 
                     """
             }
             guard scale.shows(row.limit) else { continue }
             result += """
-                <path class="limit" d="M\(start) \(240 - length(row.limit))h\(group)"/>
+                <path class="limit" d="M\(start) \(scale.y(row.limit))h\(group)"/>
 
                 """
         }
@@ -168,10 +152,7 @@ struct MonthlyChart {
                 "redeemedWattHours", "retiredWattHours",
             ],
             rows: rows.map { row in
-                [Words.numbered(row.month)]
-                    + [row.generated, row.limit, row.issued, row.redeemed, row.retired].map {
-                        String($0)
-                    }
+                [row.month.text] + row.numbers.map { String($0) }
             })
     }
 
@@ -183,11 +164,7 @@ struct MonthlyChart {
                 .number("Redeemed"), .number("Retired"),
             ],
             rows.reversed().map { row in
-                [
-                    HTML(Words.month(row.month)), HTML(Words.grouped(row.generated)),
-                    HTML(Words.grouped(row.limit)), HTML(Words.grouped(row.issued)),
-                    HTML(Words.grouped(row.redeemed)), HTML(Words.grouped(row.retired)),
-                ]
+                [HTML(row.month.words)] + row.numbers.map { HTML(Digits.grouped($0)) }
             })
     }
 }

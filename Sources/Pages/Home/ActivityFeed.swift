@@ -32,8 +32,6 @@ struct ActivityFeed {
 
     func use(_ record: RedemptionRecord) async throws -> HTML {
         let value = record.value
-        let period = Words.days(
-            from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))
         let number = record.entry.rawValue
         return ActivityFeed.item(
             .document, "spent",
@@ -41,7 +39,7 @@ struct ActivityFeed {
                 "/redemptions/\(number)",
                 "\(user: value.beneficiary) used \(grouped: record.count) kWh"),
             """
-            from \(try await origin(of: value.ranges)) · for \(period) · statement \(number)
+            from \(try await origin(of: value.ranges)) · for \(record.days) · statement \(number)
             """, value.time)
     }
 
@@ -84,8 +82,8 @@ struct ActivityFeed {
                 let number = UInt64(accepted.count)
                 let count =
                     record.body.channel == .paymentEvent
-                    ? "energy derived from " + Words.count(number, "payment", "payments")
-                    : Words.count(number, "meter read", "meter reads")
+                    ? "energy derived from " + Digits.count(number, "payment", "payments")
+                    : Digits.count(number, "meter read", "meter reads")
                 sentence = "\(who) reported \(count)"
                 energy = "\(grouped: accepted.wattHours / WattHours.perDREC) kWh"
             case .lotsMoved(let moved):
@@ -98,7 +96,7 @@ struct ActivityFeed {
                 sentence = "\(try await names.plain(AccountID(registered.account))) joined"
             case .devicesRegistered(let registered):
                 icon = .device
-                let count = Words.count(UInt64(registered.count), "device", "devices")
+                let count = Digits.count(UInt64(registered.count), "device", "devices")
                 sentence = "\(who) registered \(count)"
             case .energyIssued(let issued):
                 guard let owner = issued.issues.first?.owner else { continue }

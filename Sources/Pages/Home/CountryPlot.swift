@@ -43,8 +43,7 @@ struct CountryPlot {
                 ("owned", "Not used"), ("used", "Redeemed"), ("left", "Retired"),
             ]))</figcaption></figure>
             \(table)\(rest)
-            <p class="screen"><a href="/v1/statistics/countries?format=spreadsheet" download>\
-            All countries as CSV</a></p>
+            \(HTML.download("/v1/statistics/countries", "All countries as CSV"))
 
             """
     }
@@ -84,15 +83,15 @@ struct CountryPlot {
                 return [
                     HTML.link("/lots?country=\(code)", HTML(CountryNames.label(of: code))),
                     HTML(Words.kilowattHours(country.issued.rawValue)),
-                    HTML(Words.grouped(country.unused)), HTML(Words.grouped(country.redeemed)),
-                    HTML(Words.grouped(country.retired)),
+                    HTML(Digits.grouped(country.unused)), HTML(Digits.grouped(country.redeemed)),
+                    HTML(Digits.grouped(country.retired)),
                 ]
             })
     }
 
     private var rest: HTML {
         guard others > 0 else { return .empty }
-        let count = Words.count(UInt64(others), "other country is", "other countries are")
+        let count = Digits.count(UInt64(others), "other country is", "other countries are")
         return """
             <p class="note">\(count) in <a href="/v1/statistics">the numbers as JSON</a>.</p>
 

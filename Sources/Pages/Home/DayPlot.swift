@@ -79,7 +79,7 @@ struct DayPlot {
         for (index, item) in days.enumerated() where index == 0 || item.day.day == 1 {
             let place = x(index)
             guard place >= free, place + 70 < DayPlot.width || index == 0 else { continue }
-            let month = Words.month(CivilMonth(item.day.start))
+            let month = CivilMonth(item.day.start).words
             let name = "\(month.prefix(3)) \(month.suffix(4))"
             labels += "<text class=\"soft\" x=\"\(place)\" y=\"168\">\(name)</text>\n"
             free = place + 110

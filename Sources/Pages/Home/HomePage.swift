@@ -22,7 +22,7 @@ struct HomePage: Sendable {
         ).items.filter(ActivityFeed.isNews).prefix(4)
         var teller = ItemTeller(gateway)
         let used = redemptions.lazy.flatMap(\.value.ranges).compactMap { DRECRange($0) }.first
-        let notice = NodeNotice(status: status).paragraph
+        let notice = status.notice
         return Page(
             title: "Where solar energy came from", heading: .empty,
             body: """
@@ -70,7 +70,7 @@ struct HomePage: Sendable {
         let countries = UInt64(statistics.devicesByCountry.count)
         let places: HTML =
             countries == 0
-            ? .empty : " in \(Words.count(countries, "country", "countries"))"
+            ? .empty : " in \(Digits.count(countries, "country", "countries"))"
         return """
             <div class="grid up">
             \(HTML.number(
@@ -108,7 +108,7 @@ struct HomePage: Sendable {
             sorted.map { row in
                 let energy = (issued[row.country] ?? 0) / WattHours.perDREC
                 return WorldMap.Place(
-                    country: row.country.description, words: "\(Words.grouped(energy)) kWh")
+                    country: row.country.description, words: "\(Digits.grouped(energy)) kWh")
             })
     }
 

@@ -63,8 +63,7 @@ struct MonthPlot {
                 ("issued", "Issued"), ("used", "Redeemed"), ("left", "Retired"),
             ]))</figcaption></figure>
             \(table)\(rest)
-            <p class="screen"><a href="/v1/statistics/months?format=spreadsheet" download>\
-            All months as CSV</a></p>
+            \(HTML.download("/v1/statistics/months", "All months as CSV"))
 
             """
     }
@@ -84,7 +83,7 @@ struct MonthPlot {
 
                     """
             }
-            let name = String(Words.month(month.month).prefix(3))
+            let name = String(month.month.words.prefix(3))
             result += "<text class=\"soft\" x=\"\(x + 2)\" y=\"192\">\(name)</text>\n"
             if index == 0 || month.month.month == 1 {
                 result += """
@@ -104,9 +103,9 @@ struct MonthPlot {
             ],
             months.reversed().map { month in
                 [
-                    HTML(Words.month(month.month)),
+                    HTML(month.month.words),
                     HTML(Words.kilowattHours(month.issued.rawValue)),
-                    HTML(Words.grouped(month.redeemed)), HTML(Words.grouped(month.retired)),
+                    HTML(Digits.grouped(month.redeemed)), HTML(Digits.grouped(month.retired)),
                 ]
             })
     }

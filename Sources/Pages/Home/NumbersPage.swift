@@ -15,18 +15,18 @@ struct NumbersPage: Sendable {
             ("Solar energy issued", "\(grouped: totals.issuedWattHours / WattHours.perDREC) kWh"),
             (
                 "kWh not used",
-                HTML(Words.grouped(totals.active + totals.listed + totals.registryLocked))
+                HTML(Digits.grouped(totals.active + totals.listed + totals.registryLocked))
             ),
-            ("kWh of these for sale", HTML(Words.grouped(totals.listed))),
-            ("kWh used", HTML(Words.grouped(totals.redeemed))),
-            ("kWh retired", HTML(Words.grouped(totals.retired))),
-            ("Devices", HTML(Words.grouped(totals.devices))),
-            ("Accounts", HTML(Words.grouped(totals.accounts))),
+            ("kWh of these for sale", HTML(Digits.grouped(totals.listed))),
+            ("kWh used", HTML(Digits.grouped(totals.redeemed))),
+            ("kWh retired", HTML(Digits.grouped(totals.retired))),
+            ("Devices", HTML(Digits.grouped(totals.devices))),
+            ("Accounts", HTML(Digits.grouped(totals.accounts))),
             (
                 status.base == nil ? "Meter reads" : "Meter reads held here",
-                HTML(Words.grouped(totals.reads))
+                HTML(Digits.grouped(totals.reads))
             ),
-            ("Final blocks", HTML(Words.grouped(status.height.rawValue))),
+            ("Final blocks", HTML(Digits.grouped(status.height.rawValue))),
         ]
         let list = tiles.map { "<div><dt>\($0.name)</dt><dd>\($0.value)</dd></div>\n" as HTML }
         return Page(
@@ -53,7 +53,7 @@ struct NumbersPage: Sendable {
         let devices = statistics.devicesByKind.sorted { $0.count > $1.count }.map { row in
             [
                 HTML.link("/devices?kind=\(row.kind)", HTML(row.kind.label)),
-                HTML(Words.grouped(row.count)),
+                HTML(Digits.grouped(row.count)),
             ]
         }
         let countries = statistics.devicesByCountry.sorted { $0.count > $1.count }
@@ -61,13 +61,13 @@ struct NumbersPage: Sendable {
                 let code = row.country.description
                 return [
                     HTML.link("/devices?country=\(code)", HTML(CountryNames.label(of: code))),
-                    HTML(Words.grouped(row.count)),
+                    HTML(Digits.grouped(row.count)),
                 ]
             }
         let accounts = statistics.accountsByKind.sorted { $0.count > $1.count }.map { row in
             [
                 HTML.link("/accounts?kind=\(row.kind)", HTML(row.kind.label)),
-                HTML(Words.grouped(row.count)),
+                HTML(Digits.grouped(row.count)),
             ]
         }
         return """

@@ -85,7 +85,7 @@ struct LineageDiagram {
             graph.links.map { link in
                 [
                     words.name(graph.nodes[link.from]), words.name(graph.nodes[link.to]),
-                    HTML(Words.grouped(link.energy)),
+                    HTML(Digits.grouped(link.energy)),
                 ]
             })
     }
@@ -211,23 +211,11 @@ struct LineageDiagram {
 
     private func style(of index: Int) -> HTML {
         switch graph.nodes[index].stop {
-        case .device: deviceStyle(index)
-        case .mint: "mint"
+        case .device: "s\(index % 6)"
+        case .mint, .untoldDevice, .untoldMint, nil: "mint"
         case .trade, .furtherTrades, .now(.held, _, _): "owned"
         case .now(.redeemed, _, _): "redeemed"
         case .now(.retired, _, _): "retired"
-        case .untoldDevice, .untoldMint, nil: "mint"
-        }
-    }
-
-    private func deviceStyle(_ index: Int) -> HTML {
-        switch index % 6 {
-        case 0: "s0"
-        case 1: "s1"
-        case 2: "s2"
-        case 3: "s3"
-        case 4: "s4"
-        default: "s5"
         }
     }
 }

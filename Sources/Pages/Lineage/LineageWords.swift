@@ -27,13 +27,11 @@ struct LineageWords {
     func label(_ node: LineageGraph.Node) -> String {
         switch node.stop {
         case .device(let id): id.description
-        case .untoldDevice: "Not shown here"
+        case .untoldDevice, .untoldMint: "Not shown here"
         case .mint(let entry, let owner): "\(entry) for \(name(owner))"
-        case .untoldMint: "Not shown here"
         case .trade(let entry, let owner): "\(name(owner)), \(entry)"
-        case .furtherTrades: further(node)
+        case .furtherTrades, nil: further(node)
         case .now(let status, let owner, _): "\(word(status)): \(name(owner))"
-        case nil: further(node)
         }
     }
 
@@ -72,12 +70,12 @@ struct LineageWords {
     private func further(_ node: LineageGraph.Node) -> String {
         let count = UInt64(node.count)
         return switch node.column {
-        case 0: "and \(Words.count(count, "more device", "more devices"))"
-        case 1: "and \(Words.count(count, "more mint", "more mints"))"
+        case 0: "and \(Digits.count(count, "more device", "more devices"))"
+        case 1: "and \(Digits.count(count, "more mint", "more mints"))"
         default:
             node.stop == .furtherTrades
-                ? Words.count(count, "trade between", "trades between")
-                : "and \(Words.grouped(count)) more"
+                ? Digits.count(count, "trade between", "trades between")
+                : "and \(Digits.grouped(count)) more"
         }
     }
 
@@ -95,11 +93,5 @@ struct LineageWords {
         return shared.contains(name) ? "\(account) \(name)" : name
     }
 
-    private func link(_ account: AccountID) -> HTML {
-        guard let name = names[account], !name.isEmpty else {
-            return HTML.link("/accounts/\(account)", HTML(account.description))
-        }
-        return
-            "<a href=\"/accounts/\(account.description)\">\(user: name)</a> \(account.description)"
-    }
+    private func link(_ id: AccountID) -> HTML { HTML.link(id, named: names[id] ?? "") }
 }

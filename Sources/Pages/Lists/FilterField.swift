@@ -51,41 +51,36 @@ struct FilterField {
         case .domain(.choice(let choices)): select(choices)
         case .domain(.country):
             """
-            <input id="f-\(name)" name="\(name)" value="\(text)" maxlength="60" size="12" \
-            placeholder="Kenya" title="A country’s name or its three letters" \
-            autocomplete="off" spellcheck="false">
+            <input \(field) maxlength="60" size="12" placeholder="Kenya" \
+            title="A country’s name or its three letters" autocomplete="off" spellcheck="false">
             """
         case .domain(.year):
             """
-            <input id="f-\(name)" name="\(name)" value="\(text)" maxlength="4" size="6" \
-            pattern="[0-9]{4}" placeholder="2021" title="A year" inputmode="numeric" \
-            autocomplete="off">
+            <input \(field) maxlength="4" size="6" pattern="[0-9]{4}" placeholder="2021" \
+            title="A year" inputmode="numeric" autocomplete="off">
             """
         case .month:
             """
-            <input id="f-\(name)" name="\(name)" value="\(text)" maxlength="7" size="9" \
-            pattern="[0-9]{4}-[0-9]{2}" placeholder="2021-11" title="A year and a month" \
-            autocomplete="off">
+            <input \(field) maxlength="7" size="9" pattern="[0-9]{4}-[0-9]{2}" \
+            placeholder="2021-11" title="A year and a month" autocomplete="off">
             """
         case .domain(.account):
             """
-            <input id="f-\(name)" name="\(name)" value="\(text)" maxlength="200" size="12" \
-            placeholder="Name or A17" title="A participant’s name, or its number such as A17" \
-            autocomplete="off" spellcheck="false">
+            <input \(field) maxlength="200" size="12" placeholder="Name or A17" \
+            title="A participant’s name, or its number such as A17" autocomplete="off" \
+            spellcheck="false">
             """
         case .domain(.series):
             """
-            <input id="f-\(name)" name="\(name)" value="\(text)" maxlength="31" size="10" \
-            pattern="([Dd][Rr][Ee][Cc])?[0-9]+-[0-9]{4}" placeholder="101-2021" \
-            title="A project and a year" autocomplete="off">
+            <input \(field) maxlength="31" size="10" pattern="([Dd][Rr][Ee][Cc])?[0-9]+-[0-9]{4}" \
+            placeholder="101-2021" title="A project and a year" autocomplete="off">
             """
-        case .domain(.name):
-            """
-            <input id="f-\(name)" name="\(name)" value="\(text)" maxlength="200" size="20" \
-            autocomplete="off">
-            """
+        case .domain(.name): "<input \(field) maxlength=\"200\" size=\"20\" autocomplete=\"off\">"
         }
     }
+
+    /// What every line of text has.
+    private var field: HTML { "id=\"f-\(name)\" name=\"\(name)\" value=\"\(text)\"" }
 
     private func select(_ choices: [Choice]) -> HTML {
         let all: HTML = "<option value=\"\">Any</option>"

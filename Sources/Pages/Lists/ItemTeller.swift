@@ -33,6 +33,13 @@ struct ItemTeller {
         return HTML.feed(told)
     }
 
+    /// Items under a heading, and what stands below them; nothing where there are none.
+    mutating func section(
+        _ heading: HTML, _ items: [some Told], _ below: HTML = .empty
+    ) async throws -> HTML {
+        items.isEmpty ? .empty : HTML.section(heading, try await list(items) + below)
+    }
+
     /// The name alone, or the number of who has none.
     mutating func name(_ account: UInt64) async throws -> HTML {
         try await feed.names.plain(AccountID(account))

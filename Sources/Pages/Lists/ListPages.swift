@@ -62,7 +62,7 @@ struct ListPages: Sendable {
         list.verb = "drec block list"
         let before = try list.number("before").map { Height($0) }
         let records = try await gateway.blocks(before: before, limit: ListPages.size + 1)
-        let found = ListPage(records, limit: ListPages.size) { Height($0.header.height) }
+        let found = ListPage(records, limit: ListPages.size) { $0.height }
         list.end = try await end(found.next == nil)
         return list.page(
             Rows.blocks(found.items), found, count: nil,
@@ -71,9 +71,7 @@ struct ListPages: Sendable {
 
     /// Reads of a device.
     func reads(_ asked: PageRequest) async throws -> Page {
-        let id = try asked.identified("a device’s id, such as D5") {
-            if case .device(let id) = $0 { id } else { nil }
-        }
+        let id = try asked.device()
         guard let device = try await gateway.device(id) else {
             return Notices.notFound("Device \(id)")
         }
@@ -84,8 +82,8 @@ struct ListPages: Sendable {
         list.verb = "drec device reads \(id)"
         let month = list.month("month", "Month (UTC)")
         let before = try list.number("before").map { Timestamp($0) }
-        let limit = ListPages.size + 1
-        let records = try await gateway.reads(of: id, in: month, before: before, limit: limit)
+        let records = try await gateway.reads(
+            of: id, in: month, before: before, limit: ListPages.size + 1)
         let found = ListPage(records, limit: ListPages.size) { $0.window.start }
         list.end = try await end(found.next == nil)
         return list.page(

@@ -169,7 +169,7 @@ struct ListView {
 
     private func counted(_ count: ListCount) -> HTML {
         let noun = count.number == 1 ? nouns.one : nouns.many
-        let number = Words.grouped(count.number)
+        let number = Digits.grouped(count.number)
         let limit = UInt64(ListPages.countLimit)
         let text =
             count.isExact
@@ -204,11 +204,7 @@ struct ListView {
     }
 
     private var download: HTML {
-        let csv = Self.address("/v1" + path, filters + [("format", "spreadsheet")])
-        return """
-            <p class="screen"><a href="\(csv)" download>Download the whole list as CSV</a></p>
-
-            """
+        HTML.download("/v1" + path, "Download the whole list as CSV", filters: filters) + "\n"
     }
 
     static func address(_ path: String, _ pairs: [(name: String, value: String)]) -> String {

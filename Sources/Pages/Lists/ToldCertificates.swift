@@ -55,7 +55,7 @@ extension OfferRecord: Told {
                 "\(grouped: kilowattHours) kWh \(try await teller.origin(of: series))"),
             [
                 try await teller.other(value.seller),
-                value.whole ? HTML(Words.count(value.units, unit.one, unit.many)) : .empty,
+                value.whole ? HTML(Digits.count(value.units, unit.one, unit.many)) : .empty,
             ],
             """
             \(value.terms.price.millionth) EDM <small>for \(value.whole ? "1000" : "1") kWh</small>
@@ -77,7 +77,7 @@ extension CertificateRecord: Told {
             HTML.link(
                 DRECRange(range).map { "/drecs/\($0)" } ?? "/eacs",
                 """
-                \(Words.count(count, "official certificate", "official certificates")) \
+                \(Digits.count(count, "official certificate", "official certificates")) \
                 \(try await teller.origin(of: series))
                 """),
             [

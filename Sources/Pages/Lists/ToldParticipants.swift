@@ -66,7 +66,7 @@ extension ReviewRecord: Told {
                 "/entries/\(entry.rawValue)",
                 "Readings of \(try await teller.name(value.account))"),
             [
-                HTML(Words.count(UInt64(value.count), "reading", "readings")),
+                HTML(Digits.count(UInt64(value.count), "reading", "readings")),
                 "sent on \(HTML.date(Timestamp(value.time)))",
             ], HTML.badge(value.review.label, value.review == .held ? .waiting : .good))
     }

@@ -30,7 +30,7 @@ struct NetworkPage: Sendable {
             title: "Network", heading: "Who keeps this ledger",
             body: """
                 \(lead(set, doubles))
-                \(NodeNotice(status: status).paragraph)\
+                \(status.notice)\
                 <div class="grid"><section class="w7"><h2>They keep it</h2>
                 \(try await authorities(set, blocks, &names))</section>
                 <section class="w5"><h2>Latest blocks</h2>
@@ -93,19 +93,15 @@ struct NetworkPage: Sendable {
     private func keys(of set: AuthoritySet?) -> HTML {
         let keys = (set?.members ?? []).map { member -> HTML in
             """
-            <h3>\(HTML(user: member.name))</h3>
+            <h3>\(user: member.name)</h3>
             \(HTML.facts([
-                ("Vote key", HTML.code(Array(member.voteKey).hex)),
-                ("TLS key", HTML.code(Array(member.tlsKey).hex)),
-                ("Log key", HTML.code(Array(member.logKey).hex)),
+                ("Vote key", HTML.hex(member.voteKey)),
+                ("TLS key", HTML.hex(member.tlsKey)),
+                ("Log key", HTML.hex(member.logKey)),
             ]))
             """
         }
-        return """
-            \(keys)<p class="screen"><a href="/v1/authorities?format=spreadsheet" download>All \
-            epochs’ authorities as CSV</a></p>
-
-            """
+        return "\(keys)\(HTML.download("/v1/authorities", "All epochs’ authorities as CSV"))\n"
     }
 
     /// The newest block that has the signature of each authority, by its place in the set.
@@ -114,8 +110,8 @@ struct NetworkPage: Sendable {
     ) -> [Int: Height] {
         var found: [Int: Height] = [:]
         for block in blocks where block.header.epoch == set.epoch.rawValue {
-            for place in Signers.places(in: block.finalization) where found[place] == nil {
-                found[place] = Height(block.header.height)
+            for place in block.finalization.seats where found[place] == nil {
+                found[place] = block.height
             }
         }
         return found
@@ -147,11 +143,11 @@ struct NetworkPage: Sendable {
     }
 
     private func seat(_ change: ProtoSeatChange) -> HTML {
-        guard change.hasTo else { return "\(HTML(user: change.seat)) leaves" }
-        if change.seat.isEmpty { return "\(HTML(user: change.to.name)) joins" }
+        guard change.hasTo else { return "\(user: change.seat) leaves" }
+        if change.seat.isEmpty { return "\(user: change.to.name) joins" }
         return change.seat == change.to.name
-            ? "Other keys for \(HTML(user: change.seat))"
-            : "\(HTML(user: change.to.name)) for \(HTML(user: change.seat))"
+            ? "Other keys for \(user: change.seat)"
+            : "\(user: change.to.name) for \(user: change.seat)"
     }
 
     private func doubleVotes(
@@ -198,8 +194,8 @@ struct NetworkPage: Sendable {
                 status.base.map { "Blocks after \(grouped: $0.header.height) are held here" }
                     ?? .empty
             ),
-            ("Waiting transactions", HTML(Words.grouped(UInt64(status.pendingTransactions)))),
-            ("Entries in the log", HTML(Words.grouped(status.logSize))),
+            ("Waiting transactions", HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
+            ("Entries in the log", HTML(Digits.grouped(status.logSize))),
             ("Root of the log", HTML.code(status.logRoot.hex)),
             (
                 "Cosigned by the authorities",
@@ -270,10 +266,10 @@ struct NetworkPage: Sendable {
 
     private static func sizes(_ value: ProtoParameters) -> [(name: HTML, value: HTML)] {
         [
-            ("Signatures in a block", HTML(Words.grouped(value.blockSignatures))),
-            ("Leaves in a block", HTML(Words.grouped(value.blockLeaves))),
-            ("Lots in a block", HTML(Words.grouped(value.blockLots))),
-            ("Reads in a block", HTML(Words.grouped(value.blockReads))),
+            ("Signatures in a block", HTML(Digits.grouped(value.blockSignatures))),
+            ("Leaves in a block", HTML(Digits.grouped(value.blockLeaves))),
+            ("Lots in a block", HTML(Digits.grouped(value.blockLots))),
+            ("Reads in a block", HTML(Digits.grouped(value.blockReads))),
             (
                 "Between two blocks at least",
                 "\(grouped: value.minimumBlockIntervalMilliseconds) ms"
@@ -289,15 +285,15 @@ struct NetworkPage: Sendable {
     /// Exact: the largest of days, hours and seconds that it is a multiple of.
     private static func seconds(_ count: UInt64) -> String {
         if count > 0, count.isMultiple(of: 86_400) {
-            return Words.count(count / 86_400, "day", "days")
+            return Digits.count(count / 86_400, "day", "days")
         }
         if count > 0, count.isMultiple(of: 3_600) {
-            return Words.count(count / 3_600, "hour", "hours")
+            return Digits.count(count / 3_600, "hour", "hours")
         }
-        return Words.count(count, "second", "seconds")
+        return Digits.count(count, "second", "seconds")
     }
 
     private static func milliseconds(_ count: UInt64) -> String {
-        count.isMultiple(of: 1_000) ? seconds(count / 1_000) : "\(Words.grouped(count))\u{A0}ms"
+        count.isMultiple(of: 1_000) ? seconds(count / 1_000) : "\(Digits.grouped(count))\u{A0}ms"
     }
 }

@@ -32,9 +32,9 @@ struct OperationPage: Sendable {
     private func state(_ status: NodeStatus, _ operation: OperationStatus) -> HTML {
         let troubles = NodeTrouble.all(status, operation)
         let lines = troubles.map { trouble -> HTML in
-            let advice: HTML = trouble.advice.isEmpty ? .empty : " \(HTML(user: trouble.advice))"
+            let advice: HTML = trouble.advice.isEmpty ? .empty : " \(user: trouble.advice)"
             return """
-                <p class="lead">\(badge(trouble.kind)) \(HTML(user: trouble.reason)).\(advice)</p>
+                <p class="lead">\(badge(trouble.kind)) \(user: trouble.reason).\(advice)</p>
 
                 """
         }
@@ -78,7 +78,7 @@ struct OperationPage: Sendable {
                 "Blocks",
                 agreement.isBehind ? "Some are being fetched" : "All that are known are here"
             ),
-            ("Waiting transactions", HTML(Words.grouped(UInt64(status.pendingTransactions)))),
+            ("Waiting transactions", HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
             ("Time until final", finality(operation.finality)),
         ])
     }
@@ -119,7 +119,7 @@ struct OperationPage: Sendable {
     private func connection(_ authority: OperationStatus.Authority) -> HTML {
         if authority.isSelf { return "This node" }
         if authority.isConnected { return HTML.badge("Connected", .good) }
-        let why: HTML = authority.lastFailure.map { ": \(HTML(user: $0))" } ?? .empty
+        let why: HTML = authority.lastFailure.map { ": \(user: $0)" } ?? .empty
         return "\(HTML.badge("Away", .bad))\(why)"
     }
 
@@ -222,7 +222,7 @@ struct OperationPage: Sendable {
 
     /// Small ones with a decimal, rounded down.
     private static func megabytes(_ bytes: UInt64) -> String {
-        guard bytes < 10_000_000 else { return "\(Words.grouped(bytes / 1_000_000)) MB" }
+        guard bytes < 10_000_000 else { return "\(Digits.grouped(bytes / 1_000_000)) MB" }
         return "\(bytes / 1_000_000).\(bytes / 100_000 % 10) MB"
     }
 }

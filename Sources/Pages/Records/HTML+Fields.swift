@@ -22,6 +22,12 @@ extension HTML {
         return facts(pairs)
     }
 
+    static func facts<Record: Described>(
+        of record: Record, names: inout AccountNames
+    ) async throws -> HTML {
+        try await facts(Record.fields.type, Record.fields.values(of: record), names: &names)
+    }
+
     /// Numbers in the unit that people use; nil for anything else.
     private static func scaled(_ value: FieldValue, _ scale: Scale) -> HTML? {
         switch value {
@@ -67,10 +73,10 @@ extension HTML {
         case .kilowattHours(let count): "\(grouped: count) kWh"
         case .watts(let power): HTML(Words.power(power))
         case .units(let micro): HTML("\(micro.millionth) EDM")
-        case .number(let number): HTML(Words.grouped(number))
+        case .number(let number): HTML(Digits.grouped(number))
         case .small(let number): HTML(String(number))
         case .flag(let flag): flag ? "Yes" : "No"
-        case .bytes(let bytes): code(Array(bytes).hex)
+        case .bytes(let bytes): hex(bytes)
         case .text(let text): HTML(user: text)
         case .code(let text): HTML(text)
         case .choice(let choice):

@@ -5,6 +5,12 @@ import Primitives
 import Wire
 
 extension HTML {
+    /// - Parameter name: empty for an individual.
+    static func link(_ id: AccountID, named name: String) -> HTML {
+        guard !name.isEmpty else { return link("/accounts/\(id)", HTML(id.description)) }
+        return "\(link("/accounts/\(id)", HTML(user: name))) \(id.description)"
+    }
+
     static func link(_ id: DeviceID) -> HTML { link("/devices/\(id)", HTML(id.description)) }
     static func link(_ id: ProjectID) -> HTML { link("/projects/\(id)", HTML(id.description)) }
     static func link(_ range: DRECRange) -> HTML {
@@ -14,7 +20,7 @@ extension HTML {
         link("/entries/\(entry.rawValue)", HTML(entry.description))
     }
     static func link(height: Height) -> HTML {
-        link("/blocks/\(height)", HTML(Words.grouped(height.rawValue)))
+        link("/blocks/\(height)", HTML(Digits.grouped(height.rawValue)))
     }
     static func link(transaction id: Digest) -> HTML {
         "<a href=\"/transactions/\(id.hex)\"><code>\(String(id.hex.prefix(16)))…</code></a>"
@@ -33,6 +39,16 @@ extension HTML {
             <a href="\(file)" download="\(id).proof.json">proof file</a>
             """
     }
+
+    /// A line that saves all of a list of the interface, in the form that spreadsheets read.
+    static func download(
+        _ path: String, _ text: HTML, filters: [(name: String, value: String)] = []
+    ) -> HTML {
+        let address = ListView.address(path, filters + [("format", "spreadsheet")])
+        return "<p class=\"screen\"><a href=\"\(address)\" download>\(text)</a></p>"
+    }
+
+    static func hex(_ bytes: some Sequence<UInt8>) -> HTML { code(Array(bytes).hex) }
 
     /// A word in a coloured frame; the colour repeats what the word says.
     static func badge(_ word: String, _ tone: Choice.Tone) -> HTML {

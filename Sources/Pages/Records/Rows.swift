@@ -9,8 +9,8 @@ enum Rows {
     static func blocks(_ records: [BlockRecord]) -> HTML {
         HTML.feed(
             records.map { record in
-                let height = Height(record.header.height)
-                let count = Words.count(transactionCount(record), "transaction", "transactions")
+                let height = record.height
+                let count = Digits.count(record.transactionCount, "transaction", "transactions")
                 let name: HTML = "Block \(grouped: height.rawValue)"
                 let time = Timestamp(record.header.timeMilliseconds / 1_000)
                 return HTML.event(
@@ -18,12 +18,6 @@ enum Rows {
                     "<strong>\(HTML.link("/blocks/\(height)", name))</strong>",
                     HTML(count), HTML.ago(time))
             })
-    }
-
-    static func transactionCount(_ record: BlockRecord) -> UInt64 {
-        let (count, isNegative) = record.header.logSize.subtractingReportingOverflow(
-            record.firstEntry.rawValue)
-        return isNegative ? 0 : count
     }
 
     static func reads(_ records: [ReadRecord]) -> HTML {

@@ -8,17 +8,10 @@ struct PageRequest: Sendable {
     let id: String
     /// What was asked, host and port; it may be anything.
     let host: String?
-    private var query: [String: String]
-
-    init(id: String = "", host: String? = nil, query: [String: String] = [:]) {
-        self.id = id
-        self.host = host
-        self.query = query
-    }
+    private var query: [String: String] = [:]
 
     init(_ request: Request, _ context: some RequestContext) {
         let raw = context.parameters.get("id") ?? ""
-        var query: [String: String] = [:]
         for pair in (request.uri.query ?? "").split(separator: "&") {
             let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
                 .map { part in
@@ -28,8 +21,8 @@ struct PageRequest: Sendable {
                 }
             query[parts[0]] = parts.count > 1 ? parts[1] : ""
         }
-        self.init(
-            id: raw.removingPercentEncoding ?? raw, host: request.head.authority, query: query)
+        id = raw.removingPercentEncoding ?? raw
+        host = request.head.authority
     }
 
     /// A query parameter without surrounding blanks; nil when missing or empty.
@@ -59,6 +52,24 @@ struct PageRequest: Sendable {
             throw BadParameter(text: id, wanted: wanted)
         }
         return value
+    }
+
+    /// The device that the path names.
+    func device() throws -> DeviceID {
+        try identified("a device’s id, such as D5") {
+            if case .device(let id) = $0 { id } else { nil }
+        }
+    }
+
+    /// The entry that the path names, with its mark or as a plain number.
+    func entry(_ wanted: String) throws -> LogIndex {
+        try identified(wanted) { identifier in
+            switch identifier {
+            case .logEntry(let index): index
+            case .block(let number): LogIndex(number.rawValue)
+            default: nil
+            }
+        }
     }
 }
 

@@ -12,8 +12,8 @@ enum PageResponse {
         let document = page.document(
             network: network, site: site, own: site.address(askedAt: request.head.authority))
         var response = make(
-            document.bytes, type: "text/html; charset=utf-8", lifetime: page.lifetime.rawValue,
-            status: page.status, for: request)
+            Tagged(document.bytes), type: "text/html; charset=utf-8",
+            lifetime: page.lifetime.rawValue, status: page.status, for: request)
         if page.status == .methodNotAllowed { response.headers[.allow] = methods }
         if page.status == .serviceUnavailable {
             response.headers[.cacheControl] = "no-store"
@@ -41,20 +41,21 @@ enum PageResponse {
         return response
     }
 
-    /// Bytes that are the same as long as the process runs, with their tag.
-    private struct Fixed {
+    /// Bytes with their entity tag.
+    private struct Tagged {
         let tag: String
         let buffer: ByteBuffer
 
         init(_ bytes: [UInt8]) {
-            tag = PageResponse.tag(of: bytes)
+            tag = "\"" + Digest.sha256(bytes).hex.prefix(32) + "\""
             buffer = ByteBuffer(bytes: bytes)
         }
     }
 
-    private static let picture = Fixed(PackageResources.share_png)
-    private static let style = Fixed(Stylesheet.bytes)
-    private static let verificationPage = Fixed(VerificationPage.bytes)
+    // The same as long as the process runs.
+    private static let picture = Tagged(PackageResources.share_png)
+    private static let style = Tagged(Stylesheet.bytes)
+    private static let verificationPage = Tagged(VerificationPage.bytes)
 
     /// 303: the answer to the search is at another address.
     static func redirect(to path: String) -> Response {
@@ -85,36 +86,20 @@ enum PageResponse {
     }()
 
     private static func make(
-        _ bytes: [UInt8], type: String, lifetime: String, status: HTTPResponse.Status,
+        _ content: Tagged, type: String, lifetime: String, status: HTTPResponse.Status = .ok,
         for request: Request
-    ) -> Response {
-        guard status == .ok else {
-            var headers = securityHeaders
-            headers[.contentType] = type
-            headers[.cacheControl] = lifetime
-            return Response(
-                status: status, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
-        }
-        return make(Fixed(bytes), type: type, lifetime: lifetime, for: request)
-    }
-
-    private static func make(
-        _ content: Fixed, type: String, lifetime: String, for request: Request
     ) -> Response {
         var headers = securityHeaders
         headers[.contentType] = type
         headers[.cacheControl] = lifetime
-        headers[.eTag] = content.tag
-        if matches(request.headers[.ifNoneMatch], content.tag) {
-            headers[.contentType] = nil
-            return Response(status: .notModified, headers: headers)
+        if status == .ok {
+            headers[.eTag] = content.tag
+            if matches(request.headers[.ifNoneMatch], content.tag) {
+                headers[.contentType] = nil
+                return Response(status: .notModified, headers: headers)
+            }
         }
-        return Response(
-            status: .ok, headers: headers, body: .init(byteBuffer: content.buffer))
-    }
-
-    private static func tag(of bytes: [UInt8]) -> String {
-        "\"" + Digest.sha256(bytes).hex.prefix(32) + "\""
+        return Response(status: status, headers: headers, body: .init(byteBuffer: content.buffer))
     }
 
     /// Weak comparison of a list of tags (RFC 9110 §13.1.2).

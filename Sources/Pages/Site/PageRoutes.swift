@@ -28,24 +28,16 @@ package struct PageRoutes: Sendable {
     /// Addresses under `/v1` are not this target's: an unknown one is left to the server's error
     /// answer, which is no page.
     package func add(to router: Router<some RequestContext>) {
-        router.get("/style.css") { request, _ in PageResponse.stylesheet(for: request) }
-        refuseOtherMethods("/style.css", router)
-        router.get(RouterPath(Page.picture)) { request, _ in
-            PageResponse.sharedPicture(for: request)
-        }
-        refuseOtherMethods(RouterPath(Page.picture), router)
-        router.get(RouterPath(VerificationPage.path)) { request, _ in
+        read("/style.css", router) { request, _ in PageResponse.stylesheet(for: request) }
+        read(Page.picture, router) { request, _ in PageResponse.sharedPicture(for: request) }
+        read(VerificationPage.path, router) { request, _ in
             PageResponse.verification(for: request)
         }
-        refuseOtherMethods(RouterPath(VerificationPage.path), router)
         addThings(to: router)
         addLists(to: router)
-        router.get("/search") { request, context in
-            try await answer(request, context) { asked in
-                try await Search(gateway: gateway).answer(asked)
-            }
+        read("/search", router) { request, context in
+            try await answer(request, context, Search(gateway: gateway).answer)
         }
-        refuseOtherMethods("/search", router)
         router.get("/**") { request, context in
             guard request.uri.path != "/v1", !request.uri.path.hasPrefix("/v1/") else {
                 throw HTTPError(.notFound)
@@ -59,9 +51,7 @@ package struct PageRoutes: Sendable {
             page("/operation", router) { _ in try await OperationPage(gateway: gateway).page() }
         }
         page("/", router) { _ in try await HomePage(gateway: gateway).page() }
-        page(RouterPath(FindPage.path), router) {
-            try await FindPage(gateway: gateway, site: site).page($0)
-        }
+        page(FindPage.path, router) { try await FindPage(gateway: gateway, site: site).page($0) }
         page("/numbers", router) { _ in try await NumbersPage(gateway: gateway).page() }
         page("/network", router) { _ in try await NetworkPage(gateway: gateway).page() }
         page("/drecs/{id}", router) { try await DRECPage(gateway: gateway).page($0) }
@@ -88,45 +78,40 @@ package struct PageRoutes: Sendable {
     private func addLists(to router: Router<some RequestContext>) {
         for type in ListNeighbours.groups.joined() { list(type, router) }
         page("/devices/{id}/reads", router) { try await ListPages(gateway: gateway).reads($0) }
+        // What people call a list leads to it, with its filters.
         for (name, list) in [
             ("/drecs", "/lots"), ("/certificates", "/lots"), ("/statements", "/redemptions"),
             ("/participants", "/accounts"),
         ] {
-            redirect(RouterPath(name), to: list, router)
+            read(name, router) { request, _ in
+                PageResponse.redirect(to: list + (request.uri.query.map { "?\($0)" } ?? ""))
+            }
         }
         page("/blocks", router) { try await ListPages(gateway: gateway).blocks($0) }
     }
 
     private func list<Item: Told>(_ type: Item.Type, _ router: Router<some RequestContext>) {
-        page(RouterPath("/" + Item.list.name), router) {
+        page("/" + Item.list.name, router) {
             try await ListPages(gateway: gateway).page(of: type, $0)
         }
     }
 
     private func page(
-        _ path: RouterPath, _ router: Router<some RequestContext>,
+        _ path: String, _ router: Router<some RequestContext>,
         _ make: @Sendable @escaping (PageRequest) async throws -> Page
     ) {
-        router.get(path) { request, context in
+        read(path, router) { request, context in
             try await answer(request, context) { .page(try await make($0)) }
         }
-        refuseOtherMethods(path, router)
-    }
-
-    /// What people call a list leads to it, with its filters.
-    private func redirect(
-        _ path: RouterPath, to list: String, _ router: Router<some RequestContext>
-    ) {
-        router.get(path) { request, context in
-            try await answer(request, context) { _ in
-                .redirect(list + (request.uri.query.map { "?\($0)" } ?? ""))
-            }
-        }
-        refuseOtherMethods(path, router)
     }
 
     /// Pages are read, and nothing else can be done with them.
-    private func refuseOtherMethods(_ path: RouterPath, _ router: Router<some RequestContext>) {
+    private func read<Context: RequestContext>(
+        _ address: String, _ router: Router<Context>,
+        _ respond: @Sendable @escaping (Request, Context) async throws -> Response
+    ) {
+        let path = RouterPath(address)
+        router.get(path, use: respond)
         for method in [HTTPRequest.Method.post, .put, .patch, .delete, .trace, .connect] {
             router.on(path, method: method) { request, context in
                 try await answer(request, context) { _ in .page(Notices.onlyReading) }

@@ -1,5 +1,4 @@
 import Catalogue
-import Foundation
 import Gateway
 import Ledger
 import Markup
@@ -16,6 +15,7 @@ struct Search: Sendable {
         if let entry = Search.statement(text), try await gateway.redemption(entry) != nil {
             return .redirect("/redemptions/\(entry.rawValue)")
         }
+        let identifier = gateway.network.identifier
         // No id has blanks; a hash that was broken over two lines of a sheet has.
         guard let id = identifier(text) ?? identifier(text.filter { !$0.isWhitespace }) else {
             return try await names(text)
@@ -61,7 +61,8 @@ struct Search: Sendable {
         }
         rows += matches.beneficiaries.map { record in
             Search.row(
-                .document, "/redemptions?beneficiary=\(Search.query(record.value.beneficiary))",
+                .document,
+                ListView.address("/redemptions", [("beneficiary", record.value.beneficiary)]),
                 HTML(user: record.value.beneficiary), "Statements of use")
         }
         rows += countries.prefix(5).map { code in
@@ -85,16 +86,6 @@ struct Search: Sendable {
         </li>
 
         """
-    }
-
-    /// A value as a query has it.
-    private static func query(_ text: String) -> String {
-        text.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
-    }
-
-    private func identifier(_ text: String) -> Identifier? {
-        let did = DeviceDID(text).flatMap { $0.isOf(gateway.network.hash) ? $0 : nil }
-        return did.map { .device($0.device) } ?? Identifier(text)
     }
 
     /// The address of the thing with an id, if it exists.

@@ -24,9 +24,9 @@ package struct WebAddress: Equatable, Sendable {
         if let bracket = text.lastIndex(of: "]") {
             guard text.first == "[" else { return false }
             let inside = text[text.index(after: text.startIndex)..<bracket]
-            guard inside.contains(":"), inside.utf8.allSatisfy({ isHex($0) || $0 == colon }) else {
-                return false
-            }
+            guard inside.contains(":"),
+                inside.allSatisfy({ $0.isASCII && $0.isHexDigit || $0 == ":" })
+            else { return false }
             let rest = text[text.index(after: bracket)...]
             return rest.isEmpty || isPort(rest)
         }
@@ -37,7 +37,7 @@ package struct WebAddress: Equatable, Sendable {
         let labels = name.split(separator: ".", omittingEmptySubsequences: false)
         return labels.allSatisfy { label in
             !label.isEmpty && label.first != "-" && label.last != "-"
-                && label.utf8.allSatisfy { isLetterOrDigit($0) || $0 == hyphen }
+                && label.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }
         }
     }
 
@@ -45,31 +45,8 @@ package struct WebAddress: Equatable, Sendable {
     private static func isPort(_ text: Substring) -> Bool {
         let digits = text.dropFirst()
         guard text.first == ":", (1...5).contains(digits.utf8.count),
-            digits.utf8.allSatisfy({ (zero...nine).contains($0) }), let port = Int(digits)
+            digits.allSatisfy(\.isNumber), let port = Int(digits)
         else { return false }
         return (1...65_535).contains(port)
-    }
-
-    private static let colon = UInt8(ascii: ":")
-    private static let hyphen = UInt8(ascii: "-")
-    private static let zero = UInt8(ascii: "0")
-    private static let nine = UInt8(ascii: "9")
-
-    private static func isHex(_ byte: UInt8) -> Bool {
-        switch byte {
-        case zero...nine, UInt8(ascii: "a")...UInt8(ascii: "f"),
-            UInt8(ascii: "A")...UInt8(ascii: "F"):
-            true
-        default: false
-        }
-    }
-
-    private static func isLetterOrDigit(_ byte: UInt8) -> Bool {
-        switch byte {
-        case zero...nine, UInt8(ascii: "a")...UInt8(ascii: "z"),
-            UInt8(ascii: "A")...UInt8(ascii: "Z"):
-            true
-        default: false
-        }
     }
 }

@@ -17,6 +17,7 @@ struct EvidencePage: Sendable {
         let value = record.value
         let plant = try await gateway.project(ProjectID(value.project))?.value.facility ?? ""
         let path = "/verifications/\(number)"
+        let all = try await HTML.facts(of: record, names: &names)
         return Page(
             title: "Readings \(number)",
             heading: "\(HTML(Words.energy(value.wattHours))) of solar energy \(record.badge)",
@@ -27,11 +28,7 @@ struct EvidencePage: Sendable {
                 \(HTML.date(Timestamp(value.time))).\
                 \(EvidencePage.meaning(of: record))</p>
                 \(HTML.section("Who vouches for them", try await attestors(value, &names)))
-                \(HTML.folded(
-                    "Hashes and entries",
-                    try await HTML.facts(
-                        VerificationRecord.fields.type,
-                        VerificationRecord.fields.values(of: record), names: &names)))
+                \(HTML.folded("Hashes and entries", all))
                 """,
             json: "/v1\(path)", path: path)
     }

@@ -35,8 +35,13 @@ struct AccountNames {
 
     /// The name, linked, with the number.
     mutating func link(_ id: AccountID) async throws -> HTML {
-        let name = try await name(id)
-        guard !name.isEmpty else { return HTML.link("/accounts/\(id)", "\(id.description)") }
-        return "<a href=\"/accounts/\(id.description)\">\(user: name)</a> \(id.description)"
+        HTML.link(id, named: try await name(id))
+    }
+
+    /// The one who has all of some lots, or how many they are.
+    mutating func owner(of lots: [LotRecord]) async throws -> HTML {
+        let owners = Set(lots.map(\.owner))
+        guard let one = owners.first, owners.count == 1 else { return "\(owners.count) owners" }
+        return try await link(one)
     }
 }

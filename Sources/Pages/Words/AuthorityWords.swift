@@ -26,15 +26,15 @@ enum AuthorityWords {
     private static func seat(
         _ change: ProtoSeatChange, names: inout AccountNames
     ) async throws -> HTML {
-        guard change.hasTo else { return "\(HTML(user: change.seat)) leaves" }
+        guard change.hasTo else { return "\(user: change.seat) leaves" }
         let holder: HTML = """
-            \(HTML(user: change.to.name)) of \
+            \(user: change.to.name) of \
             \(try await names.link(AccountID(change.to.account))), vote key \
-            \(HTML.code(Array(change.to.voteKey).hex))
+            \(HTML.hex(change.to.voteKey))
             """
         guard !change.seat.isEmpty else { return "New: \(holder)" }
         return change.seat == change.to.name
-            ? "Other keys: \(holder)" : "In the place of \(HTML(user: change.seat)): \(holder)"
+            ? "Other keys: \(holder)" : "In the place of \(user: change.seat): \(holder)"
     }
 
     static func sentence(_ moved: ProtoAuthorityChangeMoved) -> HTML {

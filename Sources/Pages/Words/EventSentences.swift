@@ -44,14 +44,14 @@ struct EventSentences {
         case .authorityJoined(let joined):
             """
             \(try await names.link(AccountID(joined.account))) proved that it holds the keys of \
-            the authority \(HTML(user: joined.name)).
+            the authority \(user: joined.name).
             """
         case .doubleVoteReported(let reported):
             """
-            It is on record that the authority \(HTML(user: reported.name)) signed twice in epoch \
+            It is on record that the authority \(user: reported.name) signed twice in epoch \
             \(grouped: reported.epoch), view \(grouped: reported.view).
             """
-        case .energyPlaced(let placed): try await placement(placed)
+        case .energyPlaced(let placed): try await placement(placed.issues)
         case .lotsMoved(let moved): try await lots(moved)
         case .readsAccepted, .readsWithdrawn, .evidenceReviewed: try await readsSentence(event)
         case .reservationChanged(let changed):
@@ -59,7 +59,7 @@ struct EventSentences {
             Reservation \
             \(HTML.link("/reservations/\(changed.reservation)", "\(changed.reservation)")) of \
             \(try await names.link(AccountID(changed.buyer))): \
-            \(Words.count(changed.given, "device", "devices")) given\
+            \(Digits.count(changed.given, "device", "devices")) given\
             \(changed.declined > 0 ? ", \(changed.declined) declined" : "").
             """
         case .accountRegistered, .accountStatusChanged, .keyChanged, .delegationChanged,
@@ -82,10 +82,7 @@ struct EventSentences {
         _ event: ProtoEvent.OneOf_Event?
     ) async throws -> HTML {
         switch event {
-        case .energyIssued(let issued):
-            var placed = ProtoEnergyPlaced()
-            placed.issues = issued.issues
-            return try await placement(placed)
+        case .energyIssued(let issued): return try await placement(issued.issues)
         case .evidenceMoved(let moved):
             let readings = HTML.link("/verifications/\(moved.verification)", "Readings")
             let owner = try await names.link(AccountID(moved.owner))
@@ -126,12 +123,12 @@ struct EventSentences {
         switch event {
         case .readsAccepted(let accepted):
             """
-            \(Words.count(UInt64(accepted.count), "read", "reads")) accepted, \
+            \(Digits.count(UInt64(accepted.count), "read", "reads")) accepted, \
             \(Words.energy(accepted.wattHours))\(accepted.deferred ? ", to be minted later" : "").
             """
         case .readsWithdrawn(let withdrawn):
             """
-            \(Words.count(UInt64(withdrawn.count), "read", "reads")) of entry \
+            \(Digits.count(UInt64(withdrawn.count), "read", "reads")) of entry \
             \(HTML.link("/entries/\(withdrawn.entry)", "\(withdrawn.entry)")) taken back, \
             \(Words.energy(withdrawn.wattHours)).
             """
@@ -162,7 +159,7 @@ struct EventSentences {
             """
         case .keyChanged(let changed):
             """
-            Key \(HTML.code(Array(changed.publicKey).hex)) of \
+            Key \(HTML.hex(changed.publicKey)) of \
             \(try await names.link(AccountID(changed.account))) \
             \(changed.roles == 0 ? "removed" : "may act as: \(Words.roles(changed.roles))").
             """
@@ -195,9 +192,9 @@ struct EventSentences {
             """
     }
 
-    private mutating func placement(_ placed: ProtoEnergyPlaced) async throws -> HTML {
+    private mutating func placement(_ issues: [ProtoSeriesIssue]) async throws -> HTML {
         var parts: [HTML] = []
-        for issue in placed.issues {
+        for issue in issues {
             let series = SeriesID(project: ProjectID(issue.project), vintage: issue.vintage)
             let range = DRECRange(
                 series: series, first: DRECSerial(issue.first), last: DRECSerial(issue.last))

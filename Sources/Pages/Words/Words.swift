@@ -6,13 +6,10 @@ import Wire
 
 /// Numbers, quantities and times as people read them; all in English and in UTC.
 enum Words {
-    /// `1 234 567`.
-    static func grouped(_ number: UInt64) -> String { Digits.grouped(number) }
-
     /// `999 Wh`, `1 kWh`, `12 345.678 kWh`: exact, nothing is rounded.
     static func energy(_ wattHours: UInt64) -> String {
         guard wattHours >= WattHours.perDREC else { return "\(wattHours)\u{A0}Wh" }
-        return thousands(wattHours) + "\u{A0}kWh"
+        return Digits.grouped(decimal: wattHours.thousandth) + "\u{A0}kWh"
     }
 
     /// Energy at a glance: whole kWh where there is one.
@@ -24,38 +21,25 @@ enum Words {
     static func kilowattHours(_ wattHours: UInt64) -> String {
         let rest = String(wattHours % WattHours.perDREC)
         let fraction = String(repeating: "0", count: 3 - rest.count) + rest
-        return grouped(wattHours / WattHours.perDREC) + "." + fraction
+        return Digits.grouped(wattHours / WattHours.perDREC) + "." + fraction
     }
 
     /// `800 W`, `27.6 kW`.
     static func power(_ watts: UInt64) -> String {
         guard watts >= 1_000 else { return "\(watts)\u{A0}W" }
-        return thousands(watts) + "\u{A0}kW"
+        return Digits.grouped(decimal: watts.thousandth) + "\u{A0}kW"
     }
 
-    private static func thousands(_ number: UInt64) -> String {
-        let rest = String(number % 1_000)
-        var fraction = String(repeating: "0", count: 3 - rest.count) + rest
-        while fraction.hasSuffix("0") { fraction.removeLast() }
-        return grouped(number / 1_000) + (fraction.isEmpty ? "" : "." + fraction)
-    }
-
-    /// `1 device`, `3 devices`.
-    static func count(_ number: UInt64, _ one: String, _ many: String) -> String {
-        Digits.count(number, one, many)
+    /// `November 2021`, `November 2021 to May 2022`.
+    static func span(of months: [CivilMonth]) -> String {
+        guard let first = months.first, let last = months.last else { return "" }
+        return first == last ? first.words : "\(first.words) to \(last.words)"
     }
 
     /// `a, b and c`.
     static func list(_ items: [String]) -> String {
         guard let last = items.last, items.count > 1 else { return items.first ?? "" }
         return items.dropLast().joined(separator: ", ") + " and " + last
-    }
-
-    static func month(_ month: CivilMonth) -> String { month.words }
-
-    /// `2021-11`.
-    static func numbered(_ month: CivilMonth) -> String {
-        String(month.start.description.prefix(7))
     }
 
     static func day(_ day: CivilDay) -> String {
@@ -105,9 +89,15 @@ enum Words {
     static func roles(_ bits: UInt32) -> String {
         KeyRoles(rawValue: bits).names.joined(separator: ", ")
     }
+}
 
-    /// What a transaction does, in two or three words.
-    static func action(_ action: ProtoTransactionBody.OneOf_Action?) -> String {
-        action?.described.type.label ?? "Unknown action"
+extension RedemptionRecord {
+    /// The time that its energy was used for, by itself and as a sentence has it.
+    var days: String {
+        Words.days(from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))
+    }
+
+    var during: String {
+        Words.during(from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))
     }
 }
