@@ -126,7 +126,7 @@ package struct Signer: Sendable {
         var body = ProtoTransactionBody()
         body.account = account.rawValue
         body.network = Data(try await client.network().bytes)
-        body.notAfter = SystemClock.milliseconds() / 1_000 + 3_600
+        body.notAfter = SystemClock.now.rawValue + 3_600
         body.channel = channel
         return body
     }

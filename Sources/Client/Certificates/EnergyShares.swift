@@ -67,12 +67,10 @@ package struct EnergyShares {
 extension EnergyShares.Share {
     fileprivate init?(_ json: CanonicalJSON) {
         guard let device = DeviceID(argument: json.text("device")),
-            let start = Moment(argument: json.text("start")),
-            let end = Moment(argument: json.text("end")),
+            let start = json.time("start"), let end = json.time("end"),
             let wattHours = json.number("shareWattHours")
         else { return nil }
-        self.init(
-            device: device, start: start.timestamp, end: end.timestamp, wattHours: wattHours)
+        self.init(device: device, start: start, end: end, wattHours: wattHours)
     }
 }
 

@@ -1,5 +1,4 @@
 package import Catalogue
-import Foundation
 import Ledger
 package import Primitives
 import Wire

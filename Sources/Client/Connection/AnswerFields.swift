@@ -12,6 +12,9 @@ extension CanonicalJSON {
 
     package func number(_ name: String) -> UInt64? { self[name]?.unsigned }
 
+    /// A member that is a time.
+    func time(_ name: String) -> Timestamp? { Moment(argument: text(name))?.timestamp }
+
     /// A value without members of its own, as people write it.
     package var plainText: String {
         switch self {

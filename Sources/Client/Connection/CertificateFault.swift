@@ -27,7 +27,7 @@ enum CertificateFault {
         guard isUnbelieved || isAboutRoots(error) else { return nil }
         if let fault = TrustedRoots.fault { return fault }
         guard isUnbelieved else { return nil }
-        let now = Int(SystemClock.milliseconds() / 1_000)
+        let now = Int(SystemClock.now.rawValue)
         if let seen = await look(at: address) {
             if seen.validUntil < now {
                 return "its certificate was valid until \(text(seen.validUntil))"

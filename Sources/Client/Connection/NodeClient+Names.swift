@@ -1,5 +1,4 @@
 import Foundation
-import Ledger
 package import Primitives
 
 /// Somebody who is called in a way that leaves open who it is.

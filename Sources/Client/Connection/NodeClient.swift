@@ -55,7 +55,10 @@ package struct NodeClient: Sendable {
 
     /// The bytes of a public resource, nil where there is none.
     package func find(_ path: String) async throws -> [UInt8]? {
-        let answer = try await send(.GET, publicURL + path)
+        try found(in: await send(.GET, publicURL + path), path)
+    }
+
+    private func found(in answer: Answer, _ path: String) throws -> [UInt8]? {
         switch answer.status {
         case 200: return answer.bytes
         case 404: return nil
@@ -187,14 +190,12 @@ package struct NodeClient: Sendable {
     ///
     /// - Parameter key: of the owner, a delegate or the initiative; others may not read it.
     package func profile(root: Digest, by key: SigningKey) async throws -> [UInt8]? {
+        // Good for some minutes.
+        let request = ProfileRequest(
+            root: root, time: SystemClock.now, network: try await network(), signedBy: key)
         let answer = try await send(
-            .GET, "\(memberURL)/v1/profiles/\(root)",
-            authorization: authorization(forProfile: root, by: key))
-        switch answer.status {
-        case 200: return answer.bytes
-        case 404: return nil
-        default: throw failure(answer, "/v1/profiles")
-        }
+            .GET, "\(memberURL)/v1/profiles/\(root)", authorization: request.authorization)
+        return try found(in: answer, "/v1/profiles")
     }
 
     /// Has a profile erased on the owner's word.

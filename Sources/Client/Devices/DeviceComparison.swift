@@ -73,7 +73,7 @@ extension ProtoDeviceDetails {
             let fuel = UInt32(json.text("fuelCode").dropFirst(2)),
             let type = UInt32(json.text("typeCode").dropFirst(2)),
             let capacity = json.number("capacityWatts"),
-            let commissioned = Moment(argument: json.text("commissioned")),
+            let commissioned = json.time("commissioned"),
             let latitude = json["latitudeHundredths"]?.integer.flatMap({ Int32(exactly: $0) }),
             let longitude = json["longitudeHundredths"]?.integer.flatMap({ Int32(exactly: $0) }),
             let meterHash = [UInt8](hex: json.text("meterHash")),
@@ -86,7 +86,7 @@ extension ProtoDeviceDetails {
         fuelCode = fuel
         typeCode = type
         capacityWatts = capacity
-        self.commissioned = commissioned.timestamp.rawValue
+        self.commissioned = commissioned.rawValue
         self.grid = grid
         self.offTaker = offTaker
         self.source = source

@@ -123,13 +123,7 @@ package struct DeviceImport {
     private mutating func compare(_ row: DeviceRow, _ device: OwnedDevice) {
         guard let comparison = DeviceComparison(device, row), !comparison.differences.isEmpty else {
             known += 1
-            report.row(
-                "\(place(row, "  "))  \(device.id)  is registered",
-                [
-                    "line": .integer(Int64(row.line)), "status": "known",
-                    "externalId": .string(row.externalID.text), "device": .string("\(device.id)"),
-                ])
-            return
+            return tell(row, device.id, status: "known", "  is registered", entry: nil)
         }
         guard updates else { return refuse(row, comparison.sentence + DeviceImport.change) }
         changes.append((row, comparison))
@@ -145,16 +139,10 @@ package struct DeviceImport {
             if case .failure(.refused(let reason)) = result {
                 return refuse(row, "\(comparison.sentence), and cannot be changed: \(reason)")
             }
-            let (device, entry) = (comparison.device.id, try result.get())
+            let entry = try result.get()
             updated += 1
-            report.row(
-                "\(place(row, "  "))  \(device)  changed: "
-                    + comparison.differences.joined(separator: "; "),
-                [
-                    "line": .integer(Int64(row.line)), "status": "updated",
-                    "externalId": .string(row.externalID.text), "device": .string("\(device)"),
-                    "entry": .unsigned(entry.rawValue),
-                ])
+            let remark = "  changed: " + comparison.differences.joined(separator: "; ")
+            tell(row, comparison.device.id, status: "updated", remark, entry: entry)
         }
     }
 
@@ -182,14 +170,7 @@ package struct DeviceImport {
             for (index, candidate) in candidates.enumerated() {
                 registered += 1
                 let device = DeviceID(first.rawValue &+ UInt64(index))
-                let row = candidate.row
-                report.row(
-                    "\(place(row, "  "))  \(device)",
-                    [
-                        "line": .integer(Int64(row.line)), "status": "registered",
-                        "externalId": .string(row.externalID.text), "device": .string("\(device)"),
-                        "entry": .unsigned(receipt.index.rawValue),
-                    ])
+                tell(candidate.row, device, status: "registered", entry: receipt.index)
             }
             // The devices are registered all the same, and their profiles are in the file.
             if let failure { throw failure }
@@ -201,6 +182,19 @@ package struct DeviceImport {
             others.remove(at: refused.index)
             return others
         }
+    }
+
+    /// A row that has its device.
+    private func tell(
+        _ row: DeviceRow, _ device: DeviceID, status: String, _ remark: String = "",
+        entry: LogIndex?
+    ) {
+        var object: [String: CanonicalJSON] = [
+            "line": .integer(Int64(row.line)), "status": .string(status),
+            "externalId": .string(row.externalID.text), "device": .string("\(device)"),
+        ]
+        object["entry"] = entry.map { .unsigned($0.rawValue) }
+        report.row("\(place(row, "  "))  \(device)\(remark)", .object(object))
     }
 
     private mutating func refuse(_ row: DeviceRow, _ reason: String) {

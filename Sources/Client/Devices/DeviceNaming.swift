@@ -1,4 +1,3 @@
-import Foundation
 package import Intake
 import Ledger
 package import Primitives
@@ -43,13 +42,13 @@ package struct OwnedDevice {
     /// Nil for an answer that is no device.
     init?(_ json: CanonicalJSON) {
         guard let id = DeviceID(argument: json.text("id")),
-            let registered = Moment(argument: json.text("registered")),
-            let commissioned = Moment(argument: json.text("commissioned")),
+            let registered = json.time("registered"),
+            let commissioned = json.time("commissioned"),
             let watts = json.number("capacityWatts")
         else { return nil }
         self.id = id
-        self.registered = registered.timestamp
-        self.commissioned = commissioned.timestamp
+        self.registered = registered
+        self.commissioned = commissioned
         capacity = Watts(watts)
         self.json = json
     }

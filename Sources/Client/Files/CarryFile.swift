@@ -82,7 +82,7 @@ struct CarryFile {
             case .final: carries.merge(one.carries) { $1 }
             case .refused: break
             case .unknown:
-                if one.until >= SystemClock.milliseconds() / 1_000 { open.append(one) }
+                if one.until >= SystemClock.now.rawValue { open.append(one) }
             }
         }
         guard open.count < pending.count else { return }

@@ -29,7 +29,7 @@ package struct KeptProfiles {
     init(_ profiles: [Profile], beside key: String, network: Digest) throws {
         self.profiles = profiles
         self.network = network.hex
-        until = SystemClock.milliseconds() / 1_000 + LedgerLimits.validitySeconds
+        until = SystemClock.now.rawValue + LedgerLimits.validitySeconds
         path = key + KeptProfiles.suffix + (profiles.first?.root.hex.prefix(16) ?? "none")
         let file: CanonicalJSON = [
             "format": .string(KeptProfiles.format), "network": .string(self.network),
@@ -105,30 +105,23 @@ package struct KeptProfiles {
         }
         let given = taken.withLock { $0 }
         if given > 0 { signer.client.note("\(given) profiles of an earlier run given to the node") }
-        let isOver = until < SystemClock.milliseconds() / 1_000
+        let isOver = until < SystemClock.now.rawValue
         if given == profiles.count || isOver { remove() }
     }
 }
 
 extension NodeClient {
-    /// Gives a profile to the node. Its salts are nowhere else than in the file.
-    private func upload(_ profile: Profile, _ file: String?) async throws {
+    /// Gives profiles to the node, many at once: it keeps those that come together with one sync.
+    ///
+    /// - Parameter file: where they are kept until then. Their salts are nowhere else.
+    package func upload(_ profiles: [Profile], _ file: String?) async throws {
         do {
-            try await putProfile(profile)
+            try await forEachAtOnce(profiles, atMost: KeptProfiles.atOnce, putProfile)
         } catch let failure as ClientFailure {
             let kept = file.map { ". It is in \($0); upload it with: drec account profile upload" }
             throw ClientFailure.failed(
                 "the chain has the profile's root, but the node did not take the profile: "
                     + "\(failure)\(kept ?? "")")
-        }
-    }
-
-    /// Gives profiles to the node, many at once: it keeps those that come together with one sync.
-    ///
-    /// - Parameter file: where they are kept until then.
-    package func upload(_ profiles: [Profile], _ file: String?) async throws {
-        try await forEachAtOnce(profiles, atMost: KeptProfiles.atOnce) {
-            try await upload($0, file)
         }
     }
 }

@@ -11,11 +11,7 @@ package enum KeyFile {
 
     /// A new random key, which is in no file yet.
     package static func random() throws -> SigningKey {
-        var random = SystemRandomNumberGenerator()
-        let seed = (0..<SigningKey.seedByteCount).map { _ in
-            UInt8.random(in: .min ... .max, using: &random)
-        }
-        guard let key = SigningKey(seed: seed) else {
+        guard let key = SigningKey(seed: UInt8.randomBytes(SigningKey.seedByteCount)) else {
             throw ClientFailure.failed("no key could be made")
         }
         return key
@@ -122,8 +118,10 @@ package enum KeyFile {
 
 extension UInt8 {
     /// 16 random bytes, for the salt of a profile's field.
-    package static func salt() -> [UInt8] {
+    package static func salt() -> [UInt8] { randomBytes(16) }
+
+    fileprivate static func randomBytes(_ count: Int) -> [UInt8] {
         var random = SystemRandomNumberGenerator()
-        return (0..<16).map { _ in UInt8.random(in: .min ... .max, using: &random) }
+        return (0..<count).map { _ in UInt8.random(in: .min ... .max, using: &random) }
     }
 }

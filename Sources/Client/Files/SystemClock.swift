@@ -1,4 +1,5 @@
 import Foundation
+package import Primitives
 
 /// The one place where the system's clock is read.
 package enum SystemClock {
@@ -6,6 +7,9 @@ package enum SystemClock {
     package static func milliseconds() -> UInt64 {
         UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
     }
+
+    /// To the second.
+    package static var now: Timestamp { Timestamp(milliseconds() / 1_000) }
 
     /// Milliseconds of a clock that never goes back.
     package static func uptime() -> UInt64 {

@@ -1,4 +1,3 @@
-import Foundation
 package import Intake
 import Ledger
 package import Primitives

@@ -25,7 +25,7 @@ struct PaymentEnergy {
     }
 
     func derive(_ file: inout PaymentFile, _ recorded: inout RecordedReads) async throws {
-        let now = Timestamp(SystemClock.milliseconds() / 1_000)
+        let now = SystemClock.now
         for payment in file.payments {
             guard let device = try await recorded.device(payment.device),
                 let details = ProtoDeviceDetails(device.json)

@@ -1,5 +1,4 @@
 import Catalogue
-import Foundation
 package import Intake
 import Ledger
 package import Primitives

@@ -35,7 +35,7 @@ package struct ReadReport {
     mutating func accept(_ reads: [WholeRead], _ receipt: FinalReceipt, isDeferred: Bool) {
         accepted += reads.count
         wattHours &+= NodeClient.number(receipt.event("readsAccepted")?["wattHours"]) ?? 0
-        IssueReport(tell).issues(of: receipt)
+        tell.issues(of: receipt)
         if isDeferred {
             tell.row(
                 "recorded  \(reads.count) reads, not minted  (entry \(receipt.entry)); "
@@ -45,20 +45,7 @@ package struct ReadReport {
                     "entry": .unsigned(receipt.index.rawValue),
                 ])
         }
-        guard !quiet else { return }
-        for read in reads {
-            let record = read.record
-            say(
-                record.line,
-                "line \(record.line)  \(record.externalID)  \(read.wattHours.rawValue) Wh"
-                    + "  entry \(receipt.entry)",
-                [
-                    "line": .integer(Int64(record.line)), "status": "accepted",
-                    "device": .string(record.externalID.text),
-                    "wattHours": .unsigned(read.wattHours.rawValue),
-                    "entry": .unsigned(receipt.index.rawValue),
-                ])
-        }
+        if !quiet { say(reads, status: "accepted", entry: receipt.index) }
     }
 
     /// What recorded rows wait for.
@@ -76,19 +63,7 @@ package struct ReadReport {
         case .attestors: unattested += reads.count
         }
         wattHours &+= NodeClient.number(receipt.event("readsAccepted")?["wattHours"]) ?? 0
-        for read in reads {
-            let record = read.record
-            say(
-                record.line,
-                "line \(record.line)  \(record.externalID)  \(read.wattHours.rawValue) Wh"
-                    + "  waits for \(judge.rawValue)  entry \(receipt.entry)",
-                [
-                    "line": .integer(Int64(record.line)), "status": "held",
-                    "device": .string(record.externalID.text),
-                    "wattHours": .unsigned(read.wattHours.rawValue),
-                    "entry": .unsigned(receipt.index.rawValue),
-                ])
-        }
+        say(reads, status: "held", "  waits for \(judge.rawValue)", entry: receipt.index)
     }
 
     /// A row that the ledger has already.
@@ -157,6 +132,23 @@ package struct ReadReport {
         rows.append((line, text, object))
     }
 
+    /// Rows with their energy, and the entry that recorded them.
+    private mutating func say(
+        _ reads: [WholeRead], status: String, _ remark: String = "", entry: LogIndex?
+    ) {
+        let end = remark + (entry.map { "  entry \($0)" } ?? "")
+        for read in reads {
+            let (record, energy) = (read.record, read.wattHours.rawValue)
+            var object: [String: CanonicalJSON] = [
+                "line": .integer(Int64(record.line)), "status": .string(status),
+                "device": .string(record.externalID.text), "wattHours": .unsigned(energy),
+            ]
+            object["entry"] = entry.map { .unsigned($0.rawValue) }
+            let text = "line \(record.line)  \(record.externalID)  \(energy) Wh\(end)"
+            say(record.line, text, .object(object))
+        }
+    }
+
     /// Tells the rows of a batch.
     mutating func flush() {
         for row in rows.sorted(by: { $0.line < $1.line }) { tell.row(row.text, row.object) }
@@ -167,18 +159,7 @@ package struct ReadReport {
     mutating func permit(_ reads: [WholeRead]) {
         accepted += reads.count
         wattHours = reads.reduce(wattHours) { $0 &+ $1.wattHours.rawValue }
-        guard !quiet else { return }
-        for read in reads {
-            say(
-                read.record.line,
-                "line \(read.record.line)  \(read.record.externalID)  \(read.wattHours.rawValue) Wh"
-                    + "  would be accepted",
-                [
-                    "line": .integer(Int64(read.record.line)), "status": "acceptable",
-                    "device": .string(read.record.externalID.text),
-                    "wattHours": .unsigned(read.wattHours.rawValue),
-                ])
-        }
+        if !quiet { say(reads, status: "acceptable", "  would be accepted", entry: nil) }
     }
 
     /// Rows so far.

@@ -1,5 +1,4 @@
 import Catalogue
-import Foundation
 package import Ledger
 package import Primitives
 import Wire
@@ -12,7 +11,7 @@ package struct ReadWithdrawal {
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
         self.entry = entry
         recorded = try await client.all("/v1/entries/\(entry.rawValue)/reads")
-            .compactMap { ReadRow(recorded: $0) }
+            .compactMap { ReadRow($0, of: DeviceID(argument: $0.text("device"))) }
         guard !recorded.isEmpty else {
             throw ClientFailure.refused("entry \(entry) recorded no reads")
         }
@@ -29,14 +28,11 @@ package struct ReadWithdrawal {
 
 extension ReadRow {
     /// A read as the public endpoint tells it.
-    fileprivate init?(recorded json: CanonicalJSON) {
-        guard let device = DeviceID(argument: json.text("device")),
-            let start = Moment(argument: json.text("start")),
-            let end = Moment(argument: json.text("end")), let energy = json.number("wattHours"),
+    init?(_ json: CanonicalJSON, of device: DeviceID?) {
+        guard let device, let start = json.time("start"), let end = json.time("end"),
+            let energy = json.number("wattHours"),
             let kind: ProtoReadKind = .init(word: json.text("kind"))
         else { return nil }
-        self.init(
-            device: device, start: start.timestamp, end: end.timestamp, energy: WattHours(energy),
-            kind: kind)
+        self.init(device: device, start: start, end: end, energy: WattHours(energy), kind: kind)
     }
 }

@@ -82,15 +82,9 @@ struct RecordedNear {
     private static func read(
         _ item: CanonicalJSON, of device: DeviceID
     ) throws -> RecordedReads.Read {
-        guard let start = Moment(argument: item.text("start"))?.timestamp,
-            let end = Moment(argument: item.text("end"))?.timestamp,
-            let energy = item.number("wattHours"), let entry = item.number("entry"),
-            let place = item.number("row"),
-            let kind: ProtoReadKind = .init(word: item.text("kind"))
+        guard let row = ReadRow(item, of: device), let entry = item.number("entry"),
+            let place = item.number("row")
         else { throw ClientFailure.failed("the node's list of reads has a row unlike a read") }
-        return RecordedReads.Read(
-            row: ReadRow(
-                device: device, start: start, end: end, energy: WattHours(energy), kind: kind),
-            entry: LogIndex(entry), place: place)
+        return RecordedReads.Read(row: row, entry: LogIndex(entry), place: place)
     }
 }

@@ -1,5 +1,4 @@
 import Catalogue
-import Foundation
 package import Ledger
 package import Primitives
 import SwiftProtobuf

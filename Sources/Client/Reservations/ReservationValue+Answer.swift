@@ -7,9 +7,7 @@ extension ProtoReservationValue {
     /// Its terms and how far it is, from a node's answer.
     package init(_ item: CanonicalJSON) {
         self.init()
-        func time(_ name: String) -> UInt64 {
-            Moment(argument: item.text(name))?.timestamp.rawValue ?? 0
-        }
+        func time(_ name: String) -> UInt64 { item.time(name)?.rawValue ?? 0 }
         terms.devices = (item["devices"]?.array ?? []).compactMap {
             $0.string.flatMap { ProtoDeviceRange($0[...]) }
         }

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
 import Intake
 import Ledger
 import Primitives
@@ -37,7 +36,7 @@ struct MintCommand: AsyncParsableCommand {
         action.evidence = entry.rawValue
         let receipt = try await signing.signer().submit(.mint(action), reads: rows)
         if signing.node.json { return Output.raw(receipt.bytes) }
-        IssueReport(RowReport(isJSON: false)).issues(of: receipt)
+        RowReport(isJSON: false).issues(of: receipt)
         signing.report(receipt, "\(rows.count) reads of entry \(entry) minted")
     }
 

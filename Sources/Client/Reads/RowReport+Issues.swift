@@ -1,18 +1,12 @@
-import Catalogue
-import Ledger
 import Primitives
 
-/// Tells which D-RECs a transaction minted.
-package struct IssueReport {
-    private let tell: RowReport
-
-    package init(_ tell: RowReport) { self.tell = tell }
-
+extension RowReport {
+    /// Tells which D-RECs a transaction minted.
     package func issues(of receipt: FinalReceipt) {
         let issues = receipt.event("energyPlaced")?["issues"] as? [[String: Any]] ?? []
         for issue in issues {
             guard let range = DRECRange(issue.text("range")) else { continue }
-            tell.row(
+            row(
                 "minted \(range)  \(range.count) kWh  for \(issue.text("owner"))"
                     + "  (entry \(receipt.entry))",
                 [
