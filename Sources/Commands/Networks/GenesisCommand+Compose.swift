@@ -31,10 +31,8 @@ extension GenesisCommand {
         func run() async throws {
             let requests = try requests.map { try JoinRequestFile.load($0) }
             let document = try GenesisFile.document(
-                composing: requests,
-                founded: founded?.timestamp
-                    ?? Timestamp(SystemClock.milliseconds() / 1_000), yields: yields,
-                routes: try founding.routes())
+                composing: requests, founded: founded?.timestamp ?? SystemClock.now,
+                yields: yields, routes: try founding.routes())
             let addresses = Dictionary(
                 requests.map { ($0.name, $0.address) },
                 uniquingKeysWith: { first, _ in first })
@@ -58,7 +56,7 @@ extension GenesisCommand {
         private func tell(_ document: GenesisDocument, _ addresses: [String: String]) {
             let members = zip(document.authorities, document.authorityAccounts)
             if json {
-                let answer: CanonicalJSON = [
+                return Output.json([
                     "network": .string(document.name), "hash": .string(document.hash.hex),
                     "authorities": .array(
                         members.map { authority, account in
@@ -68,8 +66,7 @@ extension GenesisCommand {
                                 "address": .string(addresses[authority.name] ?? ""),
                             ]
                         }),
-                ]
-                return Output.json(answer)
+                ])
             }
             Output.line("network \(document.name)  \(document.hash)")
             for (authority, account) in members {

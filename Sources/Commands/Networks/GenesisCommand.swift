@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
 package import Ledger
 import Node
 import Primitives
@@ -112,7 +111,7 @@ struct GenesisCommand: AsyncParsableCommand {
             if !asked.isEmpty {
                 answer["asAsked"] = .array(members.map { .string($0.0.name) })
             }
-            if json { return Output.json(CanonicalJSON.object(answer)) }
+            if json { return Output.json(.object(answer)) }
             Output.line("valid  \(document.hash)")
             for (authority, account) in members {
                 Output.line("as asked  \(account)  \(authority.name)")
@@ -134,10 +133,7 @@ package enum GenesisFile {
 
     package static func write(_ document: GenesisDocument, to path: String) throws {
         if let violation = document.violation { throw ClientFailure.failed("\(violation)") }
-        guard !FileManager.default.fileExists(atPath: path) else {
-            throw ClientFailure.failed("\(path) exists already")
-        }
-        try Data(document.json.canonicalBytes).write(to: URL(fileURLWithPath: path))
+        try NewFile.write(document.json.canonicalBytes, to: path)
     }
 
     /// A document of one authority that the initiative runs, founded now.
@@ -145,7 +141,7 @@ package enum GenesisFile {
         name: String, legalName: String, country: String, initiative: PublicKey,
         vote: PublicKey, tls: PublicKey, log: PublicKey, yields: String?,
         routes: GenesisDocument.Routes? = nil,
-        founded: Timestamp = Timestamp(SystemClock.milliseconds() / 1_000)
+        founded: Timestamp = SystemClock.now
     ) throws -> GenesisDocument {
         guard let code = CountryCode(country) else {
             throw ClientFailure.failed("the country must be three letters A-Z")

@@ -26,26 +26,32 @@ package enum JoinRequestFile {
         in directory: String, network: String, name: String, isInitiative: Bool,
         legalName: String, country: CountryCode, address: String
     ) throws -> JoinRequest {
-        guard !FileManager.default.fileExists(atPath: directory) else {
-            throw ClientFailure.failed("\(directory) exists already")
-        }
-        let keys = JoinRequest.Keys(
-            account: try KeyFile.random(), vote: try KeyFile.random(),
-            tls: try KeyFile.random(), log: try KeyFile.random())
+        try NewFile.requireFree(directory)
+        let keys = try JoinRequest.Keys.random()
         let request = JoinRequest(
             network: network, name: name, isInitiative: isInitiative, legalName: legalName,
             country: country, address: address, keys: keys)
         if let violation = request.violation { throw ClientFailure.failed("\(violation)") }
-        try FileManager.default.createDirectory(
-            atPath: directory + "/keys", withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
-        for (name, key) in [
-            ("account", keys.account), ("vote", keys.vote), ("tls", keys.tls), ("log", keys.log),
-        ] {
-            try KeyFile.write(key, to: "\(directory)/keys/\(name).key")
-        }
+        try keys.write(in: directory + "/keys", account: directory + "/keys/account.key")
         try Data(request.json.canonicalBytes + [UInt8(ascii: "\n")])
             .write(to: URL(fileURLWithPath: directory + "/join.json"))
         return request
+    }
+}
+
+extension JoinRequest.Keys {
+    static func random() throws -> Self {
+        try Self(
+            account: KeyFile.random(), vote: KeyFile.random(), tls: KeyFile.random(),
+            log: KeyFile.random())
+    }
+
+    /// Writes the node's keys into a private folder, and the account's to a path of its own.
+    func write(in folder: String, account path: String) throws {
+        try NewFile.makePrivateDirectory(folder)
+        try KeyFile.write(account, to: path)
+        try KeyFile.write(vote, to: folder + "/vote.key")
+        try KeyFile.write(tls, to: folder + "/tls.key")
+        try KeyFile.write(log, to: folder + "/log.key")
     }
 }

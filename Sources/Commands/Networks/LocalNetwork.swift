@@ -64,16 +64,10 @@ package struct LocalNetwork: Equatable, Sendable {
     package static func found(
         _ plan: Plan, in directory: String, at founded: Timestamp
     ) throws -> GenesisDocument {
-        guard !FileManager.default.fileExists(atPath: directory) else {
-            throw ClientFailure.failed("\(directory) exists already")
-        }
+        try NewFile.requireFree(directory)
         let ports = try PortPlan.ports(of: plan)
         let yields = try plan.yields.map { try GenesisFile.yields(in: $0) } ?? []
-        let keys = try (0..<plan.authorities).map { _ in
-            try JoinRequest.Keys(
-                account: KeyFile.random(), vote: KeyFile.random(), tls: KeyFile.random(),
-                log: KeyFile.random())
-        }
+        let keys = try (0..<plan.authorities).map { _ in try JoinRequest.Keys.random() }
         let document = try document(plan, keys, yields, founded)
         if let violation = document.violation { throw ClientFailure.failed("\(violation)") }
         let network = LocalNetwork(directory: directory)
@@ -120,15 +114,8 @@ package struct LocalNetwork: Equatable, Sendable {
 
     private func write(_ members: [JoinRequest.Keys]) throws {
         for (number, member) in members.enumerated() {
-            let folder = "\(keys)/node-\(number)"
-            try FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
             let account = number == 0 ? "initiative" : "member-\(number)"
-            try KeyFile.write(member.account, to: "\(keys)/\(account).key")
-            try KeyFile.write(member.vote, to: folder + "/vote.key")
-            try KeyFile.write(member.tls, to: folder + "/tls.key")
-            try KeyFile.write(member.log, to: folder + "/log.key")
+            try member.write(in: "\(keys)/node-\(number)", account: "\(keys)/\(account).key")
         }
     }
 
@@ -149,9 +136,7 @@ package struct LocalNetwork: Equatable, Sendable {
         let name = isObserver ? "observer-\(number - plan.authorities)" : "node-\(number)"
         let keys = "\(keys)/\(name)"
         if isObserver {
-            try FileManager.default.createDirectory(
-                atPath: keys, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
+            try NewFile.makePrivateDirectory(keys)
             _ = try KeyFile.create(at: keys + "/tls.key")
         }
         try NodeFiles.create(

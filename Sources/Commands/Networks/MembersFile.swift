@@ -1,5 +1,4 @@
 import Client
-import Foundation
 package import Pages
 import Primitives
 
@@ -12,35 +11,10 @@ package enum MembersFile {
     ///
     /// - Throws: ``ClientFailure/failed(_:)`` with the file and all that is wrong with it.
     package static func load(_ path: String) throws -> [String: WebAddress] {
-        let limit = NodeConfiguration.byteLimit
-        let bytes = try KeyFile.readFile(path, limit: limit)
-        let written: [String: CanonicalJSON]
-        do {
-            guard let object = try CanonicalJSON(parsing: bytes, limit: limit).object else {
-                throw ClientFailure.failed("\(path): an object of addresses is expected")
-            }
-            written = object
-        } catch let error as JSONSyntaxError {
-            throw ClientFailure.failed("\(path): \(error)")
-        }
-        guard written.count <= maximumMembers else {
-            throw ClientFailure.failed("\(path): more than \(maximumMembers) members")
-        }
-        var members: [String: WebAddress] = [:]
-        var problems: [String] = []
-        for (name, value) in written.sorted(by: { $0.key < $1.key }) {
-            guard !name.isEmpty, let address = value.string.flatMap({ WebAddress($0) }) else {
-                problems.append(
-                    "\(SettingReader.shown(name)): an address such as https://north.example is "
-                        + "expected")
-                continue
-            }
-            members[name] = address
-        }
-        guard problems.isEmpty else {
-            throw ClientFailure.failed("\(path): \(problems.joined(separator: "; "))")
-        }
-        return members
+        try AddressFile.load(
+            path, atMost: maximumMembers,
+            expected: "an address such as https://north.example is expected"
+        ) { name, text in name.isEmpty ? nil : WebAddress(text) }
     }
 
     static func json(_ members: [String: WebAddress]) -> CanonicalJSON {

@@ -48,13 +48,12 @@ extension NetworkCommand {
                 publicPort: publicPort, memberPort: memberPort, peerPort: peerPort,
                 portalPort: portalPort)
             plan.routes = try founding.routes()
-            let document = try LocalNetwork.found(
-                plan, in: directory, at: Timestamp(SystemClock.milliseconds() / 1_000))
+            let document = try LocalNetwork.found(plan, in: directory, at: SystemClock.now)
             let nodes = try LocalNetwork(directory: directory).nodes().map {
                 (node: $0, addresses: try $0.addresses())
             }
             if json {
-                let answer: CanonicalJSON = [
+                return Output.json([
                     "network": .string(name), "hash": .string(document.hash.hex),
                     "directory": .string(directory),
                     "nodes": .array(
@@ -69,8 +68,7 @@ extension NetworkCommand {
                                 } ?? .null,
                             ]
                         }),
-                ]
-                return Output.json(answer)
+                ])
             }
             Output.line("network \(name)  \(document.hash)")
             for (node, addresses) in nodes {

@@ -1,6 +1,7 @@
 import Client
 import Foundation
 import NIOCore
+import Peering
 import ServiceLifecycle
 
 /// An HTTP server that names its address where it cannot listen there.
@@ -16,15 +17,8 @@ struct ListeningServer<Server: Service>: Service {
             where [EADDRINUSE, EADDRNOTAVAIL, EACCES].contains(error.errnoCode)
         {
             throw ClientFailure.failed(
-                "cannot listen on \(WebHost.text(host, port)): "
+                "cannot listen on \(PeerAddress(host: host, port: port)): "
                     + String(cString: strerror(error.errnoCode)))
         }
-    }
-}
-
-/// A host and its port as addresses have them: `[::1]:8080`.
-enum WebHost {
-    static func text(_ host: String, _ port: Int) -> String {
-        host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
     }
 }

@@ -1,10 +1,7 @@
 import ArgumentParser
 import Client
-import Foundation
-import Ledger
 import Node
 import Primitives
-import Registry
 import Store
 
 struct NodeCommand: AsyncParsableCommand {

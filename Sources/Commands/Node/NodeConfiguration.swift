@@ -4,6 +4,7 @@ import Configuration
 import Foundation
 package import Node
 package import Pages
+import Peering
 package import Primitives
 
 /// How one process of a node is set up. What all nodes of a network share is the genesis document.
@@ -62,7 +63,9 @@ package struct NodeConfiguration: Equatable, Sendable {
         package var mail: String?
 
         /// As links have it.
-        package var link: String { address?.text ?? "http://\(WebHost.text(host, port))" }
+        package var link: String {
+            address?.text ?? "http://\(PeerAddress(host: host, port: port))"
+        }
     }
 
     /// Every setting and the environment's name for it.

@@ -53,9 +53,7 @@ package enum NodeFiles {
                 "\(votes) has what a key has signed: --has-voted goes on from it, and for another "
                     + "key use another directory. Other files are named in \(directory)/node.json")
         }
-        try FileManager.default.createDirectory(
-            atPath: directory, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
+        try NewFile.makePrivateDirectory(directory)
         try DurableFile.keepName(of: directory)
         let store = try ChainStore(path: chain(directory), genesis: document, creating: true)
         try store.close()

@@ -136,7 +136,8 @@ package struct NodeReport: Sendable {
 }
 
 extension String {
-    fileprivate func padding(to width: Int) -> String {
+    /// With blanks behind it where it is shorter.
+    func padding(to width: Int) -> String {
         self + String(repeating: " ", count: max(0, width - count))
     }
 }

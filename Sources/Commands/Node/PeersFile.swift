@@ -1,5 +1,4 @@
 import Client
-import Foundation
 import Ledger
 package import Peering
 package import Primitives
@@ -16,31 +15,8 @@ package struct PeersFile: Equatable, Sendable {
     ///
     /// - Throws: ``ClientFailure/failed(_:)`` with the file and all that is wrong with it.
     package static func load(_ path: String) throws -> PeersFile {
-        let limit = NodeConfiguration.byteLimit
-        let bytes = try KeyFile.readFile(path, limit: limit)
-        let members: [String: CanonicalJSON]
-        do {
-            guard let object = try CanonicalJSON(parsing: bytes, limit: limit).object else {
-                throw ClientFailure.failed("\(path): an object of addresses is expected")
-            }
-            members = object
-        } catch let error as JSONSyntaxError {
-            throw ClientFailure.failed("\(path): \(error)")
-        }
-        var addresses: [String: PeerAddress] = [:]
-        var problems: [String] = []
-        for (name, value) in members.sorted(by: { $0.key < $1.key }) {
-            guard let address = value.string.flatMap(PeerAddress.init(text:)) else {
-                problems.append(
-                    "\(SettingReader.shown(name)): host:port is expected, or [IPv6]:port")
-                continue
-            }
-            addresses[name] = address
-        }
-        guard problems.isEmpty else {
-            throw ClientFailure.failed("\(path): \(problems.joined(separator: "; "))")
-        }
-        return PeersFile(addresses)
+        let expected = "host:port is expected, or [IPv6]:port"
+        return PeersFile(try AddressFile.load(path, expected: expected) { PeerAddress(text: $1) })
     }
 
     /// Names that are no authority's. The network may know them later, so they are no error; a
@@ -56,10 +32,7 @@ package struct PeersFile: Equatable, Sendable {
 
     /// Writes a new file.
     package func write(to path: String) throws {
-        guard !FileManager.default.fileExists(atPath: path) else {
-            throw ClientFailure.failed("\(path) exists already")
-        }
-        try Data(json.canonicalBytes + [UInt8(ascii: "\n")]).write(to: URL(fileURLWithPath: path))
+        try NewFile.write(json.canonicalBytes + [UInt8(ascii: "\n")], to: path)
     }
 }
 

@@ -1,5 +1,4 @@
 import API
-import Foundation
 import HTTPTypes
 import Primitives
 
@@ -19,13 +18,11 @@ extension SettingReader {
         case nil, "exempt": limits.limitsLoopback = false
         case "limited": limits.limitsLoopback = true
         case "": break  // A problem already.
-        case .some(let other):
-            complain(
-                "limits.loopback: '\(SettingReader.shown(other))' is neither exempt nor limited")
+        case .some(let other): complain("limits.loopback", other, "is neither exempt nor limited")
         }
         limits.clientHeader = name("limits.clientHeader")
         if let header = limits.clientHeader, !header.isEmpty, HTTPField.Name(header) == nil {
-            complain("limits.clientHeader: '\(SettingReader.shown(header))' is no field's name")
+            complain("limits.clientHeader", header, "is no field's name")
         }
         return limits
     }

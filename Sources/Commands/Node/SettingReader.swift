@@ -98,19 +98,15 @@ struct SettingReader {
         let isName =
             !text.isEmpty && text.utf8.count <= 255
             && text.utf8.allSatisfy { (0x21...0x7e).contains($0) && $0 != UInt8(ascii: "/") }
-        if !isName { problems.append("\(key): '\(SettingReader.shown(text))' is no host") }
+        if !isName { complain(key, text, "is no host") }
         return text
     }
 
     /// Scheme, host and port of pages, where they are given.
     mutating func webAddress(_ key: String) -> WebAddress? {
         guard let text = text(key) else { return nil }
-        guard let address = WebAddress(text) else {
-            problems.append(
-                "\(key): '\(SettingReader.shown(text))' is no address such as "
-                    + "https://north.example")
-            return nil
-        }
+        let address = WebAddress(text)
+        if address == nil { complain(key, text, "is no address such as https://north.example") }
         return address
     }
 
@@ -118,9 +114,7 @@ struct SettingReader {
     private mutating func account(_ key: String) -> AccountID? {
         guard let text = text(key) else { return nil }
         let account = AccountID(argument: text)
-        if account == nil {
-            problems.append("\(key): '\(SettingReader.shown(text))' is no account such as A1")
-        }
+        if account == nil { complain(key, text, "is no account such as A1") }
         return account
     }
 
@@ -151,7 +145,7 @@ struct SettingReader {
     mutating func port(_ key: String, default value: Int) -> Int {
         guard let (number, text) = asked(key) else { return value }
         guard let number, let port = UInt16(exactly: number) else {
-            problems.append("\(key): '\(SettingReader.shown(text))' is no port, 0 to 65535")
+            complain(key, text, "is no port, 0 to 65535")
             return value
         }
         return Int(port)
@@ -168,22 +162,22 @@ struct SettingReader {
     mutating func number(_ key: String, in bounds: ClosedRange<Int>, default value: Int) -> Int {
         guard let (number, text) = asked(key) else { return value }
         guard let number = number.flatMap({ Int(exactly: $0) }), bounds.contains(number) else {
-            problems.append(
-                "\(key): '\(SettingReader.shown(text))' is no number from \(bounds.lowerBound) to "
-                    + "\(bounds.upperBound)")
+            complain(key, text, "is no number from \(bounds.lowerBound) to \(bounds.upperBound)")
             return value
         }
         return number
     }
 
-    mutating func complain(_ problem: String) { problems.append(problem) }
+    /// Notes what is wrong with the text of a setting.
+    mutating func complain(_ key: String, _ text: String, _ fault: String) {
+        problems.append("\(key): '\(SettingReader.shown(text))' \(fault)")
+    }
 
     mutating func level(_ key: String, default value: String) -> String {
         let level = text(key) ?? value
         let known = ["trace", "debug", "info", "notice", "warning", "error", "critical"]
         if !known.contains(level) {
-            let names = known.joined(separator: ", ")
-            problems.append("\(key): '\(SettingReader.shown(level))' is none of \(names)")
+            complain(key, level, "is none of \(known.joined(separator: ", "))")
         }
         return level
     }

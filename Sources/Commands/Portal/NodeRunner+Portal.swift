@@ -1,8 +1,8 @@
 import API
 import Client
-import Foundation
 import Hummingbird
 import Logging
+import Peering
 import Portal
 import ServiceLifecycle
 
@@ -42,9 +42,7 @@ enum PortalFiles {
     /// Opens the portal's files, and makes them where they are missing.
     static func open(_ configuration: NodeConfiguration) throws -> Entrance {
         let folder = folder(configuration.data)
-        try FileManager.default.createDirectory(
-            atPath: folder, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
+        try NewFile.makePrivateDirectory(folder)
         return try Entrance(
             store: PortalStore(path: "\(folder)/portal.sqlite"),
             client: NodeClient(
@@ -57,6 +55,6 @@ enum PortalFiles {
     /// Of this very node, whatever addresses it listens at.
     private static func address(_ host: String, _ port: Int) -> String {
         let own = ["0.0.0.0": "127.0.0.1", "::": "::1"][host] ?? host
-        return "http://\(WebHost.text(own, port))"
+        return "http://\(PeerAddress(host: own, port: port))"
     }
 }

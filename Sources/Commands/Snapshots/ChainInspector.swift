@@ -23,7 +23,7 @@ struct ChainInspector {
         let path = NodeFiles.chain(configuration.data)
         let store = try NodeFiles.openChain(at: path, genesis)
         var answer = try describe(store, genesis)
-        defer { if isJSON { Output.json(CanonicalJSON.object(answer)) } }
+        defer { if isJSON { Output.json(.object(answer)) } }
         let lost = try lostBlocks(of: store, network: genesis.hash)
         if let lost {
             try store.keepLog()

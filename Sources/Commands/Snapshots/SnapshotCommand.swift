@@ -1,11 +1,6 @@
 import ArgumentParser
 import Client
-import Foundation
-import Ledger
-import Node
 import Primitives
-import Registry
-import Store
 
 extension NodeCommand {
     struct Snapshot: AsyncParsableCommand {

@@ -22,9 +22,7 @@ package enum SnapshotVerbs {
     package static func create(
         _ file: String, data: String, genesis: GenesisDocument
     ) async throws -> SnapshotManifest {
-        guard !FileManager.default.fileExists(atPath: file) else {
-            throw ClientFailure.failed("\(file) exists already")
-        }
+        try NewFile.requireFree(file)
         let store = try ChainStore(reading: NodeFiles.chain(data), genesis: genesis)
         defer { try? store.close() }
         for _ in 0..<attempts {
@@ -63,9 +61,7 @@ package enum SnapshotVerbs {
         let draft = target + ".restoring"
         try requireFree(directory)
         let snapshot = try open(file)
-        try files.createDirectory(
-            atPath: draft, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
+        try NewFile.makePrivateDirectory(draft)
         // Held until the end: nobody else works in there. It becomes the node's own lock.
         let lock = try DirectoryLock(directory: draft)
         defer { withExtendedLifetime(lock) {} }
@@ -161,6 +157,6 @@ package enum SnapshotVerbs {
         answer["block"] = .string(manifest.blockHash.hex)
         answer["stateLeaves"] = .unsigned(manifest.leafCount)
         answer["pieces"] = .unsigned(UInt64(manifest.pieceHashes.count))
-        Output.json(CanonicalJSON.object(answer))
+        Output.json(.object(answer))
     }
 }

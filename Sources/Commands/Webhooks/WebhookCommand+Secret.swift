@@ -20,10 +20,7 @@ extension NodeCommand.Webhook {
 
         func run() async throws {
             let isJSON = files.json
-            try await files.change { files, targets in
-                guard targets.contains(where: { $0.id == id }) else {
-                    throw ClientFailure.failed("there is no webhook \(SettingReader.shown(id))")
-                }
+            try await files.change(id) { files, _, _ in
                 let known = new ? nil : try files.loadSecrets(id).first
                 let secret = try known ?? WebhookSecret.random()
                 if known == nil { try files.add(secret, to: id) }

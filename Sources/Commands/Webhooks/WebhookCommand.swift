@@ -2,7 +2,6 @@ import API
 import ArgumentParser
 import Catalogue
 import Client
-import Foundation
 import Primitives
 import Webhooks
 
@@ -31,44 +30,31 @@ extension NodeCommand.Webhook {
             WebhookFiles(data: try NodeConfiguration.load(file: config, flags: [:]).data)
         }
 
-        /// Runs what reads or writes the files; their faults are failures like others.
-        func run(_ body: (WebhookFiles) async throws -> Void) async throws {
-            do {
-                try await body(try open())
-            } catch let error as WebhookFiles.DamagedFile {
-                throw ClientFailure.failed(error.description)
-            }
-        }
-
         /// Changes the list of targets, which one process at a time does; then tells what came of
         /// it, if anything is to be told.
         func change(
             _ body: (WebhookFiles, inout [WebhookTarget]) throws -> String?
         ) async throws {
-            try await run { files in
-                let lock = try await FileLock(
-                    waitingFor: files.targets + ".lock", of: "change of webhooks",
-                    note: { Output.note($0) })
-                let known = try files.loadTargets()
-                var targets = known
-                let text = try body(files, &targets)
-                if targets != known { try files.write(targets) }
-                withExtendedLifetime(lock) {}
-                if let text { Output.line(text) }
-            }
+            let files = try open()
+            let lock = try await FileLock(
+                waitingFor: files.targets + ".lock", of: "change of webhooks", note: Output.note)
+            let known = try files.loadTargets()
+            var targets = known
+            let text = try body(files, &targets)
+            if targets != known { try files.write(targets) }
+            withExtendedLifetime(lock) {}
+            if let text { Output.line(text) }
         }
 
-        /// Changes one target, or takes it off where the change gives nil.
+        /// Changes the list where it has a target, whose place in it the body is given.
         func change(
-            _ id: String, _ body: (WebhookFiles, WebhookTarget) throws -> WebhookTarget?
+            _ id: String, _ body: (WebhookFiles, inout [WebhookTarget], Int) throws -> String?
         ) async throws {
             try await change { files, targets in
                 guard let index = targets.firstIndex(where: { $0.id == id }) else {
                     throw ClientFailure.failed("there is no webhook \(SettingReader.shown(id))")
                 }
-                let changed = try body(files, targets[index])
-                targets.replaceSubrange(index...index, with: [changed].compactMap { $0 })
-                return nil
+                return try body(files, &targets, index)
             }
         }
     }
@@ -109,7 +95,9 @@ extension NodeCommand.Webhook {
             let target = WebhookTarget(
                 id: [UInt8](try KeyFile.random().seed.prefix(8)).hex, url: url, filter: filter,
                 after: place, allowsPrivate: allowPrivate)
-            if !allowPrivate { try await files.run { _ in try await Add.requireReach(of: target) } }
+            // A wrong configuration is told before the address is looked up.
+            _ = try files.open()
+            if !allowPrivate { try await Add.requireReach(of: target) }
             try await files.change { files, targets in
                 guard targets.count < WebhookFiles.targetLimit else {
                     throw ClientFailure.failed("there are \(targets.count) webhooks already")
@@ -180,21 +168,17 @@ extension NodeCommand.Webhook {
         @OptionGroup var files: Files
 
         func run() async throws {
-            let isJSON = files.json
-            try await files.run { files in
-                for target in try files.loadTargets() {
-                    let state = try files.loadState(target.id) ?? WebhookState()
-                    if isJSON {
-                        let line: CanonicalJSON = ["webhook": target.json, "state": state.json]
-                        Output.json(line)
-                        continue
-                    }
-                    let place = state.place?.text ?? "not begun"
-                    let fault = state.givenUpBecause.map { "  given up: \($0)" }
-                    let failing = state.lastFailure.map { "  \(state.failures) failures: \($0)" }
-                    Output.line(
-                        "\(target.id)  \(target.url.text)  \(place)\(fault ?? failing ?? "")")
+            let kept = try files.open()
+            for target in try kept.loadTargets() {
+                let state = try kept.loadState(target.id) ?? WebhookState()
+                if files.json {
+                    Output.json(["webhook": target.json, "state": state.json])
+                    continue
                 }
+                let place = state.place?.text ?? "not begun"
+                let fault = state.givenUpBecause.map { "  given up: \($0)" }
+                let failing = state.lastFailure.map { "  \(state.failures) failures: \($0)" }
+                Output.line("\(target.id)  \(target.url.text)  \(place)\(fault ?? failing ?? "")")
             }
         }
     }
@@ -209,11 +193,10 @@ extension NodeCommand.Webhook {
         @OptionGroup var files: Files
 
         func run() async throws {
-            try await files.change(id) { files, target in
-                var target = target
+            try await files.change(id) { files, targets, index in
                 let last = try files.loadState(id)?.resumed ?? 0
-                target.resumed = max(target.resumed, last) + 1
-                return target
+                targets[index].resumed = max(targets[index].resumed, last) + 1
+                return nil
             }
         }
     }
@@ -228,8 +211,11 @@ extension NodeCommand.Webhook {
         @OptionGroup var files: Files
 
         func run() async throws {
-            try await files.change(id) { _, _ in nil }
-            try await files.run { $0.forget(id) }
+            try await files.change(id) { _, targets, index in
+                targets.remove(at: index)
+                return nil
+            }
+            try files.open().forget(id)
         }
     }
 }
