@@ -25,10 +25,7 @@ extension AccountCommand {
             for key in account["keys"]?.array ?? [] {
                 keys.append(try await node.client.json("/v1/keys/\(key.plainText)"))
             }
-            if node.json {
-                let list: CanonicalJSON = ["items": .array(keys)]
-                return Output.json(list)
-            }
+            if node.json { return Output.json(["items": .array(keys)]) }
             for key in keys {
                 Output.line("\(key.text("publicKey"))  \(key.text("roles"))")
             }
@@ -54,12 +51,13 @@ extension AccountCommand {
         func run() async throws {
             let roles = try KeyRoles(naming: roles, "--roles")
             var action = ProtoChangeKeys()
-            action.remove = try remove.map { Data(try $0.key("--remove").bytes) }
+            action.remove = try remove.map { try $0.bytes("--remove") }
             _ = (try signing.account(), try signing.signingKey())
             let keys = try files.map { try KeyFile.loadOrCreate($0, option: "FILE") }
             action.add = keys.map { ProtoKeyGrant($0.publicKey, roles) }
-            let receipt = try await signing.submit(.changeKeys(action), extraKeys: keys)
-            signing.report(receipt, "\(files.count) added, \(remove.count) removed")
+            try await signing.submit(
+                .changeKeys(action), extraKeys: keys,
+                saying: "\(files.count) added, \(remove.count) removed")
         }
     }
 
@@ -77,9 +75,8 @@ extension AccountCommand {
 
         func run() async throws {
             var action = ProtoChangeKeys()
-            action.remove = try keys.map { Data(try $0.key("KEY").bytes) }
-            let receipt = try await signing.submit(.changeKeys(action))
-            signing.report(receipt, "\(keys.count) removed")
+            action.remove = try keys.map { try $0.bytes("KEY") }
+            try await signing.submit(.changeKeys(action), saying: "\(keys.count) removed")
         }
     }
 
@@ -102,15 +99,15 @@ extension AccountCommand {
         func run() async throws {
             var action = ProtoTakeOver()
             if let nextTakeoverKey {
-                action.takeoverKey =
-                    Data(try nextTakeoverKey.key("--next-takeover-key").bytes)
+                action.takeoverKey = try nextTakeoverKey.bytes("--next-takeover-key")
             }
             let id = try signing.account()
             _ = try signing.signingKey()
             let key = try KeyFile.loadOrCreate(newKey, option: "--new-key")
             action.keys = [ProtoKeyGrant(key.publicKey, .all)]
-            let receipt = try await signing.submit(.takeOver(action), extraKeys: [key])
-            signing.report(receipt, "\(id) has one key, \(key.publicKey), and no delegate")
+            try await signing.submit(
+                .takeOver(action), extraKeys: [key],
+                saying: "\(id) has one key, \(key.publicKey), and no delegate")
         }
     }
 }

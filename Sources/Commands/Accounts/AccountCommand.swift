@@ -15,6 +15,13 @@ struct AccountCommand: AsyncParsableCommand {
             ProfileCommand.self, Approve.self, Suspend.self,
         ])
 
+    struct ProfileCommand: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "profile",
+            abstract: "Commit to, upload, show and erase an account's off-chain profile.",
+            subcommands: ProfileVerbs<AccountSubject>.all)
+    }
+
     struct Register: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Register an account; the sponsor signs, and so does the new key.",
@@ -51,7 +58,7 @@ struct AccountCommand: AsyncParsableCommand {
                     try KeyRoles(naming: delegateRoles, "--delegate-roles").rawValue
             }
             if let takeoverKey {
-                action.takeoverKey = Data(try takeoverKey.key("--takeover-key").bytes)
+                action.takeoverKey = try takeoverKey.bytes("--takeover-key")
             }
             let document = try Profile(arguments: profile, "--profile")
             if let document { action.profileRoot = Data(document.root.bytes) }

@@ -33,8 +33,7 @@ struct KeyCommand: AsyncParsableCommand {
 
     private static func show(_ key: SigningKey, json: Bool) {
         if json {
-            let value: CanonicalJSON = ["publicKey": .string(key.publicKey.hex)]
-            Output.json(value)
+            Output.json(["publicKey": .string(key.publicKey.hex)])
         } else {
             Output.line(key.publicKey.hex)
         }

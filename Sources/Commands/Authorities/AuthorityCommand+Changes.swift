@@ -45,7 +45,7 @@ extension AuthorityCommand {
             var action = ProtoProposeAuthorityChange()
             action.effective = effective?.timestamp.rawValue ?? 0
             for name in remove { action.changes.append(.with { $0.seat = name }) }
-            for (old, new) in pairs + rotate.map({ (Self.bare($0), $0) }) {
+            for (old, new) in pairs + rotate.map({ (ShownSeats.parts($0).name, $0) }) {
                 let seat = try shown.seat(new)
                 action.changes.append(
                     .with {
@@ -60,9 +60,6 @@ extension AuthorityCommand {
             let receipt = try await signing.submit(.proposeAuthorityChange(action))
             AuthorityCommand.report(receipt, signing)
         }
-
-        /// A name without the account before it.
-        private static func bare(_ text: String) -> String { ShownSeats.parts(text).name }
     }
 
     struct Approve: AsyncParsableCommand {

@@ -1,7 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
-import Ledger
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -22,10 +20,9 @@ extension AuthorityCommand {
                 let recorded = try await member.client.all("/v1/double-votes")
                 let seen = try await Evidence.seen(member.client)
                 if member.node.json {
-                    let answer: CanonicalJSON = [
+                    return Output.json([
                         "recorded": .array(recorded), "seen": .array(seen ?? []),
-                    ]
-                    return Output.json(answer)
+                    ])
                 }
                 for item in recorded { Output.line(Evidence.line(recorded: item)) }
                 for item in seen ?? [] { Output.line(Evidence.line(seen: item)) }

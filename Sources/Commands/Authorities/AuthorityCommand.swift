@@ -25,7 +25,10 @@ struct AuthorityCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
 
         func run() async throws {
-            let set = try await AuthorityCommand.present(node.client)
+            let page = try await node.client.json("/v1/authorities?limit=1")
+            guard let set = page["items"]?.array?.first else {
+                throw ClientFailure.failed("the node reports no authorities")
+            }
             if node.json { return Output.json(set) }
             Output.line(
                 "epoch \(set.text("epoch"))  \(set.text("quorum")) votes decide  "
@@ -102,20 +105,13 @@ struct AuthorityCommand: AsyncParsableCommand {
             action.logKey = Data(keys[2].publicKey.bytes)
             action.height = height
             action.blockHash = Data(hash)
-            let receipt = try await signing.submit(.joinAuthorities(action), extraKeys: keys)
-            signing.report(receipt, "\(name) has shown its keys, at block \(height)")
+            try await signing.submit(
+                .joinAuthorities(action), extraKeys: keys,
+                saying: "\(name) has shown its keys, at block \(height)")
         }
     }
 
     // MARK: What the node tells
-
-    static func present(_ client: NodeClient) async throws -> CanonicalJSON {
-        let page = try await client.json("/v1/authorities?limit=1")
-        guard let set = page["items"]?.array?.first else {
-            throw ClientFailure.failed("the node reports no authorities")
-        }
-        return set
-    }
 
     static func isOpen(_ change: CanonicalJSON) -> Bool {
         ["proposed", "approved", "fixed"].contains(change.text("status"))

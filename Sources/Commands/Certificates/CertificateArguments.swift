@@ -2,7 +2,6 @@ import ArgumentParser
 import Catalogue
 import Client
 import Foundation
-import Ledger
 import Primitives
 import Wire
 
@@ -22,7 +21,14 @@ struct CertificateArguments: ParsableArguments {
     /// - Parameter vintage: the year of generation to take them from, where only a number is given.
     func ranges(_ signing: SigningOptions, vintage: UInt32? = nil) async throws -> [DRECRange] {
         guard let count = try CertificateArguments.count(drecs) else {
-            return try RangeArguments.parse(drecs).compactMap { DRECRange($0) }
+            // In the order in which the ledger wants them.
+            return try drecs.map { text in
+                guard let range = DRECRange(text) else {
+                    throw ValidationError(
+                        "\(text) is no D-REC and no range, such as DREC101-2021-1..250")
+                }
+                return range
+            }.sorted()
         }
         let country = try madeIn.map { try Country.argument($0, "--made-in") }
         guard madeFor != nil || madeBy != nil else {

@@ -1,6 +1,4 @@
 import ArgumentParser
-import Client
-import Foundation
 import Primitives
 
 /// The time for which energy is claimed.

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
 import Ledger
 import Primitives
 import Wire
@@ -28,8 +27,8 @@ struct TradeCommand: AsyncParsableCommand {
         let owner = try signing.account()
         try question.ask(
             "\(count) kWh go from \(owner) to \(receiver), for good.", mustBeAnswered: false)
-        let receipt = try await signing.submit(.trade(action))
-        signing.report(receipt, "\(count) D-REC\(count == 1 ? "" : "s") transferred to \(to)")
+        try await signing.submit(
+            .trade(action), saying: "\(count) D-REC\(count == 1 ? "" : "s") transferred to \(to)")
     }
 }
 
@@ -66,8 +65,8 @@ struct RedeemCommand: AsyncParsableCommand {
             "\(count) kWh generated in \(years.joined(separator: ", ")) are used for "
                 + "\(beneficiary) in \(location), \(purpose), \(ClaimedPeriod.words(period)). "
                 + "This is public and for good.", mustBeAnswered: false)
-        let receipt = try await signing.submit(.redeem(action))
-        signing.report(receipt, "\(count) kWh redeemed for \(beneficiary)")
+        try await signing.submit(
+            .redeem(action), saying: "\(count) kWh redeemed for \(beneficiary)")
     }
 }
 
@@ -90,7 +89,7 @@ struct RetireCommand: AsyncParsableCommand {
         try question.ask(
             "\(action.ranges.kilowattHours) kWh are taken out of circulation, for good.",
             mustBeAnswered: false)
-        let receipt = try await signing.submit(.retire(action))
-        signing.report(receipt, "\(action.ranges.kilowattHours) kWh retired")
+        try await signing.submit(
+            .retire(action), saying: "\(action.ranges.kilowattHours) kWh retired")
     }
 }

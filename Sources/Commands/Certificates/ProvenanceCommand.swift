@@ -37,7 +37,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
                 throw ValidationError(
                     "\(id) is no D-REC, no range, no #entry, no account and no device")
             }
-            return try await download.save(to: proof, goingOnFrom: checkpoint)
+            return try ProofDownload.write(await download.bytes(goingOnFrom: checkpoint), to: proof)
         }
         switch Identifier(id) {
         case .drecs(let range): try await show(range)

@@ -16,8 +16,7 @@ struct RedemptionCommand: AsyncParsableCommand {
         @Argument(help: "Its log entry, #1234 or 1234.") var entry: LogIndex
 
         func run() async throws {
-            let path = "/v1/redemptions/\(entry.rawValue)"
-            ShowCommand.display(try await node.client.json(path), node)
+            node.display(try await node.client.json("/v1/redemptions/\(entry.rawValue)"))
         }
     }
 

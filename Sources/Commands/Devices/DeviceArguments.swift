@@ -1,6 +1,8 @@
 import ArgumentParser
 import Client
+import Foundation
 import Intake
+import Primitives
 
 /// A device given by options: read as a row of a file is, so that one place knows the forms.
 enum DeviceArguments {
@@ -11,6 +13,14 @@ enum DeviceArguments {
         "commissioningDate": "--commissioned", "offTaker": "--off-taker",
         "deviceDescription": "--kind", "dataSource": "--source",
     ]
+
+    /// The hash of the serial number that `--meter` gives.
+    static func meterHash(_ serial: String) throws -> Data {
+        guard let hash = DeviceNaming.hash(ofMeter: serial) else {
+            throw ValidationError("--meter: \(serial) is no serial number")
+        }
+        return Data(hash.bytes)
+    }
 
     static func row(_ cells: [(column: String, value: String)]) throws -> DeviceRow {
         try naming { try DeviceCells.row(cells) }

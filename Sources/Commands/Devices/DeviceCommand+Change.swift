@@ -1,9 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
-import Foundation
 import Intake
-import Ledger
 import Primitives
 import Wire
 
@@ -85,15 +83,8 @@ extension DeviceCommand {
             }
             var action = ProtoHandOverMeter()
             action.device = id.rawValue
-            if let meter {
-                guard let hash = DeviceNaming.hash(ofMeter: meter) else {
-                    throw ValidationError("--meter: \(meter) is no serial number")
-                }
-                action.meterHash = Data(hash.bytes)
-            }
-            if let meterKey {
-                action.meterKey = Data(try meterKey.key("--meter-key").bytes)
-            }
+            if let meter { action.meterHash = try DeviceArguments.meterHash(meter) }
+            if let meterKey { action.meterKey = try meterKey.bytes("--meter-key") }
             let receipt = try await signing.submit(.handOverMeter(action))
             let time = receipt.event("deviceChanged")?.text("effective") ?? ""
             signing.report(receipt, "\(id) has a new meter from \(time)")

@@ -17,7 +17,7 @@ extension DeviceCommand {
         func run() async throws {
             guard revisions else { return try await ShowCommand.show("\(id)", node) }
             let items = try await node.client.all("/v1/devices/\(id)/revisions")
-            ShowCommand.display(node.json ? ["items": .array(items)] : .array(items), node)
+            node.display(node.json ? ["items": .array(items)] : .array(items))
         }
     }
 

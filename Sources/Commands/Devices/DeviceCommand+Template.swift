@@ -18,13 +18,10 @@ extension DeviceCommand {
 
         func run() async throws {
             let rows = [DeviceLayout.columns, DeviceLayout.example]
-            guard !FileManager.default.fileExists(atPath: file) else {
-                throw ClientFailure.failed("\(file) exists already")
-            }
+            try NewFile.requireFree(file)
             switch URL(fileURLWithPath: file).pathExtension.lowercased() {
             case "xlsx": try WorkbookFile.write(rows, sheet: "Devices", to: file)
-            case "csv":
-                try Data(DelimitedText.bytes(of: rows)).write(to: URL(fileURLWithPath: file))
+            case "csv": try NewFile.write(DelimitedText.bytes(of: rows), to: file)
             default: throw ValidationError("the file's name ends with .xlsx or .csv")
             }
             Output.line("\(file): fill it in, then drec device import \(file.shellWord)")

@@ -1,8 +1,6 @@
 import ArgumentParser
 import Client
-import Foundation
 import Intake
-import Ledger
 import Primitives
 import Wire
 
@@ -14,6 +12,13 @@ struct DeviceCommand: AsyncParsableCommand {
             ProfileCommand.self, Show.self, List.self, Reads.self, Months.self,
             Template.self, Doubles.self,
         ])
+
+    struct ProfileCommand: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "profile",
+            abstract: "Commit to, upload, show and erase a device's off-chain profile.",
+            subcommands: ProfileVerbs<DeviceSubject>.all + [DiscloseProfileCommand.self])
+    }
 
     struct Register: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

@@ -31,12 +31,7 @@ struct YieldCommand: AsyncParsableCommand {
                 1 000 000 where it is not given.
                 """)
         var monthFactorsPpm: String?
-        @Option(
-            help: """
-                Day or moment in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon as the network \
-                permits where it is not given.
-                """)
-        var effective: Moment?
+        @Option(help: .effective) var effective: Moment?
 
         func run() async throws {
             var action = ProtoSetYield()

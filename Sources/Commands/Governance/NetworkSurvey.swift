@@ -128,7 +128,7 @@ struct NetworkSurvey: Sendable {
     }
 
     private func report(_ findings: [Finding], _ height: UInt64, agree: Bool) {
-        let answer: CanonicalJSON = [
+        Output.json([
             "comparedHeight": .unsigned(height), "agree": .boolean(agree),
             "sameHead": .boolean(
                 Set(findings.compactMap { $0.status?.text("headHash") }).count == 1),
@@ -140,8 +140,7 @@ struct NetworkSurvey: Sendable {
                         "trouble": finding.trouble.map { .string($0) } ?? .null,
                     ]
                 }),
-        ]
-        Output.json(answer)
+        ])
     }
 
     private func print(_ findings: [Finding]) {

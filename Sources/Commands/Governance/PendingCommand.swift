@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Ledger
 import Primitives
 import Wire
 
@@ -28,11 +27,10 @@ struct PendingCommand: AsyncParsableCommand {
             let authorities = try await node.client.all("/v1/authority-changes")
                 .filter { AuthorityCommand.isOpen($0) }
             if node.json {
-                let answer: CanonicalJSON = [
+                return Output.json([
                     "parameters": .array(parameters), "yields": .array(yields),
                     "accounts": .array(accounts), "authorities": .array(authorities),
-                ]
-                return Output.json(answer)
+                ])
             }
             for item in parameters { Output.line("parameters  from \(item.text("effective"))") }
             for item in yields { Output.line("yield  \(YieldCommand.line(item))") }
@@ -71,8 +69,9 @@ struct PendingCommand: AsyncParsableCommand {
                 }
                 action.country = country.description
             }
-            let receipt = try await signing.submit(.cancelPending(action))
-            signing.report(receipt, "the change of \(what) from \(effective) is cancelled")
+            try await signing.submit(
+                .cancelPending(action),
+                saying: "the change of \(what) from \(effective) is cancelled")
         }
     }
 }

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
 import Ledger
 import Primitives
 import Verifier
@@ -90,7 +89,7 @@ struct ExportCommand: AsyncParsableCommand {
         _ log: LogExport.Result, _ proofs: ProofExport.ProofCounts.Values, _ mark: ExportMark
     ) {
         if node.json {
-            let object: CanonicalJSON = [
+            return Output.json([
                 "logSize": .unsigned(log.size), "addedEntries": .unsigned(log.added),
                 "height": .unsigned(mark.height),
                 "proofs": [
@@ -98,8 +97,7 @@ struct ExportCommand: AsyncParsableCommand {
                     "kept": .integer(Int64(proofs.kept)),
                     "missing": .integer(Int64(proofs.missing)),
                 ],
-            ]
-            return Output.json(object)
+            ])
         }
         Output.line(
             "\(directory): a log of \(log.size) entries, \(log.added) of them new; "

@@ -65,7 +65,11 @@ struct ExportDirectory: Sendable {
         let names = FileManager.default.enumerator(at: root, includingPropertiesForKeys: nil)
         while let place = names?.nextObject() as? URL {
             guard place.lastPathComponent.hasSuffix(Self.partial) else { continue }
-            try Self.attempt(place.path) { try FileManager.default.removeItem(at: place) }
+            do {
+                try FileManager.default.removeItem(at: place)
+            } catch {
+                throw ClientFailure.failed("cannot write \(place.path): \(SystemReason.of(error))")
+            }
         }
     }
 
@@ -92,13 +96,5 @@ struct ExportDirectory: Sendable {
             part.deleteLastPathComponent()
         }
         return FileStatus(path: part.path)?.kind == .directory ? nil : part.path
-    }
-
-    private static func attempt(_ path: String, _ body: () throws -> Void) throws {
-        do {
-            try body()
-        } catch {
-            throw ClientFailure.failed("cannot write \(path): \(SystemReason.of(error))")
-        }
     }
 }

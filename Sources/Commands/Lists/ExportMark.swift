@@ -1,5 +1,4 @@
 import Client
-import Foundation
 import Primitives
 
 /// Which block the proofs of a directory are of at least, and whether they are all there.

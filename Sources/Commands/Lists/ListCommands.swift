@@ -1,8 +1,6 @@
 import ArgumentParser
 import Catalogue
 import Client
-import Foundation
-import Ledger
 import Primitives
 
 struct LotCommand: AsyncParsableCommand {

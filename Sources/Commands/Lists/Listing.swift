@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
 import Primitives
 
 /// How much of a list is shown.

@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
 import Primitives
 
 struct ShowCommand: AsyncParsableCommand {
@@ -29,7 +28,7 @@ struct ShowCommand: AsyncParsableCommand {
             throw ValidationError("“\(text.prefix(80))” is no id; see drec help show")
         }
         let answer = try await node.client.json(try await path(of: id, node))
-        display(answer, node)
+        node.display(answer)
         guard !node.json, case .logEntry(let entry) = id,
             answer["action"]?.text("name") == "redeem"
         else { return }
@@ -46,7 +45,7 @@ struct ShowCommand: AsyncParsableCommand {
         guard did.isOf(try await node.client.network()) else {
             throw ClientFailure.refused("\(did) is a device of another network")
         }
-        display(try await node.client.json("/v1/devices/\(did.device)"), node)
+        node.display(try await node.client.json("/v1/devices/\(did.device)"))
     }
 
     private static func path(of id: Identifier, _ node: NodeOptions) async throws -> String {
@@ -60,10 +59,5 @@ struct ShowCommand: AsyncParsableCommand {
         // What a hash is the hash of, the node knows.
         case .digest(let hash): try await node.client.json("/v1/search?q=\(hash)").text("path")
         }
-    }
-
-    /// JSON as it came, or indented for people.
-    static func display(_ value: CanonicalJSON, _ node: NodeOptions) {
-        if node.json { Output.json(value) } else { Output.line(value.outline()) }
     }
 }

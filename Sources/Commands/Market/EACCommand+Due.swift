@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Ledger
 import Primitives
 
 extension EACCommand {
@@ -21,12 +20,9 @@ extension EACCommand {
         var on: Moment?
 
         func run() async throws {
-            let now = Timestamp(SystemClock.milliseconds() / 1_000)
             let due = try await DueCertificates(
-                of: owner, programme: programme, at: on?.timestamp ?? now, node.client)
-            if node.json {
-                return Output.json(["items": .array(due.runs.map(\.json))])
-            }
+                of: owner, programme: programme, at: on?.timestamp ?? SystemClock.now, node.client)
+            if node.json { return Output.json(["items": .array(due.runs.map(\.json))]) }
             for run in due.runs {
                 Output.line(
                     "\(run.text)  \(run.owner)  \(run.energy.lowerBound) to "

@@ -2,7 +2,6 @@ import ArgumentParser
 import Client
 import Foundation
 import Intake
-import Ledger
 import Primitives
 
 extension EACCommand {

@@ -67,9 +67,7 @@ struct EACCommand: AsyncParsableCommand {
             (action.project, action.vintage) = (eacs.project, eacs.vintage)
             (action.first, action.last) = (eacs.first, eacs.last)
             action.programme = programme
-            signing.report(
-                try await signing.submit(.requestCertificates(action)),
-                "\(eacs.text) requested")
+            try await signing.submit(.requestCertificates(action), saying: "\(eacs.text) requested")
         }
     }
 
@@ -93,9 +91,9 @@ struct EACCommand: AsyncParsableCommand {
             action.block = block
             action.issued = issued.timestamp.rawValue
             action.document = try EACArgument.hash(document)
-            signing.report(
-                try await signing.submit(.anchorCertificates(action)),
-                "\(eacs.text) are the registry's from number \(number) on")
+            try await signing.submit(
+                .anchorCertificates(action),
+                saying: "\(eacs.text) are the registry's from number \(number) on")
         }
     }
 
@@ -109,8 +107,7 @@ struct EACCommand: AsyncParsableCommand {
         func run() async throws {
             var action = eacs.anchor
             action.refused = true
-            signing.report(
-                try await signing.submit(.anchorCertificates(action)), "\(eacs.text) refused")
+            try await signing.submit(.anchorCertificates(action), saying: "\(eacs.text) refused")
         }
     }
 
@@ -134,9 +131,8 @@ struct EACCommand: AsyncParsableCommand {
             action.id = id
             action.retired = on.timestamp.rawValue
             action.document = try EACArgument.hash(document)
-            signing.report(
-                try await signing.submit(.anchorRetirement(action)),
-                "\(eacs.text) are retired at the registry")
+            try await signing.submit(
+                .anchorRetirement(action), saying: "\(eacs.text) are retired at the registry")
         }
     }
 }

@@ -1,7 +1,6 @@
 import API
 import Client
 import Intake
-import Ledger
 import Primitives
 
 /// A request for certificates in the forms of the Evident registry.

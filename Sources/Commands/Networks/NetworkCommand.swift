@@ -1,6 +1,5 @@
 import ArgumentParser
 import Client
-import Foundation
 import Ledger
 import Primitives
 
@@ -65,7 +64,7 @@ struct NetworkCommand: AsyncParsableCommand {
             let totals = try await node.client.json("/v1/totals")
             let report = NodeReport(status: status)
             if !node.json { report.headlines.forEach(Output.line) }
-            ShowCommand.display(["status": status, "totals": totals], node)
+            node.display(["status": status, "totals": totals])
             if let failure = report.failure { throw ClientFailure.failed(failure) }
         }
     }

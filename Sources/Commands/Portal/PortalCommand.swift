@@ -41,11 +41,8 @@ struct PortalCommand: AsyncParsableCommand {
                 Output.note("drec: the link works once \(transaction) is final")
             }
             let link = "\(portal.link)/my/join?code=\(granted.secret)"
-            if signing.node.json {
-                Output.json(["link": .string(link), "account": .string("\(signer.account)")])
-            } else {
-                Output.line(link)
-            }
+            signing.node.answer(
+                ["link": .string(link), "account": .string("\(signer.account)")], or: link)
         }
     }
 }

@@ -2,55 +2,151 @@ import ArgumentParser
 import Client
 import Foundation
 import Ledger
-import Merkle
 import Primitives
-import Verifier
 import Wire
 
 /// Off-chain profiles: the chain knows a root, the members keep fields with their salts.
-enum ProfileVerbs {
-    /// What a profile is about.
-    enum Subject: CustomStringConvertible {
-        case account(AccountID)
-        case device(DeviceID)
+enum ProfileVerbs<Subject: ProfileSubject> {
+    static var all: [any ParsableCommand.Type] {
+        [Commit.self, Upload.self, Show.self, Erase.self, Withdraw.self]
+    }
 
-        var description: String {
-            switch self {
-            case .account(let id): "\(id)"
-            case .device(let id): "\(id)"
+    struct Commit: AsyncParsableCommand {
+        static var configuration: CommandConfiguration {
+            CommandConfiguration(
+                commandName: "commit",
+                abstract: "Put a profile's root on the chain and the profile into the registry.",
+                discussion: """
+                    It replaces the profile before as a whole.
+
+                    Example: drec \(Subject.noun) profile commit\(Subject.exampleArguments) \
+                    contact=mail@example.org --save profile.json --key developer.key --account A4
+                    """)
+        }
+        @OptionGroup var signing: SigningOptions
+        @OptionGroup var subject: Subject
+        @Argument(help: "Fields, name=value.") var fields: [String]
+        @Option(help: "New private file that keeps the profile with its salts.")
+        var save: String?
+
+        func run() async throws {
+            let profile = try Profile(arguments: fields, "FIELDS")
+            try await commit(profile, of: subject, keeping: save, signing)
+        }
+    }
+
+    struct Upload: AsyncParsableCommand {
+        static var configuration: CommandConfiguration {
+            CommandConfiguration(
+                commandName: "upload",
+                abstract: "Give a node a profile whose root is on the chain.",
+                discussion: "Example: drec \(Subject.noun) profile upload profile.json")
+        }
+        @OptionGroup var member: MemberOptions
+        @Argument(help: "A file that --save wrote.") var file: String
+
+        func run() async throws {
+            let bytes = try KeyFile.readFile(file)
+            let kept = KeptProfiles(path: file, bytes: bytes)
+            guard let profiles = kept?.profiles ?? Profile(parsing: bytes).map({ [$0] }) else {
+                throw ClientFailure.failed("\(file) is not a profile as --save writes it")
+            }
+            for profile in profiles {
+                try await member.client.putProfile(profile)
+                say("uploaded", profile.root, member.node)
+            }
+            kept?.remove()
+        }
+    }
+
+    struct Show: AsyncParsableCommand {
+        static var configuration: CommandConfiguration {
+            CommandConfiguration(
+                commandName: "show",
+                abstract: "Show the profile, checked against the chain's root.",
+                discussion: """
+                    Profiles are not public: the key must be the owner's, a delegate's or the \
+                    initiative's.
+
+                    Example: drec \(Subject.noun) profile show \(Subject.exampleID) \
+                    --key developer.key
+                    """)
+        }
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: ArgumentHelp("The \(Subject.noun).")) var id: Subject.ID
+
+        func run() async throws {
+            let (bytes, root) = try await fetch(id, at: Subject.latest(id), signing)
+            if signing.node.json { return Output.raw(bytes) }
+            guard let profile = Profile(parsing: bytes) else {
+                throw ClientFailure.failed("the node's profile \(root) is damaged")
+            }
+            Output.line("\(id)  \(root)")
+            for field in profile.fields { Output.line("\(field.name): \(field.value)") }
+            guard profile.root == root else {
+                throw ClientFailure.refused("the node's profile does not match the chain's root")
             }
         }
+    }
 
-        /// The root that the chain has for it now.
-        ///
-        /// - Parameter inForce: of a device that in force, which proofs are about. Else that of its
-        ///   latest revision, which may be a planned one.
-        func root(_ client: NodeClient, inForce: Bool = false) async throws -> Digest? {
-            let path =
-                switch self {
-                case .account(let id): "/v1/accounts/\(id)"
-                case .device(let id):
-                    "/v1/devices/\(id)" + (inForce ? "" : "/revisions?limit=1")
-                }
-            let answer = try await client.json(path)
-            let record = answer["items"]?.array?.first ?? answer
-            return Digest(hex: record.text("profileRoot"))
+    struct Erase: AsyncParsableCommand {
+        static var configuration: CommandConfiguration {
+            CommandConfiguration(
+                commandName: "erase",
+                abstract: "Erase the profile's values and salts; the chain stays valid.",
+                discussion: """
+                    An admin or devices key of the account signs. It cannot be undone.
+
+                    Example: drec \(Subject.noun) profile erase\(Subject.exampleArguments) \
+                    --key developer.key --account A4
+                    """)
         }
+        @OptionGroup var signing: SigningOptions
+        @OptionGroup var subject: Subject
+        @Option(help: "Root of an older profile; the present one where it is not given.")
+        var root: Digest?
+
+        func run() async throws {
+            let id = try subject.id(signing)
+            let key = try signing.signingKey()
+            let root =
+                if let root { root } else {
+                    try await committedRoot(of: id, at: Subject.latest(id), signing.client)
+                }
+            try await signing.client.eraseProfile(root: root, by: key)
+            say("erased", root, signing.node)
+        }
+    }
+
+    struct Withdraw: AsyncParsableCommand {
+        static var configuration: CommandConfiguration {
+            CommandConfiguration(
+                commandName: "withdraw", abstract: "Take the profile's root off the chain's state.",
+                discussion: """
+                    Example: drec \(Subject.noun) profile withdraw\(Subject.exampleArguments) \
+                    --key developer.key --account A4
+                    """)
+        }
+        @OptionGroup var signing: SigningOptions
+        @OptionGroup var subject: Subject
+
+        func run() async throws { try await commit(nil, of: subject, keeping: nil, signing) }
     }
 
     /// Commits to a profile on the chain, then gives it to the node; nil withdraws the commitment.
     ///
     /// - Parameter file: where the profile with its salts is kept for good.
-    static func commit(
+    private static func commit(
         _ profile: Profile?, of subject: Subject, keeping file: String?, _ signing: SigningOptions
     ) async throws {
+        let id = try subject.id(signing)
         let signer = try signing.signer()
         try await KeptProfiles.deliverEarlier(signer)
         if let profile, let file {
             try KeyFile.writePrivately(profile.json.canonicalBytes, to: file)
         }
         var action = ProtoCommitProfile()
-        if case .device(let id) = subject { action.device = id.rawValue }
+        action.device = subject.device?.rawValue ?? 0
         if let profile { action.root = Data(profile.root.bytes) }
         try await KeptProfiles.keeping([profile].compactMap { $0 }, signer) { kept in
             let receipt: FinalReceipt
@@ -63,105 +159,37 @@ enum ProfileVerbs {
             if let profile { try await signer.client.upload([profile], file ?? kept?.path) }
             signing.report(
                 receipt,
-                profile.map { "\(subject) has the profile \($0.root)" }
-                    ?? "\(subject) has no profile now")
+                profile.map { "\(id) has the profile \($0.root)" } ?? "\(id) has no profile now")
         }
     }
 
-    static func upload(file: String, _ member: MemberOptions) async throws {
-        let bytes = try KeyFile.readFile(file)
-        let kept = KeptProfiles(path: file, bytes: bytes)
-        guard let profiles = kept?.profiles ?? Profile(parsing: bytes).map({ [$0] }) else {
-            throw ClientFailure.failed("\(file) is not a profile as --save writes it")
+    /// The root that the chain has, as the node tells it at a path.
+    private static func committedRoot(
+        of id: Subject.ID, at path: String, _ client: NodeClient
+    ) async throws -> Digest {
+        let answer = try await client.json(path)
+        let record = answer["items"]?.array?.first ?? answer
+        guard let root = Digest(hex: record.text("profileRoot")) else {
+            throw ClientFailure.refused("\(id) has committed to no profile")
         }
-        for profile in profiles {
-            try await member.client.putProfile(profile)
-            say("uploaded", profile.root, member.node)
-        }
-        kept?.remove()
+        return root
     }
 
     /// The profile that the node has, and the root that the chain has.
-    private static func fetch(
-        _ subject: Subject, inForce: Bool = false, _ signing: SigningOptions
+    static func fetch(
+        _ id: Subject.ID, at path: String, _ signing: SigningOptions
     ) async throws -> (bytes: [UInt8], root: Digest) {
         let key = try signing.signingKey()
-        guard let root = try await subject.root(signing.client, inForce: inForce) else {
-            throw ClientFailure.refused("\(subject) has committed to no profile")
-        }
+        let root = try await committedRoot(of: id, at: path, signing.client)
         guard let bytes = try await signing.client.profile(root: root, by: key) else {
             throw ClientFailure.refused(
-                "this node does not have the profile \(root) of \(subject); it may be erased")
+                "this node does not have the profile \(root) of \(id); it may be erased")
         }
         return (bytes, root)
     }
 
-    /// Writes some fields with the proof that the subject committed to them.
-    static func disclose(
-        _ names: [String], of subject: Subject, to file: String, _ signing: SigningOptions
-    ) async throws {
-        let (bytes, root) = try await fetch(subject, inForce: true, signing)
-        guard let profile = Profile(parsing: bytes), profile.root == root else {
-            throw ClientFailure.failed("the node's profile \(root) is damaged")
-        }
-        let tree = LogTree(leafHashes: profile.leafHashes)
-        var fields: [ProfileDisclosure.Field] = []
-        // A name that is typed twice is shown once.
-        var shown: Set<Int> = []
-        for name in names {
-            guard let place = profile.fields.firstIndex(where: { $0.name == name }),
-                let inclusion = tree.inclusionProof(of: place)
-            else {
-                let known = profile.fields.map(\.name).joined(separator: ", ")
-                throw ClientFailure.refused("the profile has no field \(name), but \(known)")
-            }
-            guard shown.insert(place).inserted else { continue }
-            let field = profile.fields[place]
-            fields.append(
-                ProfileDisclosure.Field(
-                    name: field.name, value: field.value, salt: field.salt, position: place,
-                    inclusion: inclusion))
-        }
-        guard let download = ProofDownload(of: "\(subject)", from: signing.client) else { return }
-        let disclosure = ProfileDisclosure(
-            fields, of: profile.fields.count, proof: try await download.bytes())
-        try ProofDownload.write(disclosure.bytes, to: file)
-    }
-
-    static func show(_ subject: Subject, _ signing: SigningOptions) async throws {
-        let (bytes, root) = try await fetch(subject, signing)
-        if signing.node.json { return Output.raw(bytes) }
-        guard let profile = Profile(parsing: bytes) else {
-            throw ClientFailure.failed("the node's profile \(root) is damaged")
-        }
-        Output.line("\(subject)  \(root)")
-        for field in profile.fields { Output.line("\(field.name): \(field.value)") }
-        guard profile.root == root else {
-            throw ClientFailure.refused("the node's profile does not match the chain's root")
-        }
-    }
-
-    static func erase(
-        _ subject: Subject, root: Digest?, _ signing: SigningOptions
-    ) async throws {
-        let key = try signing.signingKey()
-        guard let root = try await withDefault(root, subject, signing.client) else {
-            throw ClientFailure.refused("\(subject) has committed to no profile")
-        }
-        try await signing.client.eraseProfile(root: root, by: key)
-        say("erased", root, signing.node)
-    }
-
-    private static func withDefault(
-        _ root: Digest?, _ subject: Subject, _ client: NodeClient
-    ) async throws -> Digest? {
-        if let root { return root }
-        return try await subject.root(client)
-    }
-
     private static func say(_ what: String, _ root: Digest, _ node: NodeOptions) {
-        let json: CanonicalJSON = ["root": .string(root.hex), "status": .string(what)]
-        if node.json { Output.json(json) } else { Output.line("\(what)  \(root)") }
+        node.answer(["root": .string(root.hex), "status": .string(what)], or: "\(what)  \(root)")
     }
 }
 

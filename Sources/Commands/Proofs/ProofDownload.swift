@@ -23,10 +23,6 @@ struct ProofDownload {
 
     /// - Parameter earlier: the file of a checkpoint that the log is shown to go on from.
     /// - Throws: ``ClientFailure``.
-    func save(to file: String, goingOnFrom earlier: String?) async throws {
-        try ProofDownload.write(try await bytes(goingOnFrom: earlier), to: file)
-    }
-
     func bytes(goingOnFrom earlier: String? = nil) async throws -> [UInt8] {
         let query = try earlier.map { "?after=\(try CheckpointFile.load($0).size)" } ?? ""
         return try await client.get(path + query)
@@ -34,9 +30,7 @@ struct ProofDownload {
 
     /// - Throws: ``ClientFailure``, also where there is such a file already.
     static func write(_ bytes: [UInt8], to file: String) throws {
-        guard !FileManager.default.fileExists(atPath: file) else {
-            throw ClientFailure.failed("\(file) exists already")
-        }
+        try NewFile.requireFree(file)
         do {
             try Data(bytes).write(to: URL(fileURLWithPath: file))
         } catch {

@@ -1,5 +1,4 @@
 import Client
-import Foundation
 import Primitives
 import SwiftProtobuf
 import Synchronization

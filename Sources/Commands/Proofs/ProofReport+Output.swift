@@ -46,11 +46,8 @@ extension ProofReport {
     }
 
     private static func columns(_ first: String, _ second: String, _ third: String) -> String {
-        func padded(_ text: String, _ width: Int) -> String {
-            text + String(repeating: " ", count: max(0, width - text.count))
-        }
-        let head = padded(first, 12) + second
-        return third.isEmpty ? head : padded(head, 23) + third
+        let head = first.padding(to: 12) + second
+        return third.isEmpty ? head : head.padding(to: 23) + third
     }
 
     var json: CanonicalJSON {

@@ -1,5 +1,4 @@
 import Client
-import Foundation
 import Merkle
 import Primitives
 

@@ -56,13 +56,7 @@ struct PreviewReadsCommand: AsyncParsableCommand {
         if devices.count > Self.shownDevices {
             Output.line("and \(devices.count - Self.shownDevices) more devices")
         }
-        Output.line("Nothing was recorded. To record it: \(Self.command(reads, file, account))")
-    }
-
-    private static func command(
-        _ reads: ReadFile, _ file: String, _ account: AccountID
-    ) -> String {
-        let options = reads.settledOptions.map { " \($0.name) \($0.value.shellWord)" }.joined()
-        return "drec reads submit \(file.shellWord)\(options) --account \(account) --key KEYFILE"
+        let command = "\(reads.submitCommand(for: file)) --account \(account) --key KEYFILE"
+        Output.line("Nothing was recorded. To record it: \(command)")
     }
 }

@@ -34,39 +34,23 @@ struct ReadFileOptions: ParsableArguments {
     var savedName: String?
 
     func options() throws -> ReadOptions {
-        let choices = try choices()
         do {
-            return try choices.options()
-        } catch {
-            throw ValidationError("--\(error.choice)\(error.message)")
+            return try choices().options()
+        } catch let problem as ReadChoices.Problem {
+            throw ValidationError(problem.description)
         }
     }
 
-    /// What was said here or kept by a name.
+    /// What was said here, else what was kept by a name.
     func choices() throws -> ReadChoices {
-        var whole = self
-        if let savedName {
-            whole.fill(from: try ReadFileOptions.parse(SavedOptions.load(savedName)))
-        }
+        let saved = try savedName.map { try ReadFileOptions.parse(SavedOptions.load($0)) } ?? self
         return ReadChoices(
-            device: whole.device, timestamp: whole.timestamp,
-            interval: whole.interval.map { "\($0)" }, timeZone: whole.timeZone, kind: whole.kind,
-            unit: whole.unit, columns: whole.column, only: whole.only, dates: whole.dates,
-            decimal: whole.decimal)
-    }
-
-    /// Takes what is not given here.
-    private mutating func fill(from saved: ReadFileOptions) {
-        device = device ?? saved.device
-        timestamp = timestamp ?? saved.timestamp
-        interval = interval ?? saved.interval
-        timeZone = timeZone ?? saved.timeZone
-        kind = kind ?? saved.kind
-        unit = unit ?? saved.unit
-        if column.isEmpty { column = saved.column }
-        if only.isEmpty { only = saved.only }
-        dates = dates ?? saved.dates
-        decimal = decimal ?? saved.decimal
+            device: device ?? saved.device, timestamp: timestamp ?? saved.timestamp,
+            interval: (interval ?? saved.interval).map { "\($0)" },
+            timeZone: timeZone ?? saved.timeZone, kind: kind ?? saved.kind,
+            unit: unit ?? saved.unit, columns: column.isEmpty ? saved.column : column,
+            only: only.isEmpty ? saved.only : only, dates: dates ?? saved.dates,
+            decimal: decimal ?? saved.decimal)
     }
 
     /// Reads what a file is. Columns that bear the names of the owner's devices are theirs.
@@ -78,5 +62,13 @@ struct ReadFileOptions: ParsableArguments {
             // A question is a refusal: an option settles it.
             throw ClientFailure.refused("nothing was recorded: \(error)")
         }
+    }
+}
+
+extension ReadFile {
+    /// The command that submits a file which is read as this one was.
+    func submitCommand(for path: String) -> String {
+        "drec reads submit \(path.shellWord)"
+            + settledOptions.map { " \($0.name) \($0.value.shellWord)" }.joined()
     }
 }

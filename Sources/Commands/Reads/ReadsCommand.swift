@@ -1,7 +1,6 @@
 import ArgumentParser
 import Catalogue
 import Client
-import Foundation
 import Intake
 import Primitives
 
@@ -85,11 +84,10 @@ struct ReadsCommand: AsyncParsableCommand {
         }
 
         private func sayWhatIsLeft(_ count: Int, _ path: String, _ reads: ReadFile) {
-            let options = reads.settledOptions.map { " \($0.name) \($0.value.shellWord)" }.joined()
             let next =
                 reads.isDerived
                 ? "Correct them in the file of all payments, and submit that again."
-                : "When they are right: drec reads submit \(path.shellWord)\(options)"
+                : "When they are right: \(reads.submitCommand(for: path))"
             Output.note("\(count) refused rows are in \(path). \(next)")
         }
     }

@@ -33,13 +33,10 @@ struct ReviewReadsCommand: AsyncParsableCommand {
 
     private func list() async throws {
         for item in try await signing.client.all("/v1/reviews?status=held") {
-            if signing.node.json {
-                Output.json(item)
-            } else {
-                Output.line(
-                    "#\(item.text("entry"))  \(item.text("account"))  "
-                        + "\(item.text("readsCount")) reads  \(item.text("submitted"))")
-            }
+            signing.node.answer(
+                item,
+                or: "#\(item.text("entry"))  \(item.text("account"))  "
+                    + "\(item.text("readsCount")) reads  \(item.text("submitted"))")
         }
     }
 }

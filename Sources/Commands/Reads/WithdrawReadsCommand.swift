@@ -1,7 +1,5 @@
 import ArgumentParser
-import Catalogue
 import Client
-import Foundation
 import Ledger
 import Primitives
 import Wire

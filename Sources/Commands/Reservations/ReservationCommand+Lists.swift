@@ -24,7 +24,7 @@ extension ReservationCommand {
                         + (late > 0 ? "  (\(late) Wh after the period)" : ""))
             }
             let value = ProtoReservationValue(item)
-            Output.note(value.state(at: Timestamp(SystemClock.milliseconds() / 1_000)))
+            Output.note(value.state(at: SystemClock.now))
             value.terms.conditions.forEach(Output.note)
         }
     }

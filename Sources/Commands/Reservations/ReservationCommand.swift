@@ -1,7 +1,6 @@
 import ArgumentParser
 import Catalogue
 import Client
-import Foundation
 import Ledger
 import Markup
 import Primitives
@@ -51,7 +50,7 @@ struct ReservationCommand: AsyncParsableCommand {
                 throw ClientFailure.refused("--all-or-none needs --answer-by, when it lapses")
             }
             let (asked, yearly) = try await chosen(free: period)
-            let terms = ProtoReserve.with {
+            var action = ProtoReserve.with {
                 $0.devices = asked.messages
                 $0.target = kwh
                 $0.start = period.start.rawValue
@@ -60,7 +59,6 @@ struct ReservationCommand: AsyncParsableCommand {
                 $0.answerBy = answerBy?.timestamp.rawValue ?? 0
                 $0.allOrNone = allOrNone
             }
-            var action = terms
             action.frequency = try Choice.named(readings, "--readings")
             let amount = kwh > 0 ? "\(kwh) kWh" : "all energy"
             let words =
@@ -99,46 +97,40 @@ struct ReservationCommand: AsyncParsableCommand {
         }
     }
 
-    struct Give: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            abstract: "Give a buyer the energy of devices that a reservation asks for.",
-            discussion: "Example: drec reservation give 123 --key developer.key --account A2")
+    /// An owner's answer to a reservation.
+    struct Answer: ParsableArguments {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The reservation's number.") var reservation: UInt64
         @Option(help: "Only these, such as D5..9,D12; all of yours where it is not given.")
         var devices: String?
 
-        func run() async throws {
-            try await ReservationCommand.answer(signing, reservation, devices, declined: false)
+        func submit(declined: Bool) async throws {
+            let chosen = try devices.map { try DeviceRanges.argument($0, "--devices") }
+            let count = try await ReservationAnswers(try signing.signer(), channel: .cli)
+                .answer(LogIndex(reservation), chosen, declined: declined)
+            let what = declined ? "declined" : "given"
+            signing.node.answer(
+                ["reservation": .unsigned(reservation), what: .unsigned(count)],
+                or: "\(Digits.count(count, "device", "devices")) \(what)")
         }
+    }
+
+    struct Give: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Give a buyer the energy of devices that a reservation asks for.",
+            discussion: "Example: drec reservation give 123 --key developer.key --account A2")
+        @OptionGroup var answer: Answer
+
+        func run() async throws { try await answer.submit(declined: false) }
     }
 
     struct Decline: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Decline a reservation for your devices.",
             discussion: "Example: drec reservation decline 123 --key developer.key --account A2")
-        @OptionGroup var signing: SigningOptions
-        @Argument(help: "The reservation's number.") var reservation: UInt64
-        @Option(help: "Only these, such as D5..9,D12; all of yours where it is not given.")
-        var devices: String?
+        @OptionGroup var answer: Answer
 
-        func run() async throws {
-            try await ReservationCommand.answer(signing, reservation, devices, declined: true)
-        }
-    }
-
-    private static func answer(
-        _ signing: SigningOptions, _ reservation: UInt64, _ devices: String?, declined: Bool
-    ) async throws {
-        let chosen = try devices.map { try DeviceRanges.argument($0, "--devices") }
-        let count = try await ReservationAnswers(try signing.signer(), channel: .cli)
-            .answer(LogIndex(reservation), chosen, declined: declined)
-        let what = declined ? "declined" : "given"
-        if signing.node.json {
-            Output.json(["reservation": .unsigned(reservation), what: .unsigned(count)])
-        } else {
-            Output.line("\(Digits.count(count, "device", "devices")) \(what)")
-        }
+        func run() async throws { try await answer.submit(declined: true) }
     }
 
     struct Change: AsyncParsableCommand {

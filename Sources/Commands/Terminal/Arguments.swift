@@ -35,9 +35,8 @@ struct PublicKeyArgument: ExpressibleByArgument {
     init(argument: String) { text = argument }
 
     /// - Parameter option: named where the key cannot be read.
-    func key(_ option: String) throws -> PublicKey {
-        if let key = PublicKey(hex: text) { return key }
-        return try KeyFile.load(text, option: option).publicKey
+    func bytes(_ option: String) throws -> Data {
+        Data(try (PublicKey(hex: text) ?? KeyFile.load(text, option: option).publicKey).bytes)
     }
 }
 
@@ -96,5 +95,15 @@ enum Choice {
         name.reduce(into: "") { text, letter in
             text += letter.isUppercase ? "-" + letter.lowercased() : String(letter)
         }
+    }
+}
+
+extension ArgumentHelp {
+    /// Of the moment from which something that the initiative sets holds.
+    static var effective: ArgumentHelp {
+        """
+        Day or moment in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon as the network permits \
+        where it is not given.
+        """
     }
 }

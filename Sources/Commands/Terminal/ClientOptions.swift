@@ -1,7 +1,6 @@
 import ArgumentParser
 import Client
 import Foundation
-import Ledger
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -15,6 +14,14 @@ struct NodeOptions: ParsableArguments {
     @Flag(help: "Answer in JSON.") var json = false
 
     var client: NodeClient { Output.client(publicURL: publicURL, memberURL: "") }
+
+    /// An answer in the form that was asked for.
+    func answer(_ value: CanonicalJSON, or text: @autoclosure () -> String) {
+        if json { Output.json(value) } else { Output.line(text()) }
+    }
+
+    /// JSON as it came, or indented for people.
+    func display(_ value: CanonicalJSON) { answer(value, or: value.outline()) }
 }
 
 /// Where a member's node is.
@@ -79,6 +86,14 @@ struct SigningOptions: ParsableArguments {
         try await signer(and: extraKeys).submit(action)
     }
 
+    /// The same, and says that it is.
+    func submit(
+        _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [SigningKey] = [],
+        saying sentence: String
+    ) async throws {
+        report(try await submit(action, extraKeys: extraKeys), sentence)
+    }
+
     /// Says what became final: in JSON whole, else a sentence.
     func report(_ receipt: FinalReceipt, _ sentence: String) {
         if node.json {
@@ -87,20 +102,6 @@ struct SigningOptions: ParsableArguments {
             let place = "entry \(receipt.entry), transaction \(receipt.id.prefix(12))…"
             Output.line("\(sentence)  (\(place))")
         }
-    }
-}
-
-/// Ranges of D-RECs as an argument, in the order in which the ledger wants them.
-enum RangeArguments {
-    static func parse(_ texts: [String]) throws -> [ProtoRange] {
-        let ranges = try texts.map { text in
-            guard let range = DRECRange(text) else {
-                throw ValidationError(
-                    "\(text) is no D-REC and no range, such as DREC101-2021-1..250")
-            }
-            return range
-        }
-        return ranges.sorted().map { ProtoRange($0) }
     }
 }
 

@@ -2,16 +2,18 @@ import ArgumentParser
 
 /// An option or argument that the catalogue describes.
 struct DescribedOption {
-    enum Form { case optional, required, positional }
+    enum Form { case optional, required, positional, number }
 
     /// As in JSON: `offTaker` is `--off-taker`.
     let name: String
     let help: String
     var form = Form.optional
 
+    /// As it is typed, without the hyphens before it.
+    var word: String { Choice.hyphenated(name) }
+
     /// A usage error that names it.
     func error(_ text: String, isNot wanted: String) -> ValidationError {
-        let word = Choice.hyphenated(name)
         let shown = form == .positional ? "<\(word)>" : "--\(word)"
         return ValidationError("\(shown): “\(text.prefix(80))” is not \(wanted)")
     }
@@ -28,19 +30,24 @@ protocol DescribedVerb: AsyncParsableCommand, SendableMetatype {
 /// the descriptions here, so help and completions are those of any other verb.
 struct DescribedOptions<Verb: DescribedVerb>: ParsableArguments, CustomReflectable {
     private(set) var texts: [String: String] = [:]
+    private(set) var numbers: [String: UInt64] = [:]
 
     init() {}
 
     init(from decoder: any Decoder) throws {
         let given = try decoder.container(keyedBy: Key.self)
         for option in Verb.described {
-            let key = Key(stringValue: option.name)
-            texts[option.name] =
-                switch option.form {
-                case .optional: try given.decode(Option<String?>.self, forKey: key).wrappedValue
-                case .required: try given.decode(Option<String>.self, forKey: key).wrappedValue
-                case .positional: try given.decode(Argument<String>.self, forKey: key).wrappedValue
-                }
+            let (name, key) = (option.name, Key(stringValue: option.name))
+            switch option.form {
+            case .optional:
+                texts[name] = try given.decode(Option<String?>.self, forKey: key).wrappedValue
+            case .required:
+                texts[name] = try given.decode(Option<String>.self, forKey: key).wrappedValue
+            case .positional:
+                texts[name] = try given.decode(Argument<String>.self, forKey: key).wrappedValue
+            case .number:
+                numbers[name] = try given.decode(Option<UInt64?>.self, forKey: key).wrappedValue
+            }
         }
     }
 
@@ -51,6 +58,7 @@ struct DescribedOptions<Verb: DescribedVerb>: ParsableArguments, CustomReflectab
             case .optional: (option.name, Option<String?>(help: help))
             case .required: (option.name, Option<String>(help: help))
             case .positional: (option.name, Argument<String>(help: help))
+            case .number: (option.name, Option<UInt64?>(help: help))
             }
         }
         return Mirror(self, children: children)

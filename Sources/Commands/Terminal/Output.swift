@@ -3,7 +3,6 @@ import Client
 import Foundation
 import Ledger
 import Markup
-import Pages
 import Primitives
 import Synchronization
 
@@ -80,7 +79,7 @@ enum Output {
     static func note(_ text: String) { error(printable(text) + "\n") }
 
     /// To standard error as it is; there is nobody to tell that this failed.
-    private static func error(_ text: String) {
+    fileprivate static func error(_ text: String) {
         try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
     }
 
@@ -107,12 +106,9 @@ enum Output {
             if let reason = fault.withLock({ $0 }), !reason.isEmpty {
                 throw ClientFailure.failed("the answer cannot be written: \(reason)")
             }
-        } catch let error as ClientFailure {
-            note("drec: \(error)")
-            switch error {
-            case .refused: throw ExitCode(1)
-            case .failed, .unsettled: throw ExitCode(2)
-            }
+        } catch ClientFailure.refused(let reason) {
+            note("drec: \(reason)")
+            throw ExitCode(1)
         } catch let refusal as Refusal {
             note("drec: refused, \(refusal)")
             throw ExitCode(1)
@@ -130,9 +126,6 @@ enum Output {
             throw ExitCode(2)
         }
     }
-
-    /// A line of a progress bar.
-    static func progress(_ text: String) { error(text) }
 }
 
 /// A progress bar on standard error, where that is a terminal.
@@ -154,6 +147,6 @@ struct ProgressBar {
         let filled = percent * 30 / 100
         let bar =
             String(repeating: "#", count: filled) + String(repeating: ".", count: 30 - filled)
-        Output.progress("\r\(title) [\(bar)] \(percent) %" + (percent == 100 ? "\n" : ""))
+        Output.error("\r\(title) [\(bar)] \(percent) %" + (percent == 100 ? "\n" : ""))
     }
 }

@@ -35,13 +35,12 @@ struct AttestorCommand: AsyncParsableCommand {
         var until: Moment?
 
         func run() async throws {
-            let year = Timestamp(SystemClock.milliseconds() / 1_000 + 365 * 86_400)
+            let year = Timestamp(SystemClock.now.rawValue + 365 * 86_400)
             var action = ProtoSetAttestor()
             action.account = id.rawValue
             action.until = (until?.timestamp ?? year).rawValue
-            signing.report(
-                try await signing.submit(.setAttestor(action)),
-                "\(id) may attest until \(Timestamp(action.until))")
+            try await signing.submit(
+                .setAttestor(action), saying: "\(id) may attest until \(Timestamp(action.until))")
         }
     }
 

@@ -54,9 +54,9 @@ struct ProgrammeCommand: AsyncParsableCommand {
             for row in rows {
                 var action = row
                 action.programme.registrars = registrar.map(\.rawValue)
-                signing.report(
-                    try await signing.submit(.setProgramme(action)),
-                    "programme \(row.number) is \(row.programme.code)")
+                try await signing.submit(
+                    .setProgramme(action),
+                    saying: "programme \(row.number) is \(row.programme.code)")
             }
         }
     }

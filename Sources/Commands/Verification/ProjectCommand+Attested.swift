@@ -1,7 +1,6 @@
 import ArgumentParser
 import Catalogue
 import Client
-import Foundation
 import Ledger
 import Markup
 import Primitives
@@ -70,17 +69,13 @@ extension DeviceCommand {
         @Option(help: "What the new meter showed then, in Wh.") var firstWh: UInt64 = 0
 
         func run() async throws {
-            guard let hash = DeviceNaming.hash(ofMeter: meter) else {
-                throw ValidationError("--meter: \(meter) is no serial number")
-            }
             var action = ProtoReplaceMeter()
             action.device = id.rawValue
             action.at = at.timestamp.rawValue
-            action.meterHash = Data(hash.bytes)
+            action.meterHash = try DeviceArguments.meterHash(meter)
             action.firstCounter = firstWh
-            signing.report(
-                try await signing.submit(.replaceMeter(action)),
-                "\(id) has a new meter from \(at.timestamp)")
+            try await signing.submit(
+                .replaceMeter(action), saying: "\(id) has a new meter from \(at.timestamp)")
         }
     }
 }
