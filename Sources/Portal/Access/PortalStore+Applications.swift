@@ -42,46 +42,28 @@ struct FirstPerson: Sendable {
 
 extension PortalStore {
     func add(_ person: FirstPerson) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "INSERT INTO first_person VALUES (?, ?, ?, ?, ?)",
-                arguments: [
-                    Data(person.publicKey.bytes), Int64(bitPattern: person.sponsor.rawValue),
-                    person.name, Data(person.seed), Data(person.takeover),
-                ])
-        }
+        try await write(
+            """
+            INSERT INTO first_person VALUES (\(person.publicKey), \(person.sponsor), \(person.name),
+                \(Data(person.seed)), \(Data(person.takeover)))
+            """)
     }
 
     func firstPerson(_ key: PublicKey) async throws -> FirstPerson? {
-        try await queue.read { db in
-            try Row.fetchOne(
-                db, sql: "SELECT * FROM first_person WHERE public_key = ?",
-                arguments: [Data(key.bytes)]
-            ).map { row in
-                let (sponsor, seed, takeover): (Int64, Data, Data) = (
-                    row["sponsor"], row["seed"], row["takeover"]
-                )
-                return FirstPerson(
-                    publicKey: key, sponsor: AccountID(UInt64(bitPattern: sponsor)),
-                    name: row["name"], seed: Array(seed), takeover: Array(takeover))
-            }
-        }
+        try await read("SELECT * FROM first_person WHERE public_key = \(key)") { row in
+            FirstPerson(
+                publicKey: key, sponsor: row.account("sponsor"), name: row["name"],
+                seed: row.bytes("seed"), takeover: row.bytes("takeover"))
+        }.first
     }
 
     func forgetFirstPerson(_ key: PublicKey) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "DELETE FROM first_person WHERE public_key = ?",
-                arguments: [Data(key.bytes)])
-        }
+        try await write("DELETE FROM first_person WHERE public_key = \(key)")
     }
 
     /// A link that was lost opens nothing once there is another one.
     func forgetInvitation(of key: PublicKey) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "DELETE FROM invitation WHERE public_key = ?", arguments: [Data(key.bytes)])
-        }
+        try await write("DELETE FROM invitation WHERE public_key = \(key)")
     }
 
     /// Whoever comes while so many wait is asked to come again.
@@ -110,69 +92,51 @@ extension PortalStore {
 
     /// Those that wait, the oldest first.
     func applications() async throws -> [Application] {
-        try await applications("WHERE declined IS NULL ORDER BY made", [])
+        try await applications("WHERE declined IS NULL ORDER BY made")
     }
 
     func application(of person: Int64) async throws -> Application? {
-        try await applications("WHERE person = ?", [person]).first
+        try await applications("WHERE person = \(person)").first
     }
 
-    private func applications(
-        _ clause: String, _ arguments: StatementArguments
-    ) async throws -> [Application] {
-        try await queue.read { db in
-            try Row.fetchAll(
-                db,
-                sql: """
-                    SELECT application.*, name FROM application JOIN person ON person.id = person
-                    \(clause)
-                    """, arguments: arguments
-            ).compactMap { PortalStore.application($0) }
+    private func applications(_ clause: SQL) async throws -> [Application] {
+        try await read(
+            """
+            SELECT application.*, name FROM application JOIN person ON person.id = person
+            \(clause)
+            """
+        ) { row in
+            guard let publicKey = row.key("public_key"), let takeoverKey = row.key("takeover_key")
+            else { return nil }
+            return Application(
+                id: row["person"], applicant: row["name"],
+                kind: ProtoAccountKind(rawValue: row["kind"]) ?? .unspecified,
+                legalName: row["legal_name"], country: row["country"], publicKey: publicKey,
+                seed: row.bytes("seed"), takeoverKey: takeoverKey, made: row.unsigned("made"),
+                declined: row["declined"])
         }
     }
 
-    private static func application(_ row: Row) -> Application? {
-        let (key, takeover): (Data, Data) = (row["public_key"], row["takeover_key"])
-        let (seed, made, kind): (Data, Int64, Int) = (row["seed"], row["made"], row["kind"])
-        guard let publicKey = PublicKey(bytes: key), let takeoverKey = PublicKey(bytes: takeover)
-        else { return nil }
-        return Application(
-            id: row["person"], applicant: row["name"],
-            kind: ProtoAccountKind(rawValue: kind) ?? .unspecified, legalName: row["legal_name"],
-            country: row["country"], publicKey: publicKey, seed: Array(seed),
-            takeoverKey: takeoverKey, made: UInt64(clamping: made), declined: row["declined"])
-    }
 
     /// The account is there: its person is one like all others.
     func accept(_ application: Application, as account: AccountID) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE person_key SET account = ? WHERE public_key = ?",
-                arguments: [
-                    Int64(bitPattern: account.rawValue), Data(application.publicKey.bytes),
-                ])
-            try db.execute(
-                sql: "DELETE FROM application WHERE person = ?", arguments: [application.id])
-        }
+        let key = application.publicKey
+        try await write(
+            "UPDATE person_key SET account = \(account) WHERE public_key = \(key)",
+            "DELETE FROM application WHERE person = \(application.id)")
     }
 
     /// Forgets an applicant who was declined, so that the login is free.
     func withdraw(_ id: Int64) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: """
-                    DELETE FROM person WHERE id = ?
-                    AND id IN (SELECT person FROM application WHERE declined IS NOT NULL)
-                    """, arguments: [id])
-        }
+        try await write(
+            """
+            DELETE FROM person WHERE id = \(id)
+            AND id IN (SELECT person FROM application WHERE declined IS NOT NULL)
+            """)
     }
 
     func decline(_ id: Int64, because reason: String) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE application SET declined = ? WHERE person = ?",
-                arguments: [reason, id])
-        }
+        try await write("UPDATE application SET declined = \(reason) WHERE person = \(id)")
     }
 
     // MARK: Recovery
@@ -183,13 +147,11 @@ extension PortalStore {
     func takeOver(_ newcomer: Newcomer, at now: UInt64) async throws -> Int64? {
         try await queue.write { db in
             try db.execute(
-                sql: """
-                    DELETE FROM person WHERE login = ? AND NOT EXISTS (
-                        SELECT 1 FROM person_key WHERE person = person.id AND account != ?)
-                    """,
-                arguments: [
-                    newcomer.login, Int64(bitPattern: newcomer.key.account.rawValue),
-                ])
+                literal: """
+                    DELETE FROM person WHERE login = \(newcomer.login) AND NOT EXISTS (
+                        SELECT 1 FROM person_key
+                        WHERE person = person.id AND account != \(newcomer.key.account))
+                    """)
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
             return try PortalStore.add(newcomer, db, at: now)
         }
@@ -197,23 +159,16 @@ extension PortalStore {
 
     /// Forgets everybody else who had a key of an account.
     func keep(only key: PersonKey) async throws {
-        try await queue.write { db in
-            let account = Int64(bitPattern: key.account.rawValue)
-            try db.execute(
-                sql: "DELETE FROM person_key WHERE account = ? AND public_key != ?",
-                arguments: [account, Data(key.publicKey.bytes)])
-            try db.execute(sql: "DELETE FROM invitation WHERE account = ?", arguments: [account])
-            try db.execute(sql: "DELETE FROM token WHERE account = ?", arguments: [account])
-            try db.execute(
-                sql: "DELETE FROM person WHERE id NOT IN (SELECT person FROM person_key)")
-        }
+        let account = key.account
+        try await write(
+            "DELETE FROM person_key WHERE account = \(account) AND public_key != \(key.publicKey)",
+            "DELETE FROM invitation WHERE account = \(account)",
+            "DELETE FROM token WHERE account = \(account)",
+            "DELETE FROM person WHERE id NOT IN (SELECT person FROM person_key)")
     }
 
     /// The recovery sheet is on paper.
     func forgetSheet(of login: String) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE person SET sheet = NULL WHERE login = ?", arguments: [login])
-        }
+        try await write("UPDATE person SET sheet = NULL WHERE login = \(login)")
     }
 }

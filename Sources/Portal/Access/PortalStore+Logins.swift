@@ -1,6 +1,5 @@
 import Foundation
 import GRDB
-import Primitives
 
 /// Passwords and second factors that people change themselves.
 extension PortalStore {
@@ -16,34 +15,25 @@ extension PortalStore {
 
     /// The code was right: it lets nobody else in.
     func letIn(_ id: [UInt8], of person: Int64, step: UInt64) async throws {
-        try await queue.write { db in
-            try db.execute(sql: "UPDATE session SET waits = 0 WHERE id = ?", arguments: [Data(id)])
-            try db.execute(
-                sql: "UPDATE person SET second_step = ? WHERE id = ?",
-                arguments: [Int64(step), person])
-        }
+        try await write(
+            "UPDATE session SET waits = 0 WHERE id = \(Data(id))",
+            "UPDATE person SET second_step = \(step) WHERE id = \(person)")
     }
 
     func setSecond(_ secret: [UInt8]?, step: UInt64, of person: Int64) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE person SET second = ?, second_step = ? WHERE id = ?",
-                arguments: [secret.map { Data($0) }, Int64(step), person])
-        }
+        let secret = secret.map { Data($0) }
+        try await write(
+            "UPDATE person SET second = \(secret), second_step = \(step) WHERE id = \(person)")
     }
 
     func setPassword(
         _ cost: PasswordCost, box: [UInt8], of person: Int64, keeping session: [UInt8]
     ) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE person SET salt = ?, passes = ?, memory = ?, box = ? WHERE id = ?",
-                arguments: [
-                    Data(cost.salt), Int64(cost.passes), cost.memoryBytes, Data(box), person,
-                ])
-            try db.execute(
-                sql: "DELETE FROM session WHERE person = ? AND id != ?",
-                arguments: [person, Data(session)])
-        }
+        try await write(
+            """
+            UPDATE person SET salt = \(Data(cost.salt)), passes = \(cost.passes),
+                memory = \(cost.memoryBytes), box = \(Data(box)) WHERE id = \(person)
+            """,
+            "DELETE FROM session WHERE person = \(person) AND id != \(Data(session))")
     }
 }

@@ -5,8 +5,6 @@ import Primitives
 /// A person who may log in.
 struct Person: Sendable {
     let id: Int64
-    let login: String
-    let name: String
     let cost: PasswordCost
     /// The person's box key, closed by the password.
     let box: [UInt8]
@@ -41,22 +39,15 @@ struct PersonKey: Sendable {
 
 extension PortalStore {
     func person(login: String) async throws -> Person? {
-        try await queue.read { db in
-            try Row.fetchOne(db, sql: "SELECT * FROM person WHERE login = ?", arguments: [login])
-                .map { PortalStore.person($0) }
-        }
+        try await read("SELECT * FROM person WHERE login = \(login)") { row in
+            let cost = PasswordCost(
+                salt: row.bytes("salt"), passes: row.unsigned("passes"), memoryBytes: row["memory"])
+            return Person(
+                id: row["id"], cost: cost, box: row.bytes("box"),
+                hasSecond: row["second"] as Data? != nil)
+        }.first
     }
 
-    private static func person(_ row: Row) -> Person {
-        let (salt, box): (Data, Data) = (row["salt"], row["box"])
-        let (passes, memory): (Int64, Int) = (row["passes"], row["memory"])
-        let second: Data? = row["second"]
-        return Person(
-            id: row["id"], login: row["login"], name: row["name"],
-            cost: PasswordCost(
-                salt: Array(salt), passes: UInt64(clamping: passes), memoryBytes: memory),
-            box: Array(box), hasSecond: second != nil)
-    }
 
     /// Writes a new person with a first key, and spends the invitation.
     ///
@@ -64,8 +55,7 @@ extension PortalStore {
     func join(_ newcomer: Newcomer, invitation: [UInt8], at now: UInt64) async throws -> Int64? {
         try await queue.write { db in
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
-            try db.execute(
-                sql: "DELETE FROM invitation WHERE id = ?", arguments: [Data(invitation)])
+            try db.execute(literal: "DELETE FROM invitation WHERE id = \(Data(invitation))")
             guard db.changesCount == 1 else { return nil }
             return try PortalStore.add(newcomer, db, at: now)
         }
@@ -93,78 +83,53 @@ extension PortalStore {
             ])
         let id = db.lastInsertedRowID
         try db.execute(
-            sql: "INSERT INTO person_key VALUES (?, ?, ?, ?)",
-            arguments: [
-                Data(key.publicKey.bytes), id, Int64(bitPattern: key.account.rawValue),
-                Data(key.seed),
-            ])
+            literal: """
+                INSERT INTO person_key
+                VALUES (\(key.publicKey), \(id), \(key.account), \(Data(key.seed)))
+                """)
         return id
     }
 
     func keys(of person: Int64) async throws -> [PersonKey] {
-        try await queue.read { db in
-            try Row.fetchAll(
-                db, sql: "SELECT * FROM person_key WHERE person = ?", arguments: [person]
-            ).compactMap { row in
-                let (key, seed): (Data, Data) = (row["public_key"], row["seed"])
-                let account: Int64 = row["account"]
-                return PublicKey(bytes: key).map {
-                    PersonKey(
-                        publicKey: $0, account: AccountID(UInt64(bitPattern: account)),
-                        seed: Array(seed))
-                }
-            }
-        }
+        try await read("SELECT * FROM person_key WHERE person = \(person)") { $0.personKey }
     }
 
     /// Whose key it is; nil for a program's, and where it is forgotten.
     func login(of key: PublicKey) async throws -> String? {
-        try await queue.read { db in
-            try String.fetchOne(
-                db,
-                sql: """
-                    SELECT login FROM person JOIN person_key ON person.id = person
-                    WHERE public_key = ?
-                    """, arguments: [Data(key.bytes)])
-        }
+        try await read(
+            """
+            SELECT login FROM person JOIN person_key ON person.id = person
+            WHERE public_key = \(key)
+            """
+        ) { $0["login"] as String }.first
     }
 
     /// Names of those who have a key for an account, by their keys.
     func names(in account: AccountID) async throws -> [PublicKey: String] {
-        try await queue.read { db in
-            var names: [PublicKey: String] = [:]
-            let rows = try Row.fetchAll(
-                db,
-                sql: """
-                    SELECT public_key, name FROM person_key JOIN person ON person.id = person
-                    WHERE account = ?1
-                    UNION ALL
-                    SELECT public_key, name || ' (invited)' FROM invitation WHERE account = ?1
-                    UNION ALL
-                    SELECT public_key, name || ' (a program)' FROM token WHERE account = ?1
-                    UNION ALL
-                    SELECT public_key, 'A monthly order' FROM standing_order WHERE account = ?1
-                    """, arguments: [Int64(bitPattern: account.rawValue)])
-            for row in rows {
-                let key: Data = row[0]
-                if let key = PublicKey(bytes: key) { names[key] = row[1] }
-            }
-            return names
-        }
+        let names = try await read(
+            """
+            SELECT public_key, name FROM person_key JOIN person ON person.id = person
+            WHERE account = \(account)
+            UNION ALL
+            SELECT public_key, name || ' (invited)' FROM invitation WHERE account = \(account)
+            UNION ALL
+            SELECT public_key, name || ' (a program)' FROM token WHERE account = \(account)
+            UNION ALL
+            SELECT public_key, 'A monthly order' FROM standing_order WHERE account = \(account)
+            """
+        ) { row in row.key("public_key").map { ($0, row[1] as String) } }
+        return Dictionary(names) { _, last in last }
     }
 
     /// Forgets a key, its invitation, and a person who has no other one.
     func forget(_ key: PublicKey) async throws {
-        try await queue.write { db in
-            let key = Data(key.bytes)
-            try db.execute(sql: "DELETE FROM person_key WHERE public_key = ?", arguments: [key])
-            try db.execute(sql: "DELETE FROM invitation WHERE public_key = ?", arguments: [key])
-            try db.execute(sql: "DELETE FROM token WHERE public_key = ?", arguments: [key])
-            try db.execute(sql: "DELETE FROM standing_order WHERE public_key = ?", arguments: [key])
-            try db.execute(sql: "DELETE FROM first_person WHERE public_key = ?", arguments: [key])
-            try db.execute(
-                sql: "DELETE FROM person WHERE id NOT IN (SELECT person FROM person_key)")
-        }
+        try await write(
+            "DELETE FROM person_key WHERE public_key = \(key)",
+            "DELETE FROM invitation WHERE public_key = \(key)",
+            "DELETE FROM token WHERE public_key = \(key)",
+            "DELETE FROM standing_order WHERE public_key = \(key)",
+            "DELETE FROM first_person WHERE public_key = \(key)",
+            "DELETE FROM person WHERE id NOT IN (SELECT person FROM person_key)")
     }
 
     // MARK: Invitations
@@ -177,32 +142,19 @@ extension PortalStore {
     }
 
     func add(_ invitation: Invitation) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "INSERT INTO invitation VALUES (?, ?, ?, ?, ?, ?)",
-                arguments: [
-                    Data(invitation.id), Int64(bitPattern: invitation.key.account.rawValue),
-                    Data(invitation.key.publicKey.bytes), Data(invitation.key.seed),
-                    invitation.name, Int64(invitation.ends),
-                ])
-        }
+        let key = invitation.key
+        try await write(
+            """
+            INSERT INTO invitation VALUES (\(Data(invitation.id)), \(key.account), \(key.publicKey),
+                \(Data(key.seed)), \(invitation.name), \(invitation.ends))
+            """)
     }
 
     func invitation(_ id: [UInt8], at now: UInt64) async throws -> Invitation? {
-        try await queue.read { db in
-            let row = try Row.fetchOne(
-                db, sql: "SELECT * FROM invitation WHERE id = ? AND ends > ?",
-                arguments: [Data(id), Int64(now)])
-            guard let row else { return nil }
-            let (key, seed): (Data, Data) = (row["public_key"], row["seed"])
-            let (account, ends): (Int64, Int64) = (row["account"], row["ends"])
-            return PublicKey(bytes: key).map {
-                Invitation(
-                    id: id,
-                    key: PersonKey(
-                        publicKey: $0, account: AccountID(UInt64(bitPattern: account)),
-                        seed: Array(seed)), name: row["name"], ends: UInt64(ends))
+        try await read("SELECT * FROM invitation WHERE id = \(Data(id)) AND ends > \(now)") { row in
+            row.personKey.map {
+                Invitation(id: id, key: $0, name: row["name"], ends: row.unsigned("ends"))
             }
-        }
+        }.first
     }
 }

@@ -32,77 +32,55 @@ extension PortalStore {
     func begin(
         _ id: [UInt8], of person: Int64, box: [UInt8], waits: Bool = false, at now: UInt64
     ) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "DELETE FROM session WHERE seen < ?1 OR begun < ?2",
-                arguments: [
-                    Int64(now) - Int64(PortalStore.idleSeconds),
-                    Int64(now) - Int64(PortalStore.wholeSeconds),
-                ])
-            try db.execute(
-                sql: """
-                    INSERT INTO session (id, person, box, begun, seen, waits, since)
-                    SELECT ?1, id, ?3, ?4, ?4, ?5, seen FROM person WHERE id = ?2
-                    """,
-                arguments: [Data(id), person, Data(box), Int64(now), waits])
-        }
+        try await write(
+            """
+            DELETE FROM session WHERE seen < \(now) - \(PortalStore.idleSeconds)
+                OR begun < \(now) - \(PortalStore.wholeSeconds)
+            """,
+            """
+            INSERT INTO session (id, person, box, begun, seen, waits, since)
+            SELECT \(Data(id)), id, \(Data(box)), \(now), \(now), \(waits), seen
+            FROM person WHERE id = \(person)
+            """)
     }
 
     /// Nil where there is none, or it is over.
     func session(_ id: [UInt8], at now: UInt64) async throws -> Session? {
-        let found = try await queue.read { db -> (session: Session, seen: Int64)? in
-            let row = try Row.fetchOne(
-                db,
-                sql: """
-                    SELECT person, login, name, sheet, acting, second, second_step, waits,
-                        since, session.box AS box, session.seen AS seen
-                    FROM session JOIN person ON person.id = person
-                    WHERE session.id = ? AND session.seen > ? AND begun > ?
-                    """,
-                arguments: [
-                    Data(id), Int64(now) - Int64(PortalStore.idleSeconds),
-                    Int64(now) - Int64(PortalStore.wholeSeconds),
-                ])
-            return row.map { row in
-                let (box, sheet): (Data, Data?) = (row["box"], row["sheet"])
-                let (acting, step): (Int64?, Int64) = (row["acting"], row["second_step"])
-                let (second, since): (Data?, Int64) = (row["second"], row["since"])
-                let session = Session(
-                    person: row["person"], login: row["login"], name: row["name"],
-                    box: Array(box), sheet: sheet.map { Array($0) },
-                    acting: acting.map { AccountID(UInt64(bitPattern: $0)) },
-                    second: second.map { (Array($0), UInt64(clamping: step)) }, waits: row["waits"],
-                    since: UInt64(clamping: since))
-                return (session, row["seen"])
-            }
-        }
+        let found = try await read(
+            """
+            SELECT person, login, name, sheet, acting, second, second_step, waits,
+                since, session.box AS box, session.seen AS seen
+            FROM session JOIN person ON person.id = person
+            WHERE session.id = \(Data(id)) AND session.seen > \(now) - \(PortalStore.idleSeconds)
+                AND begun > \(now) - \(PortalStore.wholeSeconds)
+            """
+        ) { row -> (session: Session, seen: UInt64)? in
+            let (sheet, second): (Data?, Data?) = (row["sheet"], row["second"])
+            let session = Session(
+                person: row["person"], login: row["login"], name: row["name"],
+                box: row.bytes("box"), sheet: sheet.map { Array($0) },
+                acting: (row["acting"] as Int64?).map { AccountID(UInt64(bitPattern: $0)) },
+                second: second.map { (Array($0), row.unsigned("second_step")) },
+                waits: row["waits"], since: row.unsigned("since"))
+            return (session, row.unsigned("seen"))
+        }.first
         // Once a minute is enough: each is a wait for the disk.
-        if let found, UInt64(found.seen) + 60 < now {
-            try await queue.write { db in
-                try db.execute(
-                    sql: "UPDATE session SET seen = ? WHERE id = ?",
-                    arguments: [Int64(now), Data(id)])
-                try db.execute(
-                    sql: "UPDATE person SET seen = ? WHERE id = ?",
-                    arguments: [Int64(now), found.session.person])
-            }
+        if let found, found.seen + 60 < now {
+            try await write(
+                "UPDATE session SET seen = \(now) WHERE id = \(Data(id))",
+                "UPDATE person SET seen = \(now) WHERE id = \(found.session.person)")
         }
         return found?.session
     }
 
     /// Says for whom the person works from now on.
     func act(for account: AccountID?, _ id: [UInt8]) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE session SET acting = ? WHERE id = ?",
-                arguments: [account.map { Int64(bitPattern: $0.rawValue) }, Data(id)])
-        }
+        let acting = account.map { Int64(bitPattern: $0.rawValue) }
+        try await write("UPDATE session SET acting = \(acting) WHERE id = \(Data(id))")
     }
 
     func end(_ id: [UInt8]) async throws {
-        try await queue.write { db in
-            try db.execute(sql: "DELETE FROM session WHERE id = ?", arguments: [Data(id)])
-        }
+        try await write("DELETE FROM session WHERE id = \(Data(id))")
     }
 
     // MARK: Failed logins
@@ -113,12 +91,10 @@ extension PortalStore {
 
     /// Seconds that a client still has to wait before it may try a login again.
     func wait(for login: String, of client: String, at now: UInt64) async throws -> UInt64 {
-        let until = try await queue.read { db in
-            try Int64.fetchOne(
-                db, sql: "SELECT until FROM failed_entry WHERE login = ? AND client = ?",
-                arguments: [login, client])
-        }
-        return until.map { UInt64($0) }.map { $0 > now ? $0 - now : 0 } ?? 0
+        let until = try await read(
+            "SELECT until FROM failed_entry WHERE login = \(login) AND client = \(client)"
+        ) { $0.unsigned("until") }.first
+        return until.map { $0 > now ? $0 - now : 0 } ?? 0
     }
 
     /// Clients are counted apart, so that nobody can lock a person out from elsewhere.
@@ -140,11 +116,7 @@ extension PortalStore {
     }
 
     func forgive(_ login: String, of client: String) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "DELETE FROM failed_entry WHERE login = ? AND client = ?",
-                arguments: [login, client])
-        }
+        try await write("DELETE FROM failed_entry WHERE login = \(login) AND client = \(client)")
     }
 
     // MARK: Forms
@@ -189,24 +161,17 @@ extension PortalStore {
             if let answer { return answer.isEmpty ? .working : .answered(answer) }
             try db.execute(
                 sql: "DELETE FROM sent_form WHERE made < ?", arguments: [Int64(now) - 7 * 86_400])
-            try db.execute(
-                sql: "INSERT INTO sent_form VALUES (?, '', ?)",
-                arguments: [Data(number), Int64(now)])
+            try db.execute(literal: "INSERT INTO sent_form VALUES (\(Data(number)), '', \(now))")
             return .new
         }
     }
 
     /// Keeps where the answer is; nil for a form that did nothing and may be sent again.
     func settle(_ number: [UInt8], _ answer: String?) async throws {
-        try await queue.write { db in
-            if let answer {
-                try db.execute(
-                    sql: "UPDATE sent_form SET answer = ? WHERE number = ?",
-                    arguments: [answer, Data(number)])
-            } else {
-                try db.execute(
-                    sql: "DELETE FROM sent_form WHERE number = ?", arguments: [Data(number)])
-            }
+        if let answer {
+            try await write("UPDATE sent_form SET answer = \(answer) WHERE number = \(Data(number))")
+        } else {
+            try await write("DELETE FROM sent_form WHERE number = \(Data(number))")
         }
     }
 }

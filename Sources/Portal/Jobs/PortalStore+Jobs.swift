@@ -77,61 +77,50 @@ extension PortalStore {
     func start(
         _ id: Int64, seed: [UInt8], _ choices: ReadChoices, replaces: Bool = false
     ) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: """
-                    UPDATE job
-                    SET seed = ?, choices = ?, replaces = ?, state = 1, done = 0, reason = ''
-                    WHERE id = ? AND state IN (0, 3)
-                    """, arguments: [Data(seed), try choices.text(), replaces, id])
-        }
+        try await write(
+            """
+            UPDATE job SET seed = \(Data(seed)), choices = \(try choices.text()),
+                replaces = \(replaces), state = 1, done = 0, reason = ''
+            WHERE id = \(id) AND state IN (0, 3)
+            """)
     }
 
     func job(_ id: Int64) async throws -> Job? {
-        try await jobs("WHERE id = ?", [id]).first
+        try await jobs("WHERE id = \(id)").first
     }
 
     func jobs(of account: AccountID) async throws -> [Job] {
-        try await jobs(
-            "WHERE account = ? ORDER BY id DESC LIMIT 50",
-            [Int64(bitPattern: account.rawValue)])
+        try await jobs("WHERE account = \(account) ORDER BY id DESC LIMIT 50")
     }
 
     func nextJob() async throws -> Job? {
-        try await jobs("WHERE state = 1 ORDER BY id LIMIT 1", []).first
+        try await jobs("WHERE state = 1 ORDER BY id LIMIT 1").first
     }
 
-    private func jobs(_ clause: String, _ arguments: StatementArguments) async throws -> [Job] {
-        try await queue.read { db in
-            try Row.fetchAll(db, sql: "SELECT * FROM job \(clause)", arguments: arguments)
-                .compactMap { PortalStore.job($0) }
+    private func jobs(_ clause: SQL) async throws -> [Job] {
+        try await read("SELECT * FROM job \(clause)") { row in
+            guard let publicKey = row.key("public_key"), let kind = Job.Kind(rawValue: row["kind"]),
+                let state = Job.State(rawValue: row["state"])
+            else { return nil }
+            return Job(
+                id: row["id"], account: row.account("account"), publicKey: publicKey,
+                seed: (row["seed"] as Data?).map { Array($0) }, kind: kind, name: row["name"],
+                choices: ReadChoices(text: row["choices"]), state: state, done: row["done"],
+                size: row["size"],
+                counts: Job.Counts(
+                    recorded: row["recorded"], known: row["known"], refused: row["refused"]),
+                reason: row["reason"], made: row.unsigned("made"), replaces: row["replaces"],
+                evidence: (row["evidence"] as UInt64?).map { LogIndex($0) })
         }
     }
 
-    private static func job(_ row: Row) -> Job? {
-        let (account, key): (Int64, Data) = (row["account"], row["public_key"])
-        let (kind, state): (Int64, Int64) = (row["kind"], row["state"])
-        guard let publicKey = PublicKey(bytes: key), let kind = Job.Kind(rawValue: kind),
-            let state = Job.State(rawValue: state)
-        else { return nil }
-        let seed: Data? = row["seed"]
-        return Job(
-            id: row["id"], account: AccountID(UInt64(bitPattern: account)), publicKey: publicKey,
-            seed: seed.map { Array($0) }, kind: kind, name: row["name"],
-            choices: ReadChoices(text: row["choices"]), state: state, done: row["done"],
-            size: row["size"],
-            counts: Job.Counts(
-                recorded: row["recorded"], known: row["known"], refused: row["refused"]),
-            reason: row["reason"], made: UInt64(row["made"] as Int64), replaces: row["replaces"],
-            evidence: (row["evidence"] as Int64?).map { LogIndex(UInt64($0)) })
-    }
 
     func report(_ id: Int64, done: Int64, _ counts: Job.Counts) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE job SET done = ?, recorded = ?, known = ?, refused = ? WHERE id = ?",
-                arguments: [done, counts.recorded, counts.known, counts.refused, id])
-        }
+        try await write(
+            """
+            UPDATE job SET done = \(done), recorded = \(counts.recorded), known = \(counts.known),
+                refused = \(counts.refused) WHERE id = \(id)
+            """)
     }
 
     /// Forgets files that were not sent or stopped before a moment; their numbers.
@@ -147,18 +136,16 @@ extension PortalStore {
     }
 
     func forget(job id: Int64) async throws {
-        try await queue.write { db in
-            try db.execute(sql: "DELETE FROM job WHERE id = ?", arguments: [id])
-        }
+        try await write("DELETE FROM job WHERE id = \(id)")
     }
 
     /// Ends a job; the key that signed for it is gone with that.
     func end(_ id: Int64, _ state: Job.State, reason: String, at now: UInt64) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE job SET state = ?, reason = ?, ended = ?, seed = NULL WHERE id = ?",
-                arguments: [state.rawValue, reason, Int64(now), id])
-        }
+        try await write(
+            """
+            UPDATE job SET state = \(state.rawValue), reason = \(reason), ended = \(now),
+                seed = NULL WHERE id = \(id)
+            """)
     }
 }
 
@@ -186,17 +173,10 @@ extension PortalStore {
 
     /// Names of devices by the hashes that the ledger has, in hexadecimal digits.
     func deviceNames(of account: AccountID) async throws -> [String: String] {
-        try await queue.read { db in
-            let rows = try Row.fetchAll(
-                db, sql: "SELECT hash, name FROM device_name WHERE account = ?",
-                arguments: [Int64(bitPattern: account.rawValue)])
-            var names: [String: String] = [:]
-            for row in rows {
-                let hash: Data = row[0]
-                names[Array(hash).hex] = row[1]
-            }
-            return names
+        let names = try await read("SELECT * FROM device_name WHERE account = \(account)") { row in
+            (row.bytes("hash").hex, row["name"] as String)
         }
+        return Dictionary(names) { _, last in last }
     }
 }
 

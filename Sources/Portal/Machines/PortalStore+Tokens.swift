@@ -16,34 +16,21 @@ struct Token: Sendable {
 
 extension PortalStore {
     func add(_ token: Token, at now: UInt64) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "INSERT INTO token VALUES (?, ?, ?, ?, ?, ?, ?)",
-                arguments: [
-                    Data(token.id), Int64(bitPattern: token.key.account.rawValue),
-                    Data(token.key.publicKey.bytes), Data(token.key.seed), token.name,
-                    token.ends.map { Int64($0) }, Int64(now),
-                ])
-        }
+        let key = token.key
+        try await write(
+            """
+            INSERT INTO token VALUES (\(Data(token.id)), \(key.account), \(key.publicKey),
+                \(Data(key.seed)), \(token.name), \(token.ends), \(now))
+            """)
     }
 
     /// Nil where there is none, or it has ended.
     func token(_ id: [UInt8], at now: UInt64) async throws -> Token? {
-        try await queue.read { db in
-            let row = try Row.fetchOne(
-                db, sql: "SELECT * FROM token WHERE id = ? AND coalesce(ends, ?) >= ?",
-                arguments: [Data(id), Int64(now), Int64(now)])
-            guard let row else { return nil }
-            let (key, seed): (Data, Data) = (row["public_key"], row["seed"])
-            let (account, ends): (Int64, Int64?) = (row["account"], row["ends"])
-            return PublicKey(bytes: key).map {
-                Token(
-                    id: id,
-                    key: PersonKey(
-                        publicKey: $0, account: AccountID(UInt64(bitPattern: account)),
-                        seed: Array(seed)), name: row["name"], ends: ends.map { UInt64($0) })
-            }
-        }
+        try await read(
+            "SELECT * FROM token WHERE id = \(Data(id)) AND coalesce(ends, \(now)) >= \(now)"
+        ) { row in
+            row.personKey.map { Token(id: id, key: $0, name: row["name"], ends: row["ends"]) }
+        }.first
     }
 
     static let tokenTable = """

@@ -76,40 +76,28 @@ extension PortalStore {
     }
 
     func orders(of account: AccountID) async throws -> [StandingOrder] {
-        try await orders("account = ?", Int64(bitPattern: account.rawValue))
+        try await orders("account = \(account)")
     }
 
     /// Those whose time has come.
     func orders(dueAt now: UInt64) async throws -> [StandingOrder] {
-        try await orders("next <= ?", Int64(now))
+        try await orders("next <= \(now)")
     }
 
-    private func orders(_ condition: String, _ value: Int64) async throws -> [StandingOrder] {
-        try await queue.read { db in
-            try Row.fetchAll(
-                db, sql: "SELECT * FROM standing_order WHERE \(condition) ORDER BY id",
-                arguments: [value]
-            ).compactMap { row in
-                let (account, next): (Int64, Int64) = (row["account"], row["next"])
-                let (key, seed, terms): (Data, Data, String) = (
-                    row["public_key"], row["seed"], row["terms"]
-                )
-                guard let key = PublicKey(bytes: key) else { return nil }
-                let values = try JSONDecoder().decode(
-                    [String: String].self, from: Data(terms.utf8))
-                return StandingOrder(
-                    id: row["id"], account: AccountID(UInt64(bitPattern: account)), publicKey: key,
-                    seed: Array(seed), values: values, login: row["login"], next: UInt64(next),
-                    note: row["note"])
-            }
+    private func orders(_ condition: SQL) async throws -> [StandingOrder] {
+        try await read("SELECT * FROM standing_order WHERE \(condition) ORDER BY id") { row in
+            guard let key = row.key("public_key") else { return nil }
+            let terms: String = row["terms"]
+            return StandingOrder(
+                id: row["id"], account: row.account("account"), publicKey: key,
+                seed: row.bytes("seed"),
+                values: try JSONDecoder().decode([String: String].self, from: Data(terms.utf8)),
+                login: row["login"], next: row.unsigned("next"), note: row["note"])
         }
     }
 
     func settle(_ order: StandingOrder, next: UInt64, note: String) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "UPDATE standing_order SET next = ?, note = ? WHERE id = ?",
-                arguments: [Int64(next), note, order.id])
-        }
+        try await write(
+            "UPDATE standing_order SET next = \(next), note = \(note) WHERE id = \(order.id)")
     }
 }

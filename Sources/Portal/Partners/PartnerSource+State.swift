@@ -1,4 +1,3 @@
-import Foundation
 import GRDB
 
 extension PartnerSource {
@@ -26,30 +25,23 @@ extension PortalStore {
         """
 
     package func state(ofSource name: String) async throws -> PartnerSource.State {
-        try await queue.read { db in
+        try await read("SELECT * FROM partner_source WHERE name = \(name)") { row in
             var state = PartnerSource.State()
-            let row = try Row.fetchOne(
-                db, sql: "SELECT next, since, note FROM partner_source WHERE name = ?",
-                arguments: [name])
-            if let row {
-                let (next, since): (Int64, Int64) = (row[0], row[1])
-                (state.next, state.since, state.note) = (UInt64(next), UInt64(since), row[2])
-            }
+            (state.next, state.since) = (row.unsigned("next"), row.unsigned("since"))
+            state.note = row["note"]
             return state
-        }
+        }.first ?? PartnerSource.State()
     }
 
     package func keep(_ state: PartnerSource.State, ofSource name: String) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "INSERT OR REPLACE INTO partner_source VALUES (?, ?, ?, ?)",
-                arguments: [name, Int64(state.next), Int64(state.since), state.note])
-        }
+        try await write(
+            """
+            INSERT OR REPLACE INTO partner_source
+            VALUES (\(name), \(state.next), \(state.since), \(state.note))
+            """)
     }
 
     package func forget(source name: String) async throws {
-        try await queue.write { db in
-            try db.execute(sql: "DELETE FROM partner_source WHERE name = ?", arguments: [name])
-        }
+        try await write("DELETE FROM partner_source WHERE name = \(name)")
     }
 }

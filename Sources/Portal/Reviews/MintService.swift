@@ -83,31 +83,22 @@ extension PortalStore {
         """
 
     func add(_ held: HeldReads) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "INSERT OR REPLACE INTO held_reads VALUES (?, ?, ?)",
-                arguments: [
-                    Int64(held.entry.rawValue), Int64(bitPattern: held.account.rawValue),
-                    Data(held.seed),
-                ])
-        }
+        try await write(
+            """
+            INSERT OR REPLACE INTO held_reads
+            VALUES (\(held.entry.rawValue), \(held.account), \(Data(held.seed)))
+            """)
     }
 
     func heldReads() async throws -> [HeldReads] {
-        try await queue.read { db in
-            try Row.fetchAll(db, sql: "SELECT * FROM held_reads ORDER BY entry").map { row in
-                let (entry, account, seed): (Int64, Int64, Data) = (row[0], row[1], row[2])
-                return HeldReads(
-                    entry: LogIndex(UInt64(entry)), account: AccountID(UInt64(bitPattern: account)),
-                    seed: Array(seed))
-            }
+        try await read("SELECT * FROM held_reads ORDER BY entry") { row in
+            HeldReads(
+                entry: LogIndex(row.unsigned("entry")), account: row.account("account"),
+                seed: row.bytes("seed"))
         }
     }
 
     func forget(_ entry: LogIndex) async throws {
-        try await queue.write { db in
-            try db.execute(
-                sql: "DELETE FROM held_reads WHERE entry = ?", arguments: [Int64(entry.rawValue)])
-        }
+        try await write("DELETE FROM held_reads WHERE entry = \(entry.rawValue)")
     }
 }
