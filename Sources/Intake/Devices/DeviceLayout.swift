@@ -113,7 +113,7 @@ package struct DeviceLayout: RowLayout {
     }
 
     package func row(from record: TableRecord) throws(RowProblem) -> DeviceRow {
-        try header.check(record)
+        try record.check(columns: header.names.count)
         func value<Value>(
             _ column: Column, _ read: (String) throws(ValueProblem) -> Value
         ) throws(RowProblem) -> Value {

@@ -23,12 +23,12 @@ struct ColumnName {
     var unit: EnergyUnit? { EnergyUnit.allCases.first { words.contains($0.rawValue) } }
 
     /// Whether the name has a unit of something else.
-    var isNoEnergy: Bool { !words.isDisjoint(with: ColumnName.otherUnits) && unit == nil }
+    var isNoEnergy: Bool { has(ColumnName.otherUnits) && unit == nil }
 
     /// How likely the column is what the device generated; negative for another flow.
     var generation: Int {
-        if !words.isDisjoint(with: ColumnName.otherFlows) { return -1 }
-        return words.isDisjoint(with: ColumnName.generation) ? 0 : 1
+        if has(ColumnName.otherFlows) { return -1 }
+        return has(ColumnName.generation) ? 1 : 0
     }
 
     /// Whether the name speaks of a count since the meter was installed.

@@ -122,11 +122,11 @@ package struct PaymentFile: Sendable {
 
     /// - Parameter energy: nil while the payment's time is not over.
     package mutating func derive(_ energy: WattHours?, from payment: Payment) {
-        let value = energy.flatMap { NanoWattHours(.init($0.rawValue) * 1_000_000_000) }.map {
+        let value = energy.map {
             RowReader.Value(
                 device: payment.device, start: WrittenTime(payment.start),
-                end: WrittenTime(payment.end),
-                energy: $0, kind: reader.options.kind, zone: .utc)
+                end: WrittenTime(payment.end), energy: NanoWattHours($0),
+                kind: reader.options.kind, zone: .utc)
         }
         reader.derived?[payment.line] = .success(value.map { .value($0) } ?? .blank)
     }

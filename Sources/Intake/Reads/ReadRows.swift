@@ -207,9 +207,8 @@ extension ReadFile {
     func step(of device: ExternalID, at time: WrittenTime, isEnd: Bool) -> Step {
         if let interval = reader.options.intervalSeconds { return .seconds(Int(interval)) }
         if time.precision == .month { return .months(1) }
-        let axis = time.wallSeconds - (time.offset ?? 0)
         let usual = reader.options.usualSeconds[device].map { Step.seconds(Int($0)) }
-        return lengths[device]?.step(at: axis, isEnd: isEnd) ?? usual ?? commonStep ?? .day
+        return lengths[device]?.step(at: time.axis, isEnd: isEnd) ?? usual ?? commonStep ?? .day
     }
 }
 

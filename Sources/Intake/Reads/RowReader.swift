@@ -38,17 +38,7 @@ struct RowReader: Sendable {
         if let derived { return [try derived[record.line]?.get() ?? .skipped] }
         guard !columns.conditions.contains(where: { text($0.column, record).nameKey != $0.text })
         else { return [.skipped] }
-        if columns.isOwn {
-            let extra = record.fields.dropFirst(columns.names.count)
-            guard record.fields.count >= columns.names.count,
-                extra.allSatisfy({ $0.trimmed.isEmpty })
-            else {
-                throw RowProblem(
-                    line: record.line,
-                    message: "\(record.fields.count) columns where the header has "
-                        + "\(columns.names.count)")
-            }
-        }
+        if columns.isOwn { try record.check(columns: columns.names.count) }
         if isRemark(record) { return [.skipped] }
         var outcomes: [Outcome] = []
         for energy in columns.energies { outcomes.append(try read(record, energy)) }
@@ -59,12 +49,8 @@ struct RowReader: Sendable {
         _ record: TableRecord, _ column: ReadColumns.Energy
     ) throws(RowProblem) -> Outcome {
         let device = try device(of: record, column)
-        let kind = try told(columns.kind, record) { name throws(ValueProblem) in
-            try RowReader.kind(name)
-        }
-        let zone = try told(columns.zone, record) { name throws(ValueProblem) in
-            try Zone.named(name)
-        }
+        let kind = try told(columns.kind, record, RowReader.kind)
+        let zone = try told(columns.zone, record, Zone.named)
         let start = try time(columns.start, record)
         var end = try time(columns.end, record)
         if hasWholeEnds, end?.isDay == true { end?.wallSeconds += 86_400 }
@@ -93,9 +79,7 @@ struct RowReader: Sendable {
         let place = columns.unit ?? column.column
         if let place = columns.unit, column.unit == nil || !text(place, record).isEmpty {
             if let unit = options.unit { return unit }
-            return try told(place, record) { name throws(ValueProblem) in
-                try EnergyUnit(name: name)
-            }
+            return try told(place, record, EnergyUnit.init(name:))
         }
         guard let unit = options.unit ?? column.unit else {
             throw problem(place, record, ValueProblem("no unit"))
@@ -154,8 +138,7 @@ struct RowReader: Sendable {
     /// When a row is of, on the clock of the file.
     func time(of record: TableRecord) -> Int? {
         let place = text(columns.end?.column ?? -1, record).isEmpty ? columns.start : columns.end
-        guard let time = try? time(place, record) else { return nil }
-        return time.wallSeconds - (time.offset ?? 0)
+        return (try? time(place, record))?.axis
     }
 
     /// A row without a time that is no read: totals, units below the header, or who made the file.

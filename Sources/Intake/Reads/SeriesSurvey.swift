@@ -51,7 +51,7 @@ package struct SeriesSurvey: Sendable {
     mutating func add(
         _ time: WrittenTime, _ energy: NanoWattHours, until end: WrittenTime? = nil
     ) {
-        let axis = time.wallSeconds - (time.offset ?? 0)
+        let axis = time.axis
         let value = energy.rawValue
         rows += 1
         if value > 0 {
@@ -60,14 +60,14 @@ package struct SeriesSurvey: Sendable {
         }
         first = min(first, axis)
         last = max(last, axis)
-        if let end { self.end = max(self.end, end.wallSeconds - (end.offset ?? 0)) }
+        if let end { self.end = max(self.end, end.axis) }
         hasClock = hasClock || (!time.isDay && !axis.isMultiple(of: Int(Timestamp.secondsPerDay)))
         sum &+= value
         if axis >= 0 { hours[axis / 3_600 % 24] &+= value }
         let start = axis - axis % Int(Timestamp.secondsPerDay)
         if start != day.start { day = (start, 0, 0) }
         // A month in one row is no day.
-        let length = end.map { $0.wallSeconds - ($0.offset ?? 0) - axis } ?? 0
+        let length = end.map { $0.axis - axis } ?? 0
         let days = UInt128(max(1, length / Int(Timestamp.secondsPerDay)))
         day.sum &+= value / days
         if let previous, previous.time != axis {

@@ -84,7 +84,7 @@ final class OpenFile: Sendable {
     }
 
     /// In the system's words, which `errno` has.
-    private static func unreadable(_ path: String) -> IntakeError {
+    static func unreadable(_ path: String) -> IntakeError {
         .unreadable(path: path, reason: String(cString: strerror(errno)))
     }
 }
@@ -147,9 +147,7 @@ final class GzipBytes: ByteStream {
     private var expanded: UInt64 = 0
 
     init(_ file: OpenFile) throws(IntakeError) {
-        guard let stream = gzopen(file.path, "rb") else {
-            throw .unreadable(path: file.name, reason: String(cString: strerror(errno)))
-        }
+        guard let stream = gzopen(file.path, "rb") else { throw OpenFile.unreadable(file.name) }
         self.stream = stream
         limit = ExpansionLimit(name: file.name, compressed: file.byteCount ?? 0)
     }

@@ -32,18 +32,6 @@ struct Header: Sendable {
         let missing = wanted.filter { !contains($0) }
         guard missing.isEmpty else { throw .missingColumns(missing, layout: layout) }
     }
-
-    /// - Throws: ``RowProblem`` when the record has not the header's columns: a comma too many or
-    ///   too few moves every later value under another name. Blank fields beyond the header are let
-    ///   pass, as spreadsheets write them.
-    func check(_ record: TableRecord) throws(RowProblem) {
-        let extra = record.fields.dropFirst(names.count)
-        guard record.fields.count >= names.count, extra.allSatisfy({ $0.trimmed.isEmpty }) else {
-            throw RowProblem(
-                line: record.line,
-                message: "\(record.fields.count) columns where the header has \(names.count)")
-        }
-    }
 }
 
 extension String {

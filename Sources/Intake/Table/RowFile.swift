@@ -8,10 +8,6 @@ package protocol RowLayout: Sendable {
     func isRemark(_ record: TableRecord) -> Bool
 }
 
-extension RowLayout {
-    package func isRemark(_ record: TableRecord) -> Bool { false }
-}
-
 /// A table whose rows are read by a layout, in batches with memory bounded by a batch and a chunk.
 ///
 /// Batches are pulled, so that a caller who submits each of them and waits sets the pace.

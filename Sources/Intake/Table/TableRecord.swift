@@ -15,6 +15,17 @@ package struct TableRecord: Hashable, Sendable {
         line + fields.reduce(0) { $0 + $1.utf8.count { $0 == 0x0A } }
     }
 
+    /// - Throws: ``RowProblem`` when the record has not the header's columns: a comma too many or
+    ///   too few moves every later value under another name. Blank fields beyond the header are let
+    ///   pass, as spreadsheets write them.
+    func check(columns: Int) throws(RowProblem) {
+        let extra = fields.dropFirst(columns)
+        guard fields.count >= columns, extra.allSatisfy({ $0.trimmed.isEmpty }) else {
+            throw RowProblem(
+                line: line, message: "\(fields.count) columns where the header has \(columns)")
+        }
+    }
+
     /// Spreadsheets leave such rows behind: nothing but separators.
     var isEmpty: Bool { fields.allSatisfy { $0.trimmed.isEmpty } }
 }

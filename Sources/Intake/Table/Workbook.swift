@@ -13,13 +13,11 @@ struct Workbook {
 
     private let file: OpenFile
     private let members: [String: ZipArchive.Member]
-    private let archive: ZipArchive
 
-    init(_ file: OpenFile, _ members: [ZipArchive.Member]) throws(IntakeError) {
+    init(_ file: OpenFile, _ members: [ZipArchive.Member]) {
         self.file = file
         self.members = Dictionary(
             members.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
-        archive = try ZipArchive(file)
     }
 
     /// The rows of a sheet as text that ``WorkbookText/form`` describes.
@@ -76,10 +74,7 @@ struct Workbook {
 
     private func read(_ part: String, by reader: XMLReader) throws(IntakeError) {
         guard let member = members[part] else { return }
-        let limit = ExpansionLimit(name: file.name, compressed: member.compressedByteCount)
-        try limit.check(member.byteCount)
-        try archive.open(member)
-        guard try reader.read(archive, limit: limit) else {
+        guard try reader.read(ZipMemberBytes(file, member)) else {
             throw .unsuitable(path: file.name, reason: "is damaged: save it again")
         }
     }

@@ -1,5 +1,4 @@
 import CMinizip
-import Foundation
 
 /// Writes rows of text as a workbook of one sheet, which spreadsheets open without asking what its
 /// letters, separators and dates are.
@@ -9,7 +8,7 @@ package enum WorkbookFile {
         _ rows: [[String]], sheet: String, to path: String
     ) throws(IntakeError) {
         guard let archive = zipOpen64(path, APPEND_STATUS_CREATE) else {
-            throw .unreadable(path: path, reason: String(cString: strerror(errno)))
+            throw OpenFile.unreadable(path)
         }
         var isWhole = true
         for (name, text) in parts(rows, sheet) {

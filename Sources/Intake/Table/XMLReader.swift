@@ -17,7 +17,7 @@ final class XMLReader {
     func stop() { isStopped = true }
 
     /// - Returns: false where the bytes are no XML.
-    func read(_ archive: ZipArchive, limit: ExpansionLimit) throws(IntakeError) -> Bool {
+    func read(_ stream: some ByteStream) throws(IntakeError) -> Bool {
         guard let parser = XML_ParserCreate(nil) else { return false }
         defer { XML_ParserFree(parser) }
         XML_SetUserData(parser, Unmanaged.passUnretained(self).toOpaque())
@@ -36,11 +36,8 @@ final class XMLReader {
             let bytes = UnsafeRawBufferPointer(start: text, count: Int(count))
             reader.text(String(decoding: bytes, as: UTF8.self))
         }
-        var total: UInt64 = 0
         while !isStopped {
-            let chunk = try archive.read()
-            total += UInt64(chunk.count)
-            try limit.check(total)
+            let chunk = try stream.read()
             let status = chunk.withUnsafeBytes { bytes in
                 XML_Parse(
                     parser, bytes.baseAddress?.assumingMemoryBound(to: CChar.self),

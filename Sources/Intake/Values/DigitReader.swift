@@ -9,7 +9,7 @@ struct DigitReader {
     /// Exactly `width` digits; nil, and nothing read, otherwise.
     mutating func number(_ width: Int) -> Int? {
         let digits = rest.prefix(width)
-        guard digits.count == width, digits.allSatisfy(DigitReader.isDigit) else { return nil }
+        guard digits.count == width, digits.allSatisfy(DecimalText.isDigit) else { return nil }
         rest = rest.dropFirst(width)
         return digits.reduce(0) { $0 * 10 + Int($1 - UInt8(ascii: "0")) }
     }
@@ -20,7 +20,7 @@ struct DigitReader {
         return true
     }
 
-    mutating func skipDigits() { rest = rest.drop(while: DigitReader.isDigit) }
+    mutating func skipDigits() { rest = rest.drop(while: DecimalText.isDigit) }
 
     /// Blanks and the narrow ones that some programs set before AM and PM.
     mutating func skipBlanks() {
@@ -61,7 +61,7 @@ struct DigitReader {
         guard skip(":") else { return hour * 3_600 + minute * 60 }
         guard let second = number(2), second < 60 else { return nil }
         if skip(".") {
-            let fraction = rest.prefix(while: DigitReader.isDigit)
+            let fraction = rest.prefix(while: DecimalText.isDigit)
             guard !fraction.isEmpty else { return nil }
             rest = rest.dropFirst(fraction.count)
         }
@@ -74,17 +74,13 @@ struct DigitReader {
         let isWest = skip("-")
         guard isWest || skip("+"), let hour = number(2) ?? number(1) else { return nil }
         var seconds = hour * 3_600
-        if let next = rest.first, next == UInt8(ascii: ":") || DigitReader.isDigit(next) {
+        if let next = rest.first, next == UInt8(ascii: ":") || DecimalText.isDigit(next) {
             _ = skip(":")
             guard let minute = number(2), minute < 60 else { return nil }
             seconds += minute * 60
         }
         guard seconds <= 14 * 3_600 else { return nil }
         return isWest ? -seconds : seconds
-    }
-
-    private static func isDigit(_ byte: UInt8) -> Bool {
-        (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
     }
 }
 

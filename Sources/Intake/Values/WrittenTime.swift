@@ -20,6 +20,9 @@ struct WrittenTime {
     /// Whether the text is a day without a time: where it begins, whatever clocks show then.
     var isDay: Bool { precision != .moment }
 
+    /// Seconds by which a file's times are compared: UTC where it has offsets, else its wall clock.
+    var axis: Int { wallSeconds - (offset ?? 0) }
+
     init(_ moment: Timestamp) {
         (wallSeconds, offset, precision) = (Int(moment.rawValue), 0, .moment)
     }
