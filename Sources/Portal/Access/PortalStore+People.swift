@@ -48,7 +48,6 @@ extension PortalStore {
         }.first
     }
 
-
     /// Writes a new person with a first key, and spends the invitation.
     ///
     /// - Returns: nil where the login is taken or the invitation was used meanwhile.
@@ -71,16 +70,12 @@ extension PortalStore {
     static func add(_ newcomer: Newcomer, _ db: Database, at now: UInt64) throws -> Int64 {
         let (cost, key) = (newcomer.cost, newcomer.key)
         try db.execute(
-            sql: """
-                INSERT INTO person
-                    (login, name, salt, passes, memory, box, created, seen, sheet)
-                VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
-                """,
-            arguments: [
-                newcomer.login, newcomer.name, Data(cost.salt), Int64(cost.passes),
-                cost.memoryBytes, Data(newcomer.box), Int64(now), Int64(now),
-                newcomer.sheet.map { Data($0) },
-            ])
+            literal: """
+                INSERT INTO person (login, name, salt, passes, memory, box, created, seen, sheet)
+                VALUES (\(newcomer.login), \(newcomer.name), \(Data(cost.salt)), \(cost.passes),
+                    \(cost.memoryBytes), \(Data(newcomer.box)), \(now), \(now),
+                    \(newcomer.sheet.map { Data($0) }))
+                """)
         let id = db.lastInsertedRowID
         try db.execute(
             literal: """

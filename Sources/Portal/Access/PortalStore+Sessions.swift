@@ -100,8 +100,7 @@ extension PortalStore {
     /// Clients are counted apart, so that nobody can lock a person out from elsewhere.
     func fail(_ login: String, of client: String, at now: UInt64) async throws {
         try await queue.write { db in
-            try db.execute(
-                sql: "DELETE FROM failed_entry WHERE until < ?", arguments: [Int64(now) - 86_400])
+            try db.execute(literal: "DELETE FROM failed_entry WHERE until < \(now) - 86400")
             let count = try Int.fetchOne(
                 db, sql: "SELECT count FROM failed_entry WHERE login = ? AND client = ?",
                 arguments: [login, client])
@@ -159,8 +158,7 @@ extension PortalStore {
             let answer = try String.fetchOne(
                 db, sql: "SELECT answer FROM sent_form WHERE number = ?", arguments: [Data(number)])
             if let answer { return answer.isEmpty ? .working : .answered(answer) }
-            try db.execute(
-                sql: "DELETE FROM sent_form WHERE made < ?", arguments: [Int64(now) - 7 * 86_400])
+            try db.execute(literal: "DELETE FROM sent_form WHERE made < \(now) - 7 * 86400")
             try db.execute(literal: "INSERT INTO sent_form VALUES (\(Data(number)), '', \(now))")
             return .new
         }
@@ -169,7 +167,8 @@ extension PortalStore {
     /// Keeps where the answer is; nil for a form that did nothing and may be sent again.
     func settle(_ number: [UInt8], _ answer: String?) async throws {
         if let answer {
-            try await write("UPDATE sent_form SET answer = \(answer) WHERE number = \(Data(number))")
+            try await write(
+                "UPDATE sent_form SET answer = \(answer) WHERE number = \(Data(number))")
         } else {
             try await write("DELETE FROM sent_form WHERE number = \(Data(number))")
         }

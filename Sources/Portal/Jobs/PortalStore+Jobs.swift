@@ -61,14 +61,11 @@ extension PortalStore {
     ) async throws -> Int64 {
         try await queue.write { db in
             try db.execute(
-                sql: """
-                    INSERT INTO job
-                    VALUES (NULL, ?, ?, NULL, ?, ?, ?, 0, 0, ?, 0, 0, 0, '', ?, NULL, 0, ?)
-                    """,
-                arguments: [
-                    Int64(bitPattern: account.rawValue), Data(key.bytes), kind.rawValue, name,
-                    try choices.text(), size, Int64(now), evidence.map { Int64($0.rawValue) },
-                ])
+                literal: """
+                    INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
+                        \(name), \(try choices.text()), 0, 0, \(size), 0, 0, 0, '', \(now), NULL, 0,
+                        \(evidence?.rawValue))
+                    """)
             return db.lastInsertedRowID
         }
     }
@@ -114,7 +111,6 @@ extension PortalStore {
         }
     }
 
-
     func report(_ id: Int64, done: Int64, _ counts: Job.Counts) async throws {
         try await write(
             """
@@ -129,8 +125,7 @@ extension PortalStore {
             let ids = try Int64.fetchAll(
                 db, sql: "SELECT id FROM job WHERE state IN (0, 3) AND made < ?",
                 arguments: [Int64(end)])
-            try db.execute(
-                sql: "DELETE FROM job WHERE state IN (0, 3) AND made < ?", arguments: [Int64(end)])
+            try db.execute(literal: "DELETE FROM job WHERE state IN (0, 3) AND made < \(end)")
             return ids
         }
     }
@@ -147,21 +142,21 @@ extension PortalStore {
                 seed = NULL WHERE id = \(id)
             """)
     }
-}
 
-extension PortalStore {
+    // MARK: Names of devices
+
     /// Keeps what an account calls some of its devices.
     func remember(_ names: [(id: ExternalID, spelled: String)], of account: AccountID) async throws
     {
         guard !names.isEmpty else { return }
         try await queue.write { db in
             for (id, spelled) in names {
+                let hash = Data(DeviceNaming.hash(of: id, owner: account).bytes)
                 try db.execute(
-                    sql: "INSERT OR IGNORE INTO device_name VALUES (?, ?, ?)",
-                    arguments: [
-                        Data(DeviceNaming.hash(of: id, owner: account).bytes),
-                        Int64(bitPattern: account.rawValue), String(spelled.prefix(100)),
-                    ])
+                    literal: """
+                        INSERT OR IGNORE INTO device_name
+                        VALUES (\(hash), \(account), \(String(spelled.prefix(100))))
+                        """)
             }
         }
     }

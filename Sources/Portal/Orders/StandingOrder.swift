@@ -65,13 +65,12 @@ extension PortalStore {
         try await queue.write { db in
             // SQLite would reuse the id of an order that has ended, and with it its done months.
             let last = try Int64.fetchOne(db, sql: "SELECT max(id) FROM standing_order") ?? 0
+            let id = max(last + 1, Int64(clamping: SystemClock.milliseconds()))
             try db.execute(
-                sql: "INSERT INTO standing_order VALUES (?, ?, ?, ?, ?, ?, ?, '')",
-                arguments: [
-                    max(last + 1, Int64(clamping: SystemClock.milliseconds())),
-                    Int64(bitPattern: key.account.rawValue), Data(key.publicKey.bytes),
-                    Data(key.seed), terms, login, Int64(next),
-                ])
+                literal: """
+                    INSERT INTO standing_order VALUES (\(id), \(key.account), \(key.publicKey),
+                        \(Data(key.seed)), \(terms), \(login), \(next), '')
+                    """)
         }
     }
 
