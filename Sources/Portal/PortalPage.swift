@@ -96,6 +96,23 @@ struct PortalPage: Sendable {
 
 extension PortalAnswer {
     /// - Parameters:
+    ///   - heading: where it is not the title.
+    ///   - problems: what is wrong with which field of its form.
+    static func page(
+        title: String, heading: HTML? = nil, place: String = "", problems: [String: String] = [:],
+        body: HTML
+    ) -> PortalAnswer {
+        .page(
+            PortalPage(
+                title: title, heading: heading ?? HTML(title), body: body,
+                status: problems.isEmpty ? .ok : .unprocessableContent, place: place))
+    }
+
+    static func problem(_ title: String, _ body: HTML, _ status: HTTPResponse.Status) -> Self {
+        .page(.problem(title, body, status))
+    }
+
+    /// - Parameters:
     ///   - isSecure: whether browsers reach the portal by https.
     func response(for visitor: Visitor?, isSecure: Bool) -> Response {
         var headers = HTTPFields()

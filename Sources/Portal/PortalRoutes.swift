@@ -19,6 +19,10 @@ package struct PortalRoutes: Sendable {
     private let answers = KeptAnswers()
     private var isSecure: Bool { address.hasPrefix("https:") }
 
+    private var pages: EntrancePages {
+        EntrancePages(entrance: entrance, takesApplications: sponsor != nil)
+    }
+
     var store: PortalStore { entrance.store }
     var client: NodeClient { entrance.client }
 
@@ -65,9 +69,7 @@ package struct PortalRoutes: Sendable {
         addMarket(to: router)
         addAccounts(to: router)
         get("/my/**", router) { _ in
-            .page(
-                .problem(
-                    "No such page", "<p>Go on from <a href=\"/my\">Today</a>.</p>", .notFound))
+            .problem("No such page", "<p>Go on from <a href=\"/my\">Today</a>.</p>", .notFound)
         }
     }
 
@@ -80,10 +82,9 @@ package struct PortalRoutes: Sendable {
         get("/my/statements", router) { try await StatementsPage($0).page() }
         get("/my/statements/sheet", router) { try await StatementsPage($0).sheet($0.values) }
         get("/my/receipts/{id}", router) {
-            try await ReceiptPages(client, $0.visitor).receipt(
-                $0.id, isOld: $0.values["before"] == "yes")
+            try await ReceiptPages($0).receipt($0.id, isOld: $0.values["before"] == "yes")
         }
-        get("/my/sent/{id}", router) { try await ReceiptPages(client, $0.visitor).sent($0.id) }
+        get("/my/sent/{id}", router) { try await ReceiptPages($0).sent($0.id) }
         post("/my/certificates/sign", router) { try await CertificatesPage($0).sign($0.values) }
     }
 
@@ -131,30 +132,13 @@ package struct PortalRoutes: Sendable {
     }
 
     private func addEntrance(to router: Router<some RequestContext>) {
-        let pages = EntrancePages(entrance: entrance, takesApplications: sponsor != nil)
         let (apply, recovery) = (ApplyPages(routes: self), RecoveryPages(routes: self))
-        router.get("/my/code") { request, _ in
-            try await answer(request) { _ in .page(pages.code(FormValues())) }
-        }
-        router.post("/my/code") { request, _ in
-            try await answer(request) { _ in
-                try await pages.confirm(try await FormValues(request), cookie(of: request))
-            }
-        }
-        router.get("/my/register") { request, _ in
-            try await answer(request) { _ in try await apply.page() }
-        }
-        router.post("/my/register") { request, _ in
-            try await answer(request) { _ in try await apply.apply(try await FormValues(request)) }
-        }
-        router.get("/my/recover") { request, _ in
-            try await answer(request) { _ in recovery.page() }
-        }
-        router.post("/my/recover") { request, _ in
-            try await answer(request) { _ in
-                try await recovery.recover(try await FormValues(request))
-            }
-        }
+        open(.get, "/my/code", router) { _, _ in .page(pages.code(FormValues())) }
+        open(.post, "/my/code", router) { try await pages.confirm($0, cookie(of: $1)) }
+        open(.get, "/my/register", router) { _, _ in try await apply.page() }
+        open(.post, "/my/register", router) { form, _ in try await apply.apply(form) }
+        open(.get, "/my/recover", router) { _, _ in recovery.page() }
+        open(.post, "/my/recover", router) { form, _ in try await recovery.recover(form) }
         router.get("/my/login") { request, _ in
             try await answer(request) { visitor in
                 visitor == nil
@@ -162,36 +146,37 @@ package struct PortalRoutes: Sendable {
                     : .redirect("/my")
             }
         }
-        router.post("/my/login") { request, _ in
-            try await answer(request) { _ in
-                try await pages.logIn(
-                    try await FormValues(request),
-                    seen: cookie(PortalAnswer.seenName(isSecure), of: request))
-            }
+        open(.post, "/my/login", router) {
+            try await pages.logIn($0, seen: cookie(PortalAnswer.seenName(isSecure), of: $1))
         }
-        router.get("/my/join") { request, _ in
-            try await answer(request) { _ in
-                try await pages.join(FormValues(encoded: request.uri.query ?? ""))
-            }
-        }
-        router.post("/my/join") { request, _ in
-            try await answer(request) { _ in try await pages.take(try await FormValues(request)) }
-        }
-        router.post("/my/leave") { request, _ in
-            try await answer(request) { _ in
-                let asksAgain = try await FormValues(request)["again"] == "yes"
-                if let cookie = cookie(of: request) {
-                    if asksAgain, let application = try await entrance.application(cookie) {
-                        try await store.withdraw(application.id)
-                    }
-                    try await entrance.logOut(cookie)
+        open(.get, "/my/join", router) { query, _ in try await pages.join(query) }
+        open(.post, "/my/join", router) { form, _ in try await pages.take(form) }
+        open(.post, "/my/leave", router) { form, request in
+            let asksAgain = form["again"] == "yes"
+            if let cookie = cookie(of: request) {
+                if asksAgain, let application = try await entrance.application(cookie) {
+                    try await store.withdraw(application.id)
                 }
-                return .redirect(asksAgain ? "/my/register" : "/my/login", cookie: "")
+                try await entrance.logOut(cookie)
             }
+            return .redirect(asksAgain ? "/my/register" : "/my/login", cookie: "")
         }
     }
 
     // MARK: Who may do what
+
+    /// A page that needs no login; `make` gets the query, or the form that was sent.
+    private func open(
+        _ method: HTTPRequest.Method, _ path: RouterPath, _ router: Router<some RequestContext>,
+        _ make: @Sendable @escaping (FormValues, Request) async throws -> PortalAnswer
+    ) {
+        router.on(path, method: method) { request, _ in
+            try await answer(request) { _ in
+                let query = FormValues(encoded: request.uri.query ?? "")
+                return try await make(method == .get ? query : FormValues(request), request)
+            }
+        }
+    }
 
     func get(
         _ path: RouterPath, _ router: Router<some RequestContext>,
@@ -221,8 +206,7 @@ package struct PortalRoutes: Sendable {
                     let kept = KeptForm(form, to: request.uri.path)
                     for field in kept.fields { values.add(field.value, as: field.name) }
                     return .page(
-                        EntrancePages(entrance: entrance, takesApplications: sponsor != nil)
-                            .login(values, problem: "Your session is over. Log in, and go on."))
+                        pages.login(values, problem: "Your session is over. Log in, and go on."))
                 }
                 try FormOwner.check(form, visitor, to: .form(request.uri.path))
                 let id = context.parameters.get("id") ?? ""
@@ -245,8 +229,8 @@ package struct PortalRoutes: Sendable {
         var values = FormValues()
         values.add(page, as: "to")
         return .page(
-            EntrancePages(entrance: entrance, takesApplications: sponsor != nil).login(
-                values, problem: "Your session is over. Log in, and choose the file again."))
+            pages.login(values, problem: "Your session is over. Log in, and choose the file again.")
+        )
     }
 
     static func toLogin(_ request: Request) -> PortalAnswer {
@@ -263,11 +247,10 @@ package struct PortalRoutes: Sendable {
         let answer: PortalAnswer
         do {
             guard request.method != .post || PortalRoutes.isOwnForm(request) else {
-                return PortalAnswer.page(
-                    .problem(
-                        "Not from here",
-                        "<p>This form was sent by another site, so nothing was done.</p>",
-                        .forbidden)
+                return PortalAnswer.problem(
+                    "Not from here",
+                    "<p>This form was sent by another site, so nothing was done.</p>",
+                    .forbidden
                 ).response(for: nil, isSecure: isSecure)
             }
             let cookie = cookie(of: request)
@@ -289,15 +272,13 @@ package struct PortalRoutes: Sendable {
                 visitor.map { .page(other.page(for: $0, name: name ?? number)) }
                 ?? .redirect("/my")
         } catch ClientFailure.refused(let reason) {
-            answer = .page(
-                .problem("The ledger said no", "<p>\(user: reason)</p>", .conflict))
+            answer = .problem("The ledger said no", "<p>\(user: reason)</p>", .conflict)
         } catch ClientFailure.unsettled(let transaction, _) {
             answer = .redirect("/my/sent/\(transaction)")
         } catch ClientFailure.failed(let reason) {
-            answer = .page(
-                .problem(
-                    "That did not work now",
-                    "<p>\(user: reason)</p><p>Try again in a minute.</p>", .serviceUnavailable))
+            answer = .problem(
+                "That did not work now",
+                "<p>\(user: reason)</p><p>Try again in a minute.</p>", .serviceUnavailable)
         }
         return answer.response(for: visitor, isSecure: isSecure)
     }

@@ -26,6 +26,8 @@ extension VisitorPage {
 
     var isTrader: Bool { visitor.roles.contains(.trading) }
     var signer: Signer { routes.jobs.signer(visitor.account, visitor.key) }
+    /// Signs for the person's own account, whichever one the person works for.
+    var ownSigner: Signer { routes.jobs.signer(visitor.own, visitor.key) }
 
     @discardableResult
     func signed(_ action: ProtoTransactionBody.OneOf_Action) async throws -> FinalReceipt {

@@ -87,8 +87,8 @@ extension Entrance {
 
     /// Whose key it is on the ledger; nil for one that it does not know.
     private func account(of key: PublicKey) async throws -> AccountID? {
-        guard let found = try await client.find("/v1/keys/\(key)") else { return nil }
-        return AccountID(argument: try NodeClient.json(found, "key").text("account"))
+        let record = try await client.record("/v1/keys/\(key)")
+        return record.flatMap { AccountID(argument: $0.text("account")) }
     }
 
     /// Registers an account whose first key is here; the key signs too.
@@ -165,8 +165,8 @@ extension Entrance {
         _ account: AccountID, with code: [UInt8], as credentials: Credentials, path: String
     ) async throws -> String {
         guard let takeover = SigningKey(seed: code),
-            let found = try await client.find("/v1/accounts/\(account)"),
-            try NodeClient.json(found, "account").text("takeoverKey") == takeover.publicKey.hex
+            let found = try await client.record("/v1/accounts/\(account)"),
+            found.text("takeoverKey") == takeover.publicKey.hex
         else { throw Refusal.codeUnknown }
         let (key, next) = (try KeyFile.random(), try KeyFile.random())
         // Kept before it is signed: a node that is killed in between has lost nothing.

@@ -28,16 +28,13 @@ struct Visitor: Sendable {
 
     /// Whether the person registers others' accounts.
     var maySponsor: Bool { own == account && roles.contains(.admin) && ownKind.maySponsor }
+    private var attests: Bool { own == account && roles.contains(.attesting) }
     /// Whether the person judges readings of others.
-    var isReviewer: Bool { own == account && roles.contains(.attesting) && ownKind.mayReview }
+    var isReviewer: Bool { attests && ownKind.mayReview }
     /// Whether the person vouches for readings of others.
-    var isAttestor: Bool {
-        own == account && roles.contains(.attesting) && ownKind.attests != nil
-    }
+    var isAttestor: Bool { attests && ownKind.attests != nil }
     /// Whether the person speaks for a registry.
-    var isRegistry: Bool {
-        own == account && roles.contains(.attesting) && ownKind == .registry
-    }
+    var isRegistry: Bool { attests && ownKind == .registry }
     /// Whether the person keeps an eye on others, and mostly holds nothing.
     var judges: Bool { isAttestor || isRegistry || isInitiative }
     /// Whether the person works for another account than the own one.
@@ -169,10 +166,9 @@ package struct Entrance: Sendable {
         else { throw Refusal.codeUnknown }
         let first = try await store.firstPerson(own.publicKey)
         let takeover = first.flatMap {
-            Seal.open($0.takeover, nodeKey, at: FirstPerson.place(own.publicKey, "takeover"))
+            signingKey($0.takeover, at: FirstPerson.place(own.publicKey, "takeover"))
         }
-        let (newcomer, box) = try await newcomer(
-            credentials, own.account, key, sheet: takeover.flatMap { SigningKey(seed: $0) })
+        let (newcomer, box) = try await newcomer(credentials, own.account, key, sheet: takeover)
         let person = try await store.join(
             newcomer, invitation: invitation.id, at: Entrance.now)
         guard let person else { throw Refusal.loginTaken }
@@ -260,9 +256,7 @@ package struct Entrance: Sendable {
             let key = SigningKey(seed: seed)
         else { return nil }
         // What the ledger says now: a role may have been taken away a second ago.
-        guard let found = try await client.find("/v1/keys/\(own.publicKey)") else { return nil }
-        let record = try NodeClient.json(found, "key")
-        guard record["validUntilEntry"] == .null else { return nil }
+        guard let record = try await client.validKey(own.publicKey.hex) else { return nil }
         let home = try await client.json("/v1/accounts/\(own.account)")
         let roles = KeyRoles(record)
         let lent = try await self.roles(own.account, for: session.acting)
@@ -312,8 +306,6 @@ package struct Entrance: Sendable {
 extension KeyRoles {
     /// The roles that a record of a key or a delegation names.
     init(_ record: CanonicalJSON) {
-        self.init(
-            (record["roles"]?.array ?? []).compactMap(\.string)
-                .compactMap { KeyRoles(word: $0) })
+        self.init(record.texts("roles").compactMap { KeyRoles(word: $0) })
     }
 }

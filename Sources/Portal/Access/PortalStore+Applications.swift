@@ -21,6 +21,9 @@ struct Application: Sendable {
     /// Why it was declined; nil while it waits.
     let declined: String?
 
+    /// The company's, or else the applicant's.
+    var name: String { legalName.isEmpty ? applicant : legalName }
+
     static func place(_ key: PublicKey) -> Seal.Place {
         Seal.Place(table: "application", id: key.hex)
     }
@@ -80,12 +83,11 @@ extension PortalStore {
             else { return nil }
             let id = try PortalStore.add(newcomer, db, at: now)
             try db.execute(
-                sql: "INSERT INTO application VALUES (?, ?, ?, ?, ?, ?, ?, ?, NULL)",
-                arguments: [
-                    id, application.kind.rawValue, application.legalName, application.country,
-                    Data(application.publicKey.bytes), Data(application.seed),
-                    Data(application.takeoverKey.bytes), Int64(now),
-                ])
+                literal: """
+                    INSERT INTO application VALUES (\(id), \(application.kind.rawValue),
+                        \(application.legalName), \(application.country), \(application.publicKey),
+                        \(Data(application.seed)), \(application.takeoverKey), \(now), NULL)
+                    """)
             return id
         }
     }
@@ -116,7 +118,6 @@ extension PortalStore {
                 declined: row["declined"])
         }
     }
-
 
     /// The account is there: its person is one like all others.
     func accept(_ application: Application, as account: AccountID) async throws {

@@ -80,17 +80,16 @@ struct AttestationsPage: VisitorPage {
         let waiting = try await waiting(limit: AttestationsPage.shown)
         let own = try await vouched()
         return .page(
-            PortalPage(
-                title: "Attestations", heading: "Attestations",
-                body: """
-                    <p>These readings become certificates when an auditor and an operator of meters
-                    have the same in their own records.</p>
-                    \(HTML.section(
-                        "For you to compare",
-                        waiting.isEmpty ? "<p>Nothing waits.</p>\n" : try await table(waiting)))\
-                    \(own.isEmpty
-                        ? .empty : HTML.section("You vouch for these", try await table(own)))
-                    """, place: AttestationsPage.place))
+            title: "Attestations", place: AttestationsPage.place,
+            body: """
+                <p>These readings become certificates when an auditor and an operator of meters
+                have the same in their own records.</p>
+                \(HTML.section(
+                    "For you to compare",
+                    waiting.isEmpty ? "<p>Nothing waits.</p>\n" : try await table(waiting)))\
+                \(own.isEmpty
+                    ? .empty : HTML.section("You vouch for these", try await table(own)))
+                """)
     }
 
     private func table(_ items: [CanonicalJSON]) async throws -> HTML {
@@ -107,7 +106,7 @@ struct AttestationsPage: VisitorPage {
                     "\(AttestationsPage.place)/\(entry)", HTML(user: try await plant(of: item))),
                 HTML(user: try await routes.client.name(of: item.text("account"))),
                 HTML.day(period.lowerBound), HTML.day(period.upperBound),
-                "\(decimal: (item.number("wattHours") ?? 0).thousandth)",
+                "\(decimal: item.wattHours.thousandth)",
                 names.isEmpty ? "nobody yet" : names.joined(by: ", "),
             ])
         }
@@ -132,11 +131,10 @@ struct AttestationsPage: VisitorPage {
         of id: String, problem: String? = nil, notice: HTML = .empty
     ) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let bytes = try await routes.client.find("/v1/verifications/\(entry)")
+            let item = try await routes.client.record("/v1/verifications/\(entry)")
         else {
-            return .page(.problem("No such readings", "<p>No plant has sent them.</p>", .notFound))
+            return .problem("No such readings", "<p>No plant has sent them.</p>", .notFound)
         }
-        let item = try NodeClient.json(bytes, "verification")
         let plant = try await plant(of: item)
         let owner = try await routes.client.name(of: item.text("account"))
         let period = try await routes.periods.period(of: LogIndex(entry))
@@ -145,7 +143,7 @@ struct AttestationsPage: VisitorPage {
                 title: "Readings of \(plant)", heading: "Readings of \(user: plant)",
                 body: """
                     \(notice)<section class="narrow"><p class="lead">\
-                    \(decimal: (item.number("wattHours") ?? 0).thousandth) kWh from \
+                    \(decimal: item.wattHours.thousandth) kWh from \
                     \(HTML.day(period.lowerBound)) until \(HTML.day(period.upperBound)), in \
                     \(count: item.number("readsCount") ?? 0, "reading", "readings"), sent by \
                     \(user: owner).</p>

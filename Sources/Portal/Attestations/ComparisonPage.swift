@@ -48,9 +48,8 @@ struct ComparisonPage: Sendable {
             body = preview.unread(error, back: HTML(back))
         }
         return .page(
-            PortalPage(
-                title: "Both readings", heading: HTML(user: job.name), body: body,
-                place: AttestationsPage.place))
+            title: "Both readings", heading: HTML(user: job.name), place: AttestationsPage.place,
+            body: body)
     }
 
     private func compare(
@@ -167,7 +166,7 @@ struct ComparisonPage: Sendable {
                 guard compared.rows.contains(where: { $0.own != nil && !$0.agrees }) else {
                     throw ClientFailure.refused("Your file corrects nothing of them.")
                 }
-                try await routes.jobs.start(job, visitor.key, choices, replaces: false)
+                try await routes.jobs.start(job.id, visitor.key, choices, replaces: false)
                 return .redirect("/my/jobs/\(job.id)")
             }
             notice = try await routes.once(values) {

@@ -43,7 +43,7 @@ struct CredentialFields {
                 hint: "At least 15 characters; a few words do. Nobody can look it up.",
                 problem: problems["password"], completion: "new-password"),
         ]
-        return fields.map { HTML.field($0) }.joined(by: .empty)
+        return HTML.fields(fields)
     }
 
     /// Where the login or the way in was refused.
@@ -58,11 +58,7 @@ struct CredentialFields {
 
 extension HTML.FormField {
     /// Asks for an account.
-    static func account(
-        _ values: FormValues, named name: String = "account", problem: String?
-    ) -> HTML.FormField {
-        .init(
-            name, "Account", value: values[name], hint: "A name, or a number such as A17.",
-            problem: problem)
+    static func account(_ name: String = "account") -> HTML.FormField {
+        .init(name, "Account", hint: "A name, or a number such as A17.")
     }
 }

@@ -19,6 +19,34 @@ extension FormValues {
         }
     }
 
+    /// The same, written out.
+    ///
+    /// - Parameter form: its name, where a page has several.
+    func html(
+        _ fields: [HTML.FormField], _ problems: [String: String], of form: String? = nil
+    ) -> HTML {
+        HTML.fields(filling(fields, problems), of: form)
+    }
+
+    /// The account that a field names; nil, and a problem, where that is not clear.
+    func account(
+        _ name: String, _ client: NodeClient, _ problems: inout [String: String]
+    ) async throws -> AccountID? {
+        do {
+            return try await client.account(called: self[name])
+        } catch let unclear as UnclearName {
+            problems[name] = unclear.description
+            return nil
+        }
+    }
+
+    /// The country that a field names; nil, and a problem, where it names none.
+    func country(_ name: String, _ problems: inout [String: String]) -> Country? {
+        let country = Country.named(self[name])
+        if country == nil { problems[name] = "No country has this code or name." }
+        return country
+    }
+
     /// Where a form is that has these values already.
     func address(_ path: String, _ names: [String]) -> String {
         NodeClient.address(path, names.map { ($0, filled($0)) })

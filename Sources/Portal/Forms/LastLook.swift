@@ -2,6 +2,8 @@ import Markup
 
 /// What cannot be taken back is looked at once more: the same form again, with a yes.
 enum LastLook {
+    static let title = "Is that right?"
+
     static func isTaken(_ values: FormValues) -> Bool { values["sure"] == "yes" }
 
     /// - Parameters:
@@ -10,21 +12,39 @@ enum LastLook {
     ///   - isGrave: whether it takes something away.
     static func page(
         _ sentence: HTML, _ values: FormValues, to path: String, _ yes: HTML, place: String,
-        back: String? = nil, title: String = "Is that right?", isGrave: Bool = false
+        back: String? = nil, title: String = LastLook.title, isGrave: Bool = false
     ) -> PortalAnswer {
         // The page says for whom it is by itself.
         let fields = values.filled.filter { !["for", "sure"].contains($0.name) }
             .map { HTML.hidden($0.name, $0.value) }
         return .page(
-            PortalPage(
-                title: title, heading: HTML(title),
-                body: """
-                    <section class="narrow"><p class="lead">\(sentence)</p>
-                    \(HTML.form(
-                        path, yes, isGrave: isGrave,
-                        fields.joined(by: .empty) + HTML.hidden("sure", "yes")))
-                    <p><a href="\(back ?? place)">No, back</a></p></section>
+            title: title, place: place,
+            body: """
+                <section class="narrow"><p class="lead">\(sentence)</p>
+                \(HTML.form(
+                    path, yes, isGrave: isGrave,
+                    fields.joined(by: .empty) + HTML.hidden("sure", "yes")))
+                <p><a href="\(back ?? place)">No, back</a></p></section>
 
-                    """, place: place))
+                """)
+    }
+
+    /// For a form that only asked: its yes goes to another address, and counts once.
+    ///
+    /// - Parameters:
+    ///   - text: paragraphs that say what will happen.
+    ///   - fields: what the yes sends.
+    static func review(
+        _ text: HTML, _ values: FormValues, sending fields: [HTML], to path: String, _ yes: HTML,
+        place: String, back: String
+    ) -> PortalAnswer {
+        .page(
+            title: title, place: place,
+            body: """
+                <section class="narrow">\(text)
+                \(HTML.form(path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
+                <p><a href="\(back)">No, change it</a></p></section>
+
+                """)
     }
 }

@@ -40,15 +40,10 @@ struct OneReading {
 
     func fields(_ names: [String]) -> HTML {
         let fields: [HTML.FormField] = [
-            .init(
-                "device", "Your name of the device", value: values["device"],
-                problem: problems["device"], suggestions: names),
-            .init(
-                "from", "First day", .input("date"), value: values["from"],
-                problem: problems["from"]),
-            .init("to", "Last day", .input("date"), value: values["to"], problem: problems["to"]),
-            .init("energy", "kWh", value: values["energy"], problem: problems["energy"]),
+            .init("device", "Your name of the device", suggestions: names),
+            .init("from", "First day", .input("date")), .init("to", "Last day", .input("date")),
+            .init("energy", "kWh"),
         ]
-        return HTML.fields(fields, of: "one")
+        return values.html(fields, problems, of: "one")
     }
 }

@@ -41,12 +41,10 @@ package final class JobService: Service {
 
     func path(of account: AccountID) -> String { "\(folder)/\(account)" }
 
-    func start(
-        _ job: Job, _ key: SigningKey, _ choices: ReadChoices, replaces: Bool
-    ) async throws {
-        let seed = Seal.close(key.seed, entrance.nodeKey, at: Job.place(job.id))
-        try await entrance.store.start(
-            job.id, seed: seed, choices, replaces: replaces)
+    func start(_ id: Int64, _ key: SigningKey, _ choices: ReadChoices, replaces: Bool) async throws
+    {
+        let seed = Seal.close(key.seed, entrance.nodeKey, at: Job.place(id))
+        try await entrance.store.start(id, seed: seed, choices, replaces: replaces)
         news.continuation.yield()
     }
 

@@ -48,10 +48,8 @@ extension Entrance {
         guard let found = try await store.token(id, at: Entrance.now),
             let seed = Seal.open(found.key.seed, opener, at: Token.place(found.key.publicKey)),
             let key = SigningKey(seed: seed),
-            let bytes = try await client.find("/v1/keys/\(key.publicKey)")
+            let record = try await client.validKey(key.publicKey.hex)
         else { return nil }
-        let record = try NodeClient.json(bytes, "key")
-        guard record["validUntilEntry"] == .null else { return nil }
         return Machine(
             token: id, key: key, account: found.key.account, roles: KeyRoles(record))
     }

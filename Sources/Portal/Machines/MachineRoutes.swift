@@ -140,10 +140,8 @@ struct MachineRoutes: Sendable {
                 "by a program", kind, size: size, for: account, machine.key.publicKey, choices,
                 at: Entrance.now)
             try FileManager.default.moveItem(atPath: upload, toPath: routes.jobs.file(id))
-            if let job = try await store.job(id) {
-                try await routes.jobs.start(
-                    job, machine.key, choices, replaces: query["replace"] == "yes")
-            }
+            try await routes.jobs.start(
+                id, machine.key, choices, replaces: query["replace"] == "yes")
             return "/v1/jobs/\(id)"
         }
         let id = path.split(separator: "/").last.map(String.init)

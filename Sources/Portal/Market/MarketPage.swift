@@ -1,6 +1,5 @@
 import Catalogue
 import Client
-import HTTPTypes
 import Ledger
 import Markup
 import Primitives
@@ -27,25 +26,23 @@ struct MarketPage: VisitorPage {
         let evidence = try await routes.client.all(
             "/v1/verifications?account=\(visitor.account)", limit: 20)
         return .page(
-            PortalPage(
-                title: "Market", heading: "Market",
-                body: """
-                    \(notice)<p class="lead">You have \(decimal: balance.text("amount")) EDM to pay
-                    with, the market’s own money. The initiative gives it out.</p>
-                    <p><a href="\(OfficialPage.place)">Official certificates</a>: use those that you
-                    have, and ask registries for more.</p>
-                    \(HTML.section(
-                        "For sale",
-                        others.isEmpty
-                            ? "<p>Nobody else offers any now.</p>\n" : try await table(others)))\
-                    \(own.isEmpty ? .empty : HTML.section("Your offers", try await table(own)))\
-                    \(evidence.isEmpty
-                        ? .empty : HTML.section("Your verified readings", list(evidence)))\
-                    \(isTrader
-                        ? form(values, problems, try await offerable())
-                            + paymentForm(values, problems) : .empty)
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: MarketPage.place))
+            title: "Market", place: MarketPage.place, problems: problems,
+            body: """
+                \(notice)<p class="lead">You have \(decimal: balance.text("amount")) EDM to pay
+                with, the market’s own money. The initiative gives it out.</p>
+                <p><a href="\(OfficialPage.place)">Official certificates</a>: use those that you
+                have, and ask registries for more.</p>
+                \(HTML.section(
+                    "For sale",
+                    others.isEmpty
+                        ? "<p>Nobody else offers any now.</p>\n" : try await table(others)))\
+                \(own.isEmpty ? .empty : HTML.section("Your offers", try await table(own)))\
+                \(evidence.isEmpty
+                    ? .empty : HTML.section("Your verified readings", list(evidence)))\
+                \(isTrader
+                    ? form(values, problems, try await offerable())
+                        + paymentForm(values, problems) : .empty)
+                """)
     }
 
     private func table(_ offers: [CanonicalJSON]) async throws -> HTML {
@@ -75,9 +72,7 @@ struct MarketPage: VisitorPage {
         return offer.text("unit") == "EAC" ? DRECRange(range)?.shortName ?? range : range
     }
 
-    static func end(of offer: CanonicalJSON) -> Timestamp {
-        Moment(argument: offer.text("until"))?.timestamp ?? Timestamp(0)
-    }
+    static func end(of offer: CanonicalJSON) -> Timestamp { offer.time("until") }
 
     static func isOver(_ offer: CanonicalJSON) -> Bool { end(of: offer).rawValue < Entrance.now }
 
@@ -107,8 +102,8 @@ struct MarketPage: VisitorPage {
             return [
                 HTML.link(
                     "\(AttestationsPage.place)/\(item.text("entry"))",
-                    HTML(String(item.text("submitted").prefix(10)))),
-                "\(grouped: (item.number("wattHours") ?? 0) / WattHours.perDREC)",
+                    HTML(item.day("submitted"))),
+                "\(grouped: item.wattHours / WattHours.perDREC)",
                 "\(item.standingAttestors.count)",
                 mayIssue ? button : HTML(words[item.text("status")] ?? item.text("status")),
             ]
@@ -256,9 +251,7 @@ struct MarketPage: VisitorPage {
         _ values: FormValues = FormValues(), _ body: () async throws -> HTML
     ) async throws -> PortalAnswer {
         do {
-            let notice = try await routes.once(values) {
-                .done(try await body())
-            }
+            let notice = try await routes.once(values) { .done(try await body()) }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
             return try await page(values, notice: PortalPage.refusal(reason))

@@ -1,5 +1,4 @@
 import Client
-import HTTPTypes
 import Ledger
 import Markup
 import Primitives
@@ -24,22 +23,20 @@ struct OfficialPage: VisitorPage {
         let due = try await due()
         let issued = held.filter { $0.number != nil }.map(\.name)
         return .page(
-            PortalPage(
-                title: "Official certificates", heading: "Official certificates",
-                body: """
-                    \(notice)<p>A state’s registry issues them for verified energy, 1 MWh each. They
-                    move only whole.</p>
-                    \(due.isEmpty ? .empty : HTML.section("You can ask for these", table(due)))\
-                    \(HTML.section(
-                        "You have these",
-                        held.isEmpty
-                            ? "<p>None. They come from <a href=\"/my/market\">the market</a>, or "
-                                + "from your own plants, once others vouch for their readings. The "
-                                + "initiative knows how a plant takes part.</p>\n"
-                            : try await table(held)))\
-                    \(isTrader && !issued.isEmpty ? forms(values, problems, issued) : .empty)
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/market"))
+            title: "Official certificates", place: "/my/market", problems: problems,
+            body: """
+                \(notice)<p>A state’s registry issues them for verified energy, 1 MWh each. They
+                move only whole.</p>
+                \(due.isEmpty ? .empty : HTML.section("You can ask for these", table(due)))\
+                \(HTML.section(
+                    "You have these",
+                    held.isEmpty
+                        ? "<p>None. They come from <a href=\"/my/market\">the market</a>, or "
+                            + "from your own plants, once others vouch for their readings. The "
+                            + "initiative knows how a plant takes part.</p>\n"
+                        : try await table(held)))\
+                \(isTrader && !issued.isEmpty ? forms(values, problems, issued) : .empty)
+                """)
     }
 
     // MARK: What there is
@@ -140,14 +137,14 @@ struct OfficialPage: VisitorPage {
             let programme = UInt64(decimal: values["programme"])
         else { return .redirect(OfficialPage.place) }
         do {
-            _ = try await signer.submit(
+            try await signed(
                 .requestCertificates(
                     .with {
                         $0.project = range.series.project.rawValue
                         $0.vintage = range.series.vintage
                         ($0.first, $0.last) = (eacs.lowerBound, eacs.upperBound)
                         $0.programme = programme
-                    }), channel: .web)
+                    }))
         } catch ClientFailure.refused(let reason) {
             return try await page(notice: PortalPage.refusal(reason))
         }
@@ -166,8 +163,7 @@ struct OfficialPage: VisitorPage {
         func form(_ deed: CertificateDeed.Kind, _ button: HTML, _ fields: [HTML.FormField]) -> HTML
         {
             let isAsked = values["deed"] == deed.rawValue
-            let all = (isAsked ? values : FormValues())
-                .filling([which] + fields, isAsked ? problems : [:])
+            let all = isAsked ? values.filling([which] + fields, problems) : [which] + fields
             return HTML.form(
                 "/my/certificates/review", button, isQuestion: true,
                 PortalRoutes.number + HTML.hidden("deed", deed.rawValue)

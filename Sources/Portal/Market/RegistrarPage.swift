@@ -13,10 +13,8 @@ struct RegistrarPage: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
 
-    private static let stranger = PortalAnswer.page(
-        .problem(
-            "Not a registrar", "<p>The initiative names who speaks for a registry.</p>",
-            .forbidden))
+    private static let stranger = PortalAnswer.problem(
+        "Not a registrar", "<p>The initiative names who speaks for a registry.</p>", .forbidden)
 
     /// Certificates of the visitor's programmes that wait for a word of the registry.
     func news() async throws -> [HTML] {
@@ -46,14 +44,13 @@ struct RegistrarPage: VisitorPage {
                     [.text("Certificates"), .text("Registry’s numbers")],
                     work.used.map { [link(to: $0.range), HTML($0.numbers)] }))
         return .page(
-            PortalPage(
-                title: "Registry", heading: "Registry",
-                body: """
-                    \(notice)\(HTML.section(
-                        "Requests to the registry",
-                        work.asked.isEmpty
-                            ? "<p>Nothing waits.</p>\n" : try await table(work.asked)))\(used)
-                    """, place: RegistrarPage.place))
+            title: "Registry", place: RegistrarPage.place,
+            body: """
+                \(notice)\(HTML.section(
+                    "Requests to the registry",
+                    work.asked.isEmpty
+                        ? "<p>Nothing waits.</p>\n" : try await table(work.asked)))\(used)
+                """)
     }
 
     private func link(to range: DRECRange) -> HTML {
@@ -89,11 +86,10 @@ struct RegistrarPage: VisitorPage {
     ) async throws -> PortalAnswer {
         let certificate = try await certificate(id)
         guard let certificate, let range = DRECRange(id) else {
-            return .page(
-                .problem(
-                    "Nothing waits here",
-                    "<p>The registry is not asked for these certificates. "
-                        + "<a href=\"\(RegistrarPage.place)\">What waits</a></p>", .notFound))
+            return .problem(
+                "Nothing waits here",
+                "<p>The registry is not asked for these certificates. "
+                    + "<a href=\"\(RegistrarPage.place)\">What waits</a></p>", .notFound)
         }
         let programmes = try await RegistryWork.programmes(of: visitor.account, routes.client)
         guard programmes[certificate.number("programme") ?? 0] != nil else {
@@ -101,23 +97,20 @@ struct RegistrarPage: VisitorPage {
         }
         let forms = RegistryForms(range: range, values: values, problems: problems)
         return .page(
-            PortalPage(
-                title: range.shortName, heading: HTML(range.shortName),
-                body: """
-                    \(notice)<section class="narrow">
-                    <p>\(HTML.link("/drecs/\(range)", "Whose they are, and their readings"))</p>
-                    \(certificate["issued"] == .null ? forms.issue : forms.retirement)</section>
+            title: range.shortName, place: RegistrarPage.place, problems: problems,
+            body: """
+                \(notice)<section class="narrow">
+                <p>\(HTML.link("/drecs/\(range)", "Whose they are, and their readings"))</p>
+                \(certificate["issued"] == .null ? forms.issue : forms.retirement)</section>
 
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: RegistrarPage.place))
+                """)
     }
 
     /// What was asked for or issued together with the certificates.
     private func certificate(_ id: String) async throws -> CanonicalJSON? {
-        guard let range = DRECRange(id), range.eacs != nil,
-            let bytes = try await routes.client.find("/v1/eacs/\(range.shortName)")
-        else { return nil }
-        return try NodeClient.json(bytes, "certificates")["verified"]?["certificates"]?.array?.first
+        guard let range = DRECRange(id), range.eacs != nil else { return nil }
+        let found = try await routes.client.record("/v1/eacs/\(range.shortName)")
+        return found?["verified"]?["certificates"]?.array?.first
     }
 
     /// Takes one of the forms above with the registry's document.

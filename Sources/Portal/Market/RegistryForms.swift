@@ -49,8 +49,7 @@ struct RegistryForms {
         hint: "Its hash is published, and shows later that it is the same.")
 
     private func form(_ deed: String, _ button: HTML, _ fields: [HTML.FormField]) -> HTML {
-        let isAsked = values["do"] == deed
-        let all = (isAsked ? values : FormValues()).filling(fields, isAsked ? problems : [:])
+        let all = values["do"] == deed ? values.filling(fields, problems) : fields
         return HTML.form(
             "\(RegistrarPage.place)/\(range.shortName)", button, files: true,
             PortalRoutes.number + HTML.hidden("do", deed) + HTML.fields(all, of: deed))

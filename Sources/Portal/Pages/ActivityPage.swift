@@ -17,20 +17,19 @@ struct ActivityPage: VisitorPage {
         let answer = try await routes.client.json(
             "/v1/transactions?account=\(account)&limit=50"
                 + (cursor.isEmpty ? "" : "&cursor=\(cursor)"))
-        let list = try await list(answer["items"]?.array ?? [])
+        let list = try await list(answer.items)
         let next = answer["next"]?.string
         let more: HTML =
             next.map { "<p><a href=\"/my/activity?cursor=\($0)\">Earlier</a></p>\n" } ?? .empty
         return .page(
-            PortalPage(
-                title: "Activity", heading: "Activity",
-                body: """
-                    <section>
-                    \(list)\(more)\
-                    <p><a href="/transactions?account=\(account.description)">On the ledger, with \
-                    a file for spreadsheets</a></p></section>
+            title: "Activity", place: "/my/activity",
+            body: """
+                <section>
+                \(list)\(more)\
+                <p><a href="/transactions?account=\(account.description)">On the ledger, with \
+                a file for spreadsheets</a></p></section>
 
-                    """, place: "/my/activity"))
+                """)
     }
 
     /// What others did since the person was here the last time, or else what happened last; and
@@ -38,14 +37,13 @@ struct ActivityPage: VisitorPage {
     func latest() async throws -> (section: HTML, isNew: Bool) {
         let answer = try await routes.client.json(
             "/v1/transactions?account=\(visitor.account)&limit=20")
-        let all = answer["items"]?.array ?? []
+        let all = answer.items
         let news = all.filter { item in
-            let time = Moment(argument: item.text("time"))?.timestamp ?? Timestamp(0)
             let isOwn =
                 item["signers"]?.array?.contains {
                     $0.text("publicKey") == visitor.key.publicKey.hex
                 } ?? false
-            return time > visitor.since && !isOwn
+            return item.time("time") > visitor.since && !isOwn
         }
         let isNew = all.count < 5
         if !news.isEmpty {
@@ -60,14 +58,13 @@ struct ActivityPage: VisitorPage {
         var sentences = EntrySentences(routes.client, for: visitor.account)
         var told: [HTML] = []
         for item in items {
-            let time = Moment(argument: item.text("time"))?.timestamp ?? Timestamp(0)
             let sentence = try await sentences.sentence(item)
             let channel = ProtoChannel(word: item.text("channel"))?.label ?? ""
             told.append(
                 HTML.event(
                     .check, .empty,
                     "<strong>\(HTML.link("/entries/\(item.text("entry"))", sentence))</strong>",
-                    "\(who(item, names)) · \(channel)", HTML.ago(time)))
+                    "\(who(item, names)) · \(channel)", HTML.ago(item.time("time"))))
         }
         return HTML.feed(told)
     }
@@ -87,12 +84,12 @@ struct ActivityPage: VisitorPage {
                 names[key] = HTML(user: name)
                 continue
             }
-            guard let record = try await routes.client.find("/v1/keys/\(key)") else {
+            guard let record = try await routes.client.record("/v1/keys/\(key)") else {
                 // A takeover key signs once, and is none of the account's keys.
                 names[key] = "The recovery sheet"
                 continue
             }
-            let account = try NodeClient.json(record, "key").text("account")
+            let account = record.text("account")
             names[key] =
                 account == "\(visitor.account)"
                 ? "A key file" : HTML.link("/accounts/\(account)", HTML(account))

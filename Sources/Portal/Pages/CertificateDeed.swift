@@ -110,22 +110,16 @@ struct CertificateDeed {
     }
 
     private mutating func transfer() async throws {
-        let to: AccountID
-        do {
-            to = try await client.account(called: values["to"])
-        } catch let unclear as UnclearName {
-            problems["to"] = unclear.description
-            return
-        }
+        guard let to = try await values.account("to", client, &problems) else { return }
         guard to != account else {
             problems["to"] = "That is your own account."
             return
         }
-        guard let found = try await client.find("/v1/accounts/\(to)") else {
+        guard let found = try await client.record("/v1/accounts/\(to)") else {
             problems["to"] = "There is no account \(to)."
             return
         }
-        let name = try NodeClient.json(found, "account").text("legalName")
+        let name = found.text("legalName")
         let parts = parts
         action = .trade(
             .with {
@@ -138,15 +132,17 @@ struct CertificateDeed {
             """
     }
 
-    private mutating func use() {
-        for name in ["beneficiary", "purpose"] where values[name].isEmpty {
-            problems[name] = "Please say it."
-        }
+    /// Checks for whom, where and what for certificates are used; the country, where it is one.
+    static func checkUse(_ values: FormValues, _ problems: inout [String: String]) -> Country? {
         for name in ["beneficiary", "purpose"] {
-            if let problem = LedgerName.problem(values[name]) { problems[name] = problem }
+            problems[name] =
+                values[name].isEmpty ? "Please say it." : LedgerName.problem(values[name])
         }
-        let country = Country.named(values["location"])
-        if country == nil { problems["location"] = "No country has this code or name." }
+        return values.country("location", &problems)
+    }
+
+    private mutating func use() {
+        let country = CertificateDeed.checkUse(values, &problems)
         // A year, or a month of an order: 2025, 2025-03.
         let period = values["period"].split(separator: "-").map { Int($0) ?? 0 }
         let (year, month) = (period.first ?? 0, period.count > 1 ? period[1] : 0)

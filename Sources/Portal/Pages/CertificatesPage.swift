@@ -47,18 +47,16 @@ struct CertificatesPage: VisitorPage {
 
             """
         return .page(
-            PortalPage(
-                title: "Certificates", heading: "Certificates",
-                body: """
-                    \(bound.isEmpty ? .empty : "<div class=\"grid\">\(bound)</div>\n")\
-                    \(rows.isEmpty ? .empty : HTML.section("What you hold", table + more))\
-                    \(visitor.roles.contains(.trading) ? forms : CertificatesPage.readOnly)\
-                    <p><a href="/my/statements">Statements of use</a> ·
-                    <a href="/my/orders">Monthly orders</a> ·
-                    <a href="\(OfficialPage.place)">Official certificates</a></p>
+            title: "Certificates", place: "/my/certificates", problems: problems,
+            body: """
+                \(bound.isEmpty ? .empty : "<div class=\"grid\">\(bound)</div>\n")\
+                \(rows.isEmpty ? .empty : HTML.section("What you hold", table + more))\
+                \(isTrader ? forms : CertificatesPage.readOnly)\
+                <p><a href="/my/statements">Statements of use</a> ·
+                <a href="/my/orders">Monthly orders</a> ·
+                <a href="\(OfficialPage.place)">Official certificates</a></p>
 
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/certificates"))
+                """)
     }
 
     private static let readOnly: HTML = """
@@ -68,8 +66,7 @@ struct CertificatesPage: VisitorPage {
 
     /// The account's own country.
     private func home() async throws -> String {
-        let account = try await routes.client.json("/v1/accounts/\(visitor.account)")
-        return Country.named(account.text("country"))?.name ?? ""
+        try await routes.client.json("/v1/accounts/\(visitor.account)").countryName
     }
 
     /// Certificates of one year and country.
@@ -140,7 +137,7 @@ struct CertificatesPage: VisitorPage {
         {
             let own = deed == asked ? values : FormValues()
             let known = deed == asked ? problems : [:]
-            let all = HTML.fields(own.filling(amount + fields, known), of: deed.rawValue)
+            let all = own.html(amount + fields, known, of: deed.rawValue)
             let origin = own.filling(CertificatesPage.origin(of: held.map(\.country)), known)
             let isChosen = origin.contains { !$0.value.isEmpty || $0.problem != nil }
             let folded = HTML.folded(
@@ -173,7 +170,7 @@ struct CertificatesPage: VisitorPage {
     ]
 
     func review(_ values: FormValues) async throws -> PortalAnswer {
-        guard visitor.roles.contains(.trading) else { return try await page() }
+        guard isTrader else { return try await page() }
         let deed = try await routes.deed(values, of: visitor.account)
         // Official ones are chosen by their names, on a page of their own.
         let isOfficial = values.filled("drecs") != nil
@@ -182,24 +179,19 @@ struct CertificatesPage: VisitorPage {
                 ? try await OfficialPage(routes, visitor).page(values, problems: deed.problems)
                 : try await page(values, problems: deed.problems)
         }
-        var fields = PortalRoutes.number(in: values)
-        fields += HTML.hidden("drecs", deed.ranges.map(\.description).joined(separator: " "))
-        for name in CertificatesPage.names { fields += HTML.hidden(name, values[name]) }
+        let drecs = HTML.hidden("drecs", deed.ranges.map(\.description).joined(separator: " "))
+        let fields = [drecs] + CertificatesPage.names.map { HTML.hidden($0, values[$0]) }
         let again =
             isOfficial
             ? values.address(OfficialPage.place, OfficialPage.names)
             : values.address("/my/certificates", CertificatesPage.names)
-        return .page(
-            PortalPage(
-                title: "Is that right?", heading: "Is that right?",
-                body: """
-                    <section class="narrow"><p class="lead">\(deed.sentence)</p>
-                    <p>The certificates are of \(user: visitor.accountName).</p>
-                    <p>This is for good: nobody can take it back.</p>
-                    \(HTML.form("/my/certificates/sign", "Yes, sign it", fields))
-                    <p><a href="\(again)">No, change it</a></p></section>
-
-                    """, place: "/my/certificates"))
+        return LastLook.review(
+            """
+            <p class="lead">\(deed.sentence)</p>
+            <p>The certificates are of \(user: visitor.accountName).</p>
+            <p>This is for good: nobody can take it back.</p>
+            """, values, sending: fields, to: "/my/certificates/sign", "Yes, sign it",
+            place: "/my/certificates", back: again)
     }
 
     /// Signs what was looked at; the same form sent again does it once.
@@ -222,13 +214,12 @@ struct CertificatesPage: VisitorPage {
             if let parts = answer?.split(separator: " "), let path = parts.first {
                 return .redirect(parts.last == asked ? "\(path)" : "\(path)?before=yes")
             }
-            return .page(
-                .problem(
-                    "It was sent before",
-                    """
-                    <p>The outcome is not known yet. Look at
-                    <a href="/my/certificates">what you hold</a> before you do it again.</p>
-                    """, .conflict))
+            return .problem(
+                "It was sent before",
+                """
+                <p>The outcome is not known yet. Look at
+                <a href="/my/certificates">what you hold</a> before you do it again.</p>
+                """, .conflict)
         } catch let wrong as CertificateDeed.Wrong {
             return try await page(values, problems: wrong.problems)
         }

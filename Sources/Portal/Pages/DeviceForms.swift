@@ -36,9 +36,7 @@ struct DeviceForms {
     }
 
     private func form(_ what: String, _ button: HTML, _ fields: [HTML.FormField]) -> HTML {
-        HTML.form(
-            path, button,
-            HTML.hidden("do", what) + fields.map { HTML.field($0) }.joined(by: .empty))
+        HTML.form(path, button, HTML.hidden("do", what) + values.html(fields, problems))
     }
 
     private func choice(_ names: [String]) -> HTML.FormField.Control {
@@ -53,8 +51,6 @@ struct DeviceForms {
         _ name: String, _ label: HTML, _ control: HTML.FormField.Control = .input("text"),
         hint: HTML = .empty
     ) -> HTML.FormField {
-        .init(
-            name, label, control, value: values[name], hint: hint, problem: problems[name],
-            isRequired: name == "meter")
+        .init(name, label, control, hint: hint, isRequired: name == "meter")
     }
 }

@@ -29,7 +29,7 @@ struct DeviceList: Sendable {
                         ("owner", "\(account)"), ("limit", "\(DeviceList.shown)"),
                         ("cursor", cursor.isEmpty ? nil : cursor),
                     ]))
-            (devices, next) = (page["items"]?.array ?? [], page["next"]?.string)
+            (devices, next) = (page.items, page["next"]?.string)
         }
         guard isSearch || !devices.isEmpty || !cursor.isEmpty else { return .empty }
         let more: HTML =
@@ -45,17 +45,17 @@ struct DeviceList: Sendable {
         guard !wanted.isEmpty else { return [] }
         let all = "/v1/devices?owner=\(account)"
         if let id = DeviceID(argument: wanted),
-            let bytes = try await client.find("/v1/devices/\(id)")
+            let device = try await client.record("/v1/devices/\(id)"),
+            device.text("owner") == "\(account)"
         {
-            let device = try NodeClient.json(bytes, "device")
-            if device.text("owner") == "\(account)" { return [device] }
+            return [device]
         }
         let named = names.filter { $0.value.localizedCaseInsensitiveContains(wanted) }
             .sorted { $0.value.localizedStandardCompare($1.value) == .orderedAscending }
         var devices: [CanonicalJSON] = []
         for (hash, _) in named.prefix(DeviceList.shown) {
             let one = try await client.json("/v1/devices?externalIdHash=\(hash)")
-            devices += one["items"]?.array ?? []
+            devices += one.items
         }
         if devices.isEmpty, let country = Country.named(wanted) {
             devices = try await client.all(
@@ -90,7 +90,7 @@ struct DeviceList: Sendable {
                 let name = names[device.text("externalIdHash")]
                 let kind = ProtoDeviceKind(word: device.text("kind"))?.label ?? ""
                 let size = (device.number("capacityWatts") ?? 0).thousandth
-                let place = Country.named(device.text("country"))?.name ?? ""
+                let place = device.countryName
                 let what: HTML = "\(kind) of \(size) kW"
                 return HTML.item(
                     .device, tone: device.text("status") == "active" ? .empty : "spent",
@@ -99,7 +99,7 @@ struct DeviceList: Sendable {
                         name == nil ? .empty : what, HTML(place),
                         "since \(String(device.text("commissioned").prefix(4)))", HTML(id),
                         device.text("status") == "active" ? .empty : "closed",
-                    ], "\(grouped: (device.number("wattHours") ?? 0) / 1_000) kWh")
+                    ], "\(grouped: device.wattHours / 1_000) kWh")
             })
     }
 }

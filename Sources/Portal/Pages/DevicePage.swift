@@ -17,14 +17,13 @@ struct DevicePage: VisitorPage {
     /// Nil where it is not one of the account.
     private func device(_ id: String) async throws -> (id: DeviceID, record: CanonicalJSON)? {
         guard let id = DeviceID(argument: id),
-            let found = try await routes.client.find("/v1/devices/\(id)")
+            let record = try await routes.client.record("/v1/devices/\(id)")
         else { return nil }
-        let record = try NodeClient.json(found, "device")
         return record.text("owner") == "\(visitor.account)" ? (id, record) : nil
     }
 
-    private static let unknown = PortalAnswer.page(
-        .problem("No such device", "<p>It is not one of your account.</p>", .notFound))
+    private static let unknown = PortalAnswer.problem(
+        "No such device", "<p>It is not one of your account.</p>", .notFound)
 
     func page(
         _ text: String, _ values: FormValues = FormValues(), problems: [String: String] = [:],
@@ -39,13 +38,13 @@ struct DevicePage: VisitorPage {
             ("Number", HTML(id.description)),
             ("Kind", HTML(ProtoDeviceKind(word: device.text("kind"))?.label ?? "")),
             ("Used by", HTML(ProtoOffTaker(word: device.text("offTaker"))?.label ?? "")),
-            ("Country", HTML(Country.named(device.text("country"))?.name ?? "")),
+            ("Country", HTML(device.countryName)),
             ("Size", "\((device.number("capacityWatts") ?? 0).thousandth) kW"),
-            ("Works since", HTML(device.text("commissioned").prefix(10).description)),
+            ("Works since", HTML(device.day("commissioned"))),
             (
                 device.text("dataSource") == "paymentEvent"
                     ? "Derived from payments" : "Generated",
-                "\(grouped: (device.number("wattHours") ?? 0) / 1_000) kWh"
+                "\(grouped: device.wattHours / 1_000) kWh"
             ),
         ])
         let forms: HTML =
@@ -53,16 +52,14 @@ struct DevicePage: VisitorPage {
             ? DeviceForms(path: "/my/devices/\(id)", values: values, problems: problems).html
             : .empty
         return .page(
-            PortalPage(
-                title: name, heading: HTML(user: name),
-                body: """
-                    \(notice)\(isOpen ? .empty : "<p class=\"notice\">It is closed.</p>\n")\
-                    \(coming)\(try await promises(id))\(try await weakMonths(id))\
-                    <section>\(facts)<p><a href="/devices/\(id.description)">Its months, and what
-                    others see of it</a></p></section>
-                    \(forms)
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/devices"))
+            title: name, heading: HTML(user: name), place: "/my/devices", problems: problems,
+            body: """
+                \(notice)\(isOpen ? .empty : "<p class=\"notice\">It is closed.</p>\n")\
+                \(coming)\(try await promises(id))\(try await weakMonths(id))\
+                <section>\(facts)<p><a href="/devices/\(id.description)">Its months, and what
+                others see of it</a></p></section>
+                \(forms)
+                """)
     }
 
     /// Why its certificates may not come to its owner.
@@ -70,7 +67,7 @@ struct DevicePage: VisitorPage {
         var lines = HTML.empty
         for promise in try await routes.client.all("/v1/devices/\(id)/reservations") {
             lines += """
-                <p class="notice">Its energy from \(String(promise.text("start").prefix(10))) to \
+                <p class="notice">Its energy from \(promise.day("start")) to \
                 \(ReservationsPage.last(promise)) is \
                 \(HTML.link("/my/reservations/\(promise.text("reservation"))", "reserved")) for \
                 \(user: try await routes.client.name(of: promise.text("buyer"))).</p>
@@ -87,13 +84,11 @@ struct DevicePage: VisitorPage {
         let months = try await routes.client.all("/v1/devices/\(id)/months", limit: 13)
         let weak = months.filter { month in
             month.text("month") < present
-                && month.number("wattHours") ?? 0 < month.number("expectedFromWattHours") ?? 0
+                && month.wattHours < month.number("expectedFromWattHours") ?? 0
         }
         guard !weak.isEmpty else { return .empty }
         let items = weak.map { month -> HTML in
-            let (energy, least) = (
-                month.number("wattHours") ?? 0, month.number("expectedFromWattHours") ?? 0
-            )
+            let (energy, least) = (month.wattHours, month.number("expectedFromWattHours") ?? 0)
             return """
                 \(month.text("month")): \(grouped: energy / WattHours.perDREC) kWh, expected from \
                 \(grouped: least / WattHours.perDREC)
@@ -110,7 +105,7 @@ struct DevicePage: VisitorPage {
     /// The last change, where it does not hold yet.
     private func coming(_ id: DeviceID) async throws -> HTML {
         let last = try await routes.client.json("/v1/devices/\(id)/revisions?limit=1")
-        guard let last = last["items"]?.array?.first,
+        guard let last = last.items.first,
             let moment = Moment(argument: last.text("effective"))?.timestamp,
             moment.rawValue > Entrance.now
         else { return .empty }
@@ -185,7 +180,7 @@ struct DevicePage: VisitorPage {
         revision.kind = values.filled("deviceDescription")
         revision.offTaker = values.filled("offTaker")
         let last = try await routes.client.json("/v1/devices/\(id)/revisions?limit=1")
-        guard let last = last["items"]?.array?.first, let old = ProtoDeviceDetails(last) else {
+        guard let last = last.items.first, let old = ProtoDeviceDetails(last) else {
             throw ClientFailure.failed("the node's device is not one of this program's")
         }
         let details = try revision.applied(to: old)

@@ -1,7 +1,6 @@
 import Catalogue
 import Client
 import Foundation
-import HTTPTypes
 import Intake
 import Ledger
 import Markup
@@ -23,23 +22,33 @@ struct DevicesPage: VisitorPage {
         "Agriculture", "Public Sector", "Utility",
     ]
 
-    /// Columns of the importers' table, and what the form calls them.
-    private static let fields: [(column: String, label: String, hint: HTML)] = [
-        ("externalId", "Your name for it", "As in your files of readings: ROOF-1."),
-        ("countryCode", "Country", "Its code or name: KEN or Kenya."),
-        (
+    /// Named as the columns of the importers' table are.
+    private static let fields: [HTML.FormField] = [
+        .init("externalId", "Your name for it", hint: "As in your files of readings: ROOF-1."),
+        .init("countryCode", "Country", hint: "Its code or name: KEN or Kenya."),
+        .init(
             "latitude", "Latitude",
-            "Degrees, north positive: -1.28. Homes are shown to half a degree."
-        ),
-        ("longitude", "Longitude", "Degrees, east positive: 36.82."),
-        ("capacity", "Size in kW", "Of the inverter: 27.6; a 200 W home system has 0.2."),
-        ("commissioningDate", "Works since", "The first day, as 2024-05-31."),
+            hint: "Degrees, north positive: -1.28. Homes are shown to half a degree."),
+        .init("longitude", "Longitude", hint: "Degrees, east positive: 36.82."),
+        .init(
+            "capacity", "Size in kW", hint: "Of the inverter: 27.6; a 200 W home system has 0.2."),
+        .init(
+            "commissioningDate", "Works since", .input("date"),
+            hint: "The first day, as 2024-05-31."),
+        .init("deviceDescription", "Kind", choice(of: kinds)),
+        .init("offTaker", "Who uses its energy", choice(of: users)),
+        .init(
+            "gridInterconnection", "Connected to the grid",
+            .choice([("", "Please choose"), ("false", "No"), ("true", "Yes")])),
+        .init(
+            "meterSerial", "Serial number of its meter",
+            hint: "Only a hash of it is published; one meter is registered once.",
+            isRequired: false),
     ]
 
-    /// What the form calls a column of the table.
-    static func label(of column: String) -> String {
-        ["deviceDescription": "Kind", "offTaker": "Who uses its energy"][column]
-            ?? fields.first { $0.column == column }.map(\.label) ?? column
+    /// What the form calls columns of the table, in quotation marks.
+    static func labels(of columns: [String]) -> [HTML] {
+        columns.map { column in "“\(fields.first { $0.name == column }?.label ?? HTML(column))”" }
     }
 
     func page(
@@ -54,18 +63,16 @@ struct DevicesPage: VisitorPage {
         let mayAdd = visitor.roles.contains(.devices)
         let toForms: HTML = "<p><a href=\"#more\">Register more devices</a></p>\n"
         return .page(
-            PortalPage(
-                title: "Devices", heading: "Devices",
-                body: """
-                    \(notice)\(mayAdd && !registered.isEmpty ? toForms : .empty)\(registered)\
-                    \(mayAdd ? forms(values, problems) : .empty)\
-                    \(files.isEmpty ? .empty : HTML.section("Earlier files", JobPage.list(files)))
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/devices"))
+            title: "Devices", place: "/my/devices", problems: problems,
+            body: """
+                \(notice)\(mayAdd && !registered.isEmpty ? toForms : .empty)\(registered)\
+                \(mayAdd ? forms(values, problems) : .empty)\
+                \(files.isEmpty ? .empty : HTML.section("Earlier files", JobPage.list(files)))
+                """)
     }
 
     /// Nothing is chosen for somebody who did not look: what is registered is public.
-    static func choice(of words: [String]) -> HTML.FormField.Control {
+    private static func choice(of words: [String]) -> HTML.FormField.Control {
         .choice([("", "Please choose")] + words.map { ($0, $0) })
     }
 
@@ -103,16 +110,12 @@ struct DevicesPage: VisitorPage {
     }
 
     func register(_ values: FormValues) async throws -> PortalAnswer {
-        let names =
-            DevicesPage.fields.map(\.column) + [
-                "deviceDescription", "offTaker", "gridInterconnection", "meterSerial",
-            ]
         let open = ["deviceDescription", "offTaker"].filter { values[$0].isEmpty }
         guard open.isEmpty else {
             let problems = open.map { ($0, "Please choose.") }
             return try await page(values, problems: Dictionary(uniqueKeysWithValues: problems))
         }
-        let cells = names.map { (column: $0, value: values[$0]) }
+        let cells = DevicesPage.fields.map { (column: $0.name, value: values[$0.name]) }
         let row: DeviceRow
         do {
             row = try DeviceCells.row(
@@ -170,11 +173,7 @@ struct DevicesPage: VisitorPage {
         let spelling: HTML =
             name == typed
             ? .empty : " as “\(user: name)”: files may go on spelling it in your way"
-        return """
-            <p class="notice" role="status">\(HTML.link("/devices/\(id)", HTML(id))) \
-            \(what)\(spelling).</p>
-
-            """
+        return .done("\(HTML.link("/devices/\(id)", HTML(id))) \(what)\(spelling).")
     }
 
     private func fields(_ values: FormValues, _ problems: [String: String]) -> HTML {
@@ -185,32 +184,7 @@ struct DevicesPage: VisitorPage {
 
                 """
         }
-        for field in DevicesPage.fields {
-            let isDay = field.column == "commissioningDate"
-            fields += HTML.field(
-                .init(
-                    field.column, HTML(field.label), .input(isDay ? "date" : "text"),
-                    value: values[field.column], hint: field.hint,
-                    problem: problems[field.column]))
-        }
-        fields += HTML.field(
-            .init(
-                "deviceDescription", "Kind", DevicesPage.choice(of: DevicesPage.kinds),
-                value: values["deviceDescription"], problem: problems["deviceDescription"]))
-        fields += HTML.field(
-            .init(
-                "offTaker", "Who uses its energy", DevicesPage.choice(of: DevicesPage.users),
-                value: values["offTaker"], problem: problems["offTaker"]))
-        fields += HTML.field(
-            .init(
-                "gridInterconnection", "Connected to the grid",
-                .choice([("", "Please choose"), ("false", "No"), ("true", "Yes")]),
-                value: values["gridInterconnection"]))
-        fields += HTML.field(
-            .init(
-                "meterSerial", "Serial number of its meter", value: values["meterSerial"],
-                hint: "Only a hash of it is published; one meter is registered once.",
-                problem: problems["meterSerial"], isRequired: false))
+        fields += values.html(DevicesPage.fields, problems)
         if let doubt = problems["accept"] {
             fields += HTML.field(
                 .init(

@@ -29,13 +29,13 @@ struct DevicesPreview: Sendable {
             called in <a href="/my/devices#more">the form or the table there</a> is understood.</p>
 
             """
-        let assumed = file.assumedColumns.map { "“\(DevicesPage.label(of: $0))”" }
+        let assumed = DevicesPage.labels(of: file.assumedColumns)
         let guessed: HTML =
             assumed.isEmpty
             ? .empty
             : """
             <p class="notice bad" role="alert">The file does not say \
-            \(assumed.joined(separator: " and ")). What stands below was guessed, and everybody can
+            \(assumed.joined(by: " and ")). What stands below was guessed, and everybody can
             read it: add a column of that name where it is wrong.</p>
 
             """

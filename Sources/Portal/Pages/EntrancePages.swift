@@ -99,40 +99,36 @@ struct EntrancePages: Sendable {
 
     func join(_ values: FormValues, problems: [String: String] = [:]) async throws -> PortalAnswer {
         guard let invitation = try await entrance.invitation(values["code"]) else {
-            return .page(
-                .problem(
-                    "This invitation does not work",
-                    """
-                    <p>Have you joined already? Then <a href="/my/login">log in</a>. Else the link
-                    is not complete, or older than a week: who gave it to you can make another
-                    one.</p>
-                    """, .notFound))
+            return .problem(
+                "This invitation does not work",
+                """
+                <p>Have you joined already? Then <a href="/my/login">log in</a>. Else the link
+                is not complete, or older than a week: who gave it to you can make another
+                one.</p>
+                """, .notFound)
         }
         guard try await entrance.client.find("/v1/keys/\(invitation.key.publicKey)") != nil else {
-            return .page(
-                .problem(
-                    "Not yet",
-                    """
-                    <p>The network has not confirmed this invitation. Open the link again in some
-                    minutes; where an hour does not help, ask for another one.</p>
-                    """, .notFound))
+            return .problem(
+                "Not yet",
+                """
+                <p>The network has not confirmed this invitation. Open the link again in some
+                minutes; where an hour does not help, ask for another one.</p>
+                """, .notFound)
         }
         let account = invitation.key.account
         let name = try await entrance.client.name(of: account.description)
         return .page(
-            PortalPage(
-                title: "Welcome",
-                heading: "Welcome to \(user: name)",
-                body: """
-                    <section class="narrow">
-                    <p>Choose how you log in. From then on this page’s address is of no use.</p>
-                    \(HTML.form(
-                        "/my/join", "Begin",
-                        HTML.hidden("code", values["code"])
-                            + CredentialFields.html(
-                                values, problems, name: invitation.name)))</section>
+            title: "Welcome", heading: "Welcome to \(user: name)", problems: problems,
+            body: """
+                <section class="narrow">
+                <p>Choose how you log in. From then on this page’s address is of no use.</p>
+                \(HTML.form(
+                    "/my/join", "Begin",
+                    HTML.hidden("code", values["code"])
+                        + CredentialFields.html(
+                            values, problems, name: invitation.name)))</section>
 
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent))
+                """)
     }
 
     func take(_ values: FormValues) async throws -> PortalAnswer {

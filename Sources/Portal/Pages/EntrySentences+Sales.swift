@@ -23,7 +23,7 @@ extension EntrySentences {
         case .revokeAttestation: return "Revoked an attestation"
         case .issue:
             let issues = EntrySentences.event("energyIssued", of: entry)?["issues"]?.array ?? []
-            let energy = issues.reduce(0) { $0 + ($1.number("wattHours") ?? 0) }
+            let energy = issues.reduce(0) { $0 + $1.wattHours }
             return "Issued \(decimal: energy.thousandth) kWh of verified energy"
         case .offer:
             return "Offered \(action.text("range")) for \(decimal: action.text("price")) EDM each"

@@ -51,8 +51,8 @@ struct JobPage: VisitorPage {
         HTML.button("Forget this file", "/my/jobs/\(job.id)", ["do": "forget"])
     }
 
-    private static let unknown = PortalAnswer.page(
-        .problem("No such file", "<p>It is not one of your account.</p>", .notFound))
+    private static let unknown = PortalAnswer.problem(
+        "No such file", "<p>It is not one of your account.</p>", .notFound)
 
     func page(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let job = try await job(id) else { return JobPage.unknown }
@@ -64,7 +64,11 @@ struct JobPage: VisitorPage {
             }
         }
         if job.state == .preview {
-            guard job.kind == .reads else { return .page(try await devices(job)) }
+            guard job.kind == .reads else {
+                return .page(
+                    title: "Devices", heading: HTML(user: job.name), place: "/my/devices",
+                    body: devices(job))
+            }
             return .page(
                 try await ReadsPreview(
                     routes: routes, visitor: visitor, job: job,
@@ -133,7 +137,7 @@ struct JobPage: VisitorPage {
                 """
         }
         let waiting = try await routes.client.all("/v1/reviews?status=held" + own, limit: 50)
-            .filter { Moment(argument: $0.text("submitted"))?.timestamp.rawValue ?? 0 >= job.made }
+            .filter { $0.time("submitted").rawValue >= job.made }
             .reduce(0) { $0 + ($1.number("readsCount") ?? 0) }
         let review: HTML = """
             <strong>\(count: waiting, "reading waits", "readings wait") for a
@@ -167,47 +171,41 @@ struct JobPage: VisitorPage {
         }
         let choices = ReadChoices(values, else: job.choices)
         try await routes.jobs.start(
-            job, visitor.key, choices, replaces: values["replace"] == "yes")
+            job.id, visitor.key, choices, replaces: values["replace"] == "yes")
         return .redirect("/my/jobs/\(job.id)")
     }
 
     // MARK: Before anything is recorded
 
-    private func devices(_ job: Job) async throws -> PortalPage {
+    /// What was understood of a table of devices, or why nothing was.
+    private func devices(_ job: Job) -> HTML {
         let understood: HTML
         do {
             understood = try DevicesPreview(path: routes.jobs.file(job.id)).html()
         } catch .missingColumns(let columns, _) {
-            let names = columns.map { "“\(DevicesPage.label(of: $0))”" }
-            return PortalPage(
-                title: "Devices", heading: HTML(user: job.name),
-                body: """
-                    <div class="notice bad" role="alert"><p>No column is called \
-                    \(names.joined(separator: ", ")), or like it. Write these words above the \
-                    columns that have it, and choose the file again.</p></div>
-                    <p><a class="button" href="/my/devices">Choose another file</a></p>
+            let names = DevicesPage.labels(of: columns)
+            return """
+                <div class="notice bad" role="alert"><p>No column is called \
+                \(names.joined(by: ", ")), or like it. Write these words above the \
+                columns that have it, and choose the file again.</p></div>
+                <p><a class="button" href="/my/devices">Choose another file</a></p>
 
-                    """, place: "/my/devices")
+                """
         } catch {
-            let reads = ReadsPreview(
-                routes: routes, visitor: visitor, job: job, choices: ReadChoices())
-            return PortalPage(
-                title: "Devices", heading: HTML(user: job.name),
-                body: reads.unread(error, back: "/my/devices"), place: "/my/devices")
+            return ReadsPreview(routes: routes, visitor: visitor, job: job, choices: ReadChoices())
+                .unread(error, back: "/my/devices")
         }
-        return PortalPage(
-            title: "Devices", heading: HTML(user: job.name),
-            body: """
-                \(understood)<section><p>Each row becomes a device, or gets a reason. What is
-                registered stays as it is, unless you say otherwise.</p>
-                \(HTML.form(
-                    "/my/jobs/\(job.id)", "Register these devices",
-                    HTML.field(
-                        .init(
-                            "replace", "Rows that differ from a device, or are unlikely",
-                            .choice([("", "refuse them"), ("yes", "record them as they are")]),
-                            isRequired: false))))\(JobPage.forget(job))</section>
+        return """
+            \(understood)<section><p>Each row becomes a device, or gets a reason. What is
+            registered stays as it is, unless you say otherwise.</p>
+            \(HTML.form(
+                "/my/jobs/\(job.id)", "Register these devices",
+                HTML.field(
+                    .init(
+                        "replace", "Rows that differ from a device, or are unlikely",
+                        .choice([("", "refuse them"), ("yes", "record them as they are")]),
+                        isRequired: false))))\(JobPage.forget(job))</section>
 
-                """, place: "/my/devices")
+            """
     }
 }

@@ -1,6 +1,5 @@
 import Client
 import Foundation
-import HTTPTypes
 import Ledger
 import Markup
 import Primitives
@@ -50,13 +49,11 @@ struct OrdersPage: VisitorPage {
         }
         let list = HTML.feed(items)
         return .page(
-            PortalPage(
-                title: "Monthly orders", heading: "Monthly orders",
-                body: """
-                    \(notice)\(orders.isEmpty ? .empty : HTML.section("Yours", list))\
-                    \(mayAdd ? form(values, problems) : OrdersPage.others)
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/certificates"))
+            title: "Monthly orders", place: "/my/certificates", problems: problems,
+            body: """
+                \(notice)\(orders.isEmpty ? .empty : HTML.section("Yours", list))\
+                \(mayAdd ? form(values, problems) : OrdersPage.others)
+                """)
     }
 
     private static let others: HTML = """
@@ -93,7 +90,7 @@ struct OrdersPage: VisitorPage {
             it.</p>
             \(HTML.form(
                 "/my/orders/review", "Preview the order", isQuestion: true,
-                PortalRoutes.number + HTML.fields(values.filling(OrdersPage.fields, problems))
+                PortalRoutes.number + values.html(OrdersPage.fields, problems)
                     + HTML.folded(
                         "Only from certain places",
                         isOpen: origin.contains { !$0.value.isEmpty }, HTML.fields(origin))))\
@@ -114,32 +111,24 @@ struct OrdersPage: VisitorPage {
             terms["deed"] == "use" ? "Everybody can read for whom and what for." : nil,
         ].compactMap(\.self)
         let fields = OrdersPage.names.map { HTML.hidden($0, terms[$0] ?? "") }
-        return .page(
-            PortalPage(
-                title: "Is that right?", heading: "Is that right?",
-                body: """
-                    <section class="narrow"><p class="lead">On the fifth of each month:
-                    \(try await OrderWords(terms, routes.client).summary).</p>
-                    <p>Today that would be <strong>\(grouped: now) kWh</strong>. What is done is for
-                    good; you can end the order at any time. \(remarks.joined(separator: " "))</p>
-                    \(HTML.form(
-                        "/my/orders", "Yes, do it each month",
-                        PortalRoutes.number(in: values) + fields.joined(by: .empty)))
-                    <p><a href="\(values.address("/my/orders", OrdersPage.names))">No, change it</a>
-                    </p></section>
-
-                    """, place: "/my/certificates"))
+        return LastLook.review(
+            """
+            <p class="lead">On the fifth of each month:
+            \(try await OrderWords(terms, routes.client).summary).</p>
+            <p>Today that would be <strong>\(grouped: now) kWh</strong>. What is done is for
+            good; you can end the order at any time. \(remarks.joined(separator: " "))</p>
+            """, values, sending: fields, to: "/my/orders", "Yes, do it each month",
+            place: "/my/certificates", back: values.address("/my/orders", OrdersPage.names))
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
         guard mayAdd else { return try await page() }
-        let signer = routes.jobs.signer(visitor.own, visitor.key)
-        if let key = PublicKey(hex: values["end"]) { return try await end(key, by: signer) }
+        if let key = PublicKey(hex: values["end"]) { return try await end(key) }
         let (terms, problems) = try await terms(of: values)
         guard problems.isEmpty else { return try await page(values, problems: problems) }
         let notice = try await routes.once(values) {
             let waits = try await routes.entrance.makeOrder(
-                terms, for: visitor.account, login: visitor.login, by: signer)
+                terms, for: visitor.account, login: visitor.login, by: ownSigner)
             let when: HTML =
                 waits ? ", once the network has confirmed the order’s key" : " from now on"
             return .done("It is done each month\(when).")
@@ -147,17 +136,14 @@ struct OrdersPage: VisitorPage {
         return try await page(notice: notice)
     }
 
-    private func end(_ key: PublicKey, by signer: Signer) async throws -> PortalAnswer {
-        guard
-            try await routes.store.orders(of: visitor.account).contains(where: {
-                $0.publicKey == key
-            })
-        else { return try await page() }
+    private func end(_ key: PublicKey) async throws -> PortalAnswer {
+        let orders = try await routes.store.orders(of: visitor.account)
+        guard orders.contains(where: { $0.publicKey == key }) else { return try await page() }
         // Who works for the account has made it with a key of theirs: without its seed that can do
         // nothing any more.
         let holder = try await routes.client.json("/v1/keys/\(key.hex)").text("account")
         if holder == "\(visitor.own)" {
-            _ = try await signer.submit(
+            _ = try await ownSigner.submit(
                 .changeKeys(.with { $0.remove = [Data(key.bytes)] }), channel: .web)
         } else if visitor.account != visitor.own {
             return try await page(notice: PortalPage.refusal("\(holder) has made it, and ends it."))
@@ -177,21 +163,10 @@ struct OrdersPage: VisitorPage {
             problems["most"] = "A whole number of kWh, please."
         }
         if values["deed"] == "use" {
-            for name in ["beneficiary", "purpose"] {
-                problems[name] =
-                    values[name].isEmpty ? "Please say it." : LedgerName.problem(values[name])
-            }
-            if Country.named(values["location"]) == nil {
-                problems["location"] = "No country has this code or name."
-            }
-        } else {
-            do {
-                let to = try await routes.client.account(called: values["to"])
-                terms["to"] = "\(to)"
-                if to == visitor.account { problems["to"] = "That is this account itself." }
-            } catch let unclear as UnclearName {
-                problems["to"] = unclear.description
-            }
+            _ = CertificateDeed.checkUse(values, &problems)
+        } else if let to = try await values.account("to", routes.client, &problems) {
+            terms["to"] = "\(to)"
+            if to == visitor.account { problems["to"] = "That is this account itself." }
         }
         return (terms, problems)
     }

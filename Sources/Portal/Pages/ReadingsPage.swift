@@ -72,11 +72,10 @@ struct Upload: VisitorPage {
         do {
             return try await Upload.receive(request, in: routes.jobs.folder, keep)
         } catch is MultipartReader.Problem {
-            return .page(
-                .problem(
-                    "The file did not arrive",
-                    "<p>It is larger than 100 MB, or was cut off. As a .zip it may fit.</p>",
-                    .contentTooLarge))
+            return .problem(
+                "The file did not arrive",
+                "<p>It is larger than 100 MB, or was cut off. As a .zip it may fit.</p>",
+                .contentTooLarge)
         }
     }
 
@@ -105,7 +104,7 @@ struct Upload: VisitorPage {
     struct File {
         let path: String
         let name: String
-        let size: Int
+        var size = 0
     }
 
     /// Takes a form with a file; `answer` gets nil where none was chosen.
@@ -118,15 +117,6 @@ struct Upload: VisitorPage {
         let path = folder + "/upload-" + Seal.random(16).hex
         defer { try? FileManager.default.removeItem(atPath: path) }
         var values = FormValues()
-        let file = try await receive(request, to: path, &values)
-        return try await answer(
-            values, file.map { File(path: path, name: $0.name, size: $0.size) })
-    }
-
-    /// Writes the form's file, and gives its name and size; nil where none was chosen.
-    private static func receive(
-        _ request: Request, to path: String, _ values: inout FormValues
-    ) async throws -> (name: String, size: Int)? {
         guard var reader = MultipartReader(type: request.headers[.contentType] ?? "") else {
             throw MultipartReader.Problem.malformed
         }
@@ -135,13 +125,13 @@ struct Upload: VisitorPage {
         let handle = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
         defer { try? handle.close() }
         var field: (name: String, isFile: Bool, text: [UInt8]) = ("", false, [])
-        var file: (name: String, size: Int)?
+        var file: File?
         for try await buffer in request.body {
             for piece in try reader.take(buffer.readableBytesView) {
                 switch piece {
                 case .part(let name, let chosen):
                     field = (name, chosen != nil, [])
-                    if let chosen, !chosen.isEmpty { file = (chosen, 0) }
+                    if let chosen, !chosen.isEmpty { file = File(path: path, name: chosen) }
                 case .bytes(let bytes) where field.isFile:
                     let size = (file?.size ?? 0) + bytes.count
                     guard size <= Upload.byteLimit else { throw MultipartReader.Problem.tooLarge }
@@ -160,6 +150,6 @@ struct Upload: VisitorPage {
             }
         }
         try reader.finish()
-        return file
+        return try await answer(values, file)
     }
 }

@@ -82,7 +82,7 @@ struct ReadsPreview: Sendable {
     private func recordedUntil(_ device: OwnedDevice?) async throws -> HTML {
         guard let device else { return "–" }
         let latest = try await routes.client.json("/v1/devices/\(device.id)/reads?limit=1")
-        guard let end = latest["items"]?.array?.first?.text("end") else { return "nothing" }
+        guard let end = latest.items.first?.text("end") else { return "nothing" }
         return "until \(String(end.prefix(10)))"
     }
 
@@ -173,15 +173,16 @@ struct ReadsPreview: Sendable {
     ///
     /// - Parameter question: its options come first, and the others are folded.
     func ways(askedBy question: String = "") -> HTML {
-        let all = ReadsPreview.fields(choices).map { field in
+        let all = ReadsPreview.fields.map { field in
             var field = field
+            field.value = choices[field.name] ?? ""
             if field.name == "device" { field.suggestions = names }
             return field
         }
         let asked = all.filter { question.contains("--\($0.name)") }
         let others = all.filter { !question.contains("--\($0.name)") }
-        let rest = others.map { HTML.field($0) }.joined(by: .empty)
-        let known = asked.isEmpty ? rest : "<details><summary>More</summary>\n\(rest)</details>\n"
+        let rest = HTML.fields(others)
+        let known = asked.isEmpty ? rest : HTML.folded("More", rest)
         return """
             <form class="fields" action="/my/jobs/\(job.id)" method="get">
             \(asked.map { HTML.field($0) })\(known)\
@@ -191,44 +192,30 @@ struct ReadsPreview: Sendable {
     }
 
     /// Named as the options of the command line are.
-    private static func fields(_ choices: ReadChoices) -> [HTML.FormField] {
-        func choice(
-            _ name: String, _ label: HTML, _ value: String?, _ choices: [(String, String)]
-        ) -> HTML.FormField {
-            .init(
-                name, label, .choice([("", "as the file shows")] + choices), value: value ?? "",
-                isRequired: false)
+    private static var fields: [HTML.FormField] {
+        func choice(_ name: String, _ label: HTML, _ choices: [(String, String)]) -> HTML.FormField
+        {
+            .init(name, label, .choice([("", "as the file shows")] + choices), isRequired: false)
         }
-        func text(
-            _ name: String, _ label: HTML, _ value: String?, _ hint: HTML
-        ) -> HTML.FormField {
-            .init(name, label, value: value ?? "", hint: hint, isRequired: false)
+        func text(_ name: String, _ label: HTML, _ hint: HTML) -> HTML.FormField {
+            .init(name, label, hint: hint, isRequired: false)
         }
         return [
             choice(
-                "dates", "Dates", choices.dates,
+                "dates", "Dates",
                 [("dmy", "day first: 31/12/2025"), ("mdy", "month first: 12/31/2025")]),
+            choice("decimal", "Decimal mark", [("point", "point: 1.5"), ("comma", "comma: 1,5")]),
+            choice("unit", "Unit", [("Wh", "Wh"), ("kWh", "kWh"), ("MWh", "MWh")]),
             choice(
-                "decimal", "Decimal mark", choices.decimal,
-                [("point", "point: 1.5"), ("comma", "comma: 1,5")]),
-            choice(
-                "unit", "Unit", choices.unit, [("Wh", "Wh"), ("kWh", "kWh"), ("MWh", "MWh")]),
-            choice(
-                "kind", "Values", choices.kind,
+                "kind", "Values",
                 [("aggregate", "a counter that only rises"), ("history", "energy of each time")]),
+            text("column", "Column of energy", "The header of the generation column."),
+            text("device", "Device", "Where the file names none, or calls it otherwise."),
             text(
-                "column", "Column of energy", choices.columns.first,
-                "The header of the generation column."),
-            text(
-                "device", "Device", choices.device,
-                "Where the file names none, or calls it otherwise."),
-            text(
-                "time-zone", "Time zone", choices.timeZone,
+                "time-zone", "Time zone",
                 "Of times without one: Africa/Nairobi, or +05:30; else UTC."),
-            text(
-                "interval", "Length of a row in seconds", choices.interval, "3600 for an hour."),
-            text(
-                "only", "Only rows with", choices.only.first, "COLUMN=TEXT, as Direction=export."),
+            text("interval", "Length of a row in seconds", "3600 for an hour."),
+            text("only", "Only rows with", "COLUMN=TEXT, as Direction=export."),
         ]
     }
 }
@@ -244,6 +231,10 @@ extension ReadChoices {
 
     /// The names of what can be said.
     static var names: [String] { fields.map(\.name) }
+
+    fileprivate subscript(name: String) -> String? {
+        ReadChoices.fields.first { $0.name == name }.flatMap { self[keyPath: $0.choice] }
+    }
 
     /// A form has room for one.
     private var column: String? {

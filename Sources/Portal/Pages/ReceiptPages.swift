@@ -5,27 +5,21 @@ import Markup
 import Primitives
 
 /// What came of a signature.
-struct ReceiptPages: Sendable {
-    private let client: NodeClient
-    private let account: AccountID
-
-    init(_ client: NodeClient, _ visitor: Visitor) {
-        self.client = client
-        account = visitor.account
-    }
+struct ReceiptPages: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
 
     /// Of what is final: where others see it.
     ///
     /// - Parameter isOld: whether the same form was signed before, so that this time nothing was.
     func receipt(_ id: String, isOld: Bool) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let bytes = try await client.find("/v1/entries/\(entry)")
+            let answer = try await routes.client.record("/v1/entries/\(entry)")
         else {
-            return .page(.problem("No such receipt", "<p>It is not on the ledger.</p>", .notFound))
+            return .problem("No such receipt", "<p>It is not on the ledger.</p>", .notFound)
         }
-        let answer = try NodeClient.json(bytes, "entry")
         let isUse = answer["action"]?.text("name") == "redeem"
-        var sentences = EntrySentences(client, for: account)
+        var sentences = EntrySentences(routes.client, for: visitor.account)
         let place = isUse ? "/redemptions/\(entry)" : "/entries/\(entry)"
         let state: HTML =
             isOld
@@ -45,8 +39,7 @@ struct ReceiptPages: Sendable {
     /// Of what was signed and not final in time; tells it by itself as soon as it is.
     func sent(_ id: String) async throws -> PortalAnswer {
         guard let transaction = Digest(hex: id) else { return .redirect("/my") }
-        let path = "/v1/transactions/\(transaction)"
-        guard let bytes = try await client.find(path) else {
+        guard let answer = try await routes.client.record("/v1/transactions/\(transaction)") else {
             return page(
                 "The ledger does not know it",
                 """
@@ -57,7 +50,6 @@ struct ReceiptPages: Sendable {
 
                 """)
         }
-        let answer = try NodeClient.json(bytes, path)
         switch answer.text("status") {
         case "pending":
             return page(
@@ -72,10 +64,9 @@ struct ReceiptPages: Sendable {
             let problem = answer["problem"]
             let reason = ["title", "detail"].map { problem?.text($0) ?? "" }
                 .joined(separator: " ")
-            return .page(
-                .problem(
-                    "The ledger said no", "<p>\(user: reason)</p><p>Nothing of it was done.</p>",
-                    .conflict))
+            return .problem(
+                "The ledger said no", "<p>\(user: reason)</p><p>Nothing of it was done.</p>",
+                .conflict)
         default: return .redirect("/my/receipts/\(answer.text("entry"))")
         }
     }

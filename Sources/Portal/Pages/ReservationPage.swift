@@ -16,12 +16,10 @@ struct ReservationPage: VisitorPage {
 
     func page(of id: String, notice: HTML = .empty) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let bytes = try await routes.client.find("/v1/reservations/\(entry)")
+            let item = try await routes.client.record("/v1/reservations/\(entry)")
         else {
-            return .page(
-                .problem("No such reservation", "<p>It is not on the ledger.</p>", .notFound))
+            return .problem("No such reservation", "<p>It is not on the ledger.</p>", .notFound)
         }
-        let item = try NodeClient.json(bytes, "reservation")
         let buyer = item.text("buyer")
         let name = try await routes.client.name(of: buyer)
         let months = try await routes.client.all("/v1/reservations/\(entry)/months")
@@ -29,7 +27,7 @@ struct ReservationPage: VisitorPage {
         let (target, came) = (value.terms.target, value.completed)
         let progress: HTML =
             target == 0 ? .empty : "<progress max=\"\(target)\" value=\"\(came)\"></progress>\n"
-        let energy = months.reduce(0) { $0 + ($1.number("wattHours") ?? 0) }
+        let energy = months.reduce(0) { $0 + $1.wattHours }
         let open = energy - min(energy, came * WattHours.perDREC)
         let rest: HTML = """
             <p class="note">\(grouped: open) Wh of these make no whole certificate: each country and
@@ -42,32 +40,31 @@ struct ReservationPage: VisitorPage {
             months.map { month in
                 [
                     HTML(month.text("month")),
-                    "\(decimal: (month.number("wattHours") ?? 0).thousandth)",
+                    "\(decimal: month.wattHours.thousandth)",
                     "\(decimal: (month.number("lateWattHours") ?? 0).thousandth)",
                 ]
             })
         return .page(
-            PortalPage(
-                title: "Reservation \(entry)", heading: "Reservation \(entry)",
-                body: """
-                    \(notice)<section><p class="lead">\(user: name) wants \
-                    \(target == 0 ? "all energy" : "\(grouped: target) kWh") of \
-                    \(count: item.number("askedDevices") ?? 0, "device", "devices"), generated \
-                    from \(String(item.text("start").prefix(10))) to \
-                    \(ReservationsPage.last(item)).</p>
-                    \(progress)<p>\(grouped: came) kWh have come, \
-                    \(count: value.given, "device was", "devices were") given. \
-                    <strong>\(value.state(at: now))</strong></p>
-                    <p>\(value.terms.conditions.joined(separator: " "))</p>
-                    \(months.isEmpty ? .empty : deliveries)\(open > 0 ? rest : .empty)\
-                    <p><a href="/v1/reservations/\(entry)/months?format=spreadsheet" download>\
-                    These months as CSV</a> ·
-                    <a href="/v1/reservations/\(entry)/devices?format=spreadsheet" download>\
-                    Its devices as CSV</a></p></section>
-                    \(buyer == "\(visitor.account)"
-                        ? try await owners(entry) + changes(entry, value)
-                        : try await answers(entry, isOpen: value.takesAnswers(at: now)))
-                    """, place: "/my/reservations"))
+            title: "Reservation \(entry)", place: "/my/reservations",
+            body: """
+                \(notice)<section><p class="lead">\(user: name) wants \
+                \(target == 0 ? "all energy" : "\(grouped: target) kWh") of \
+                \(count: item.number("askedDevices") ?? 0, "device", "devices"), generated \
+                from \(item.day("start")) to \
+                \(ReservationsPage.last(item)).</p>
+                \(progress)<p>\(grouped: came) kWh have come, \
+                \(count: value.given, "device was", "devices were") given. \
+                <strong>\(value.state(at: now))</strong></p>
+                <p>\(value.terms.conditions.joined(separator: " "))</p>
+                \(months.isEmpty ? .empty : deliveries)\(open > 0 ? rest : .empty)\
+                <p><a href="/v1/reservations/\(entry)/months?format=spreadsheet" download>\
+                These months as CSV</a> ·
+                <a href="/v1/reservations/\(entry)/devices?format=spreadsheet" download>\
+                Its devices as CSV</a></p></section>
+                \(buyer == "\(visitor.account)"
+                    ? try await owners(entry) + changes(entry, value)
+                    : try await answers(entry, isOpen: value.takesAnswers(at: now)))
+                """)
     }
 
     /// Answers that the account gave or got, the latest first.
@@ -89,7 +86,7 @@ struct ReservationPage: VisitorPage {
                 action["declined"] == true
                     ? "no" : "yes, \(count: count, "device", "devices")",
                 ReservationPage.some(devices),
-                HTML(String(answer.text("time").prefix(10))),
+                HTML(answer.day("time")),
             ])
         }
         guard !rows.isEmpty else { return .empty }
@@ -125,7 +122,7 @@ struct ReservationPage: VisitorPage {
             return [
                 HTML.link("/my/devices/\(id)", HTML(id)), state(device),
                 HTML(ProtoDeviceKind(word: device.text("kind"))?.label ?? ""),
-                HTML(Country.named(device.text("country"))?.name ?? ""),
+                HTML(device.countryName),
             ]
         }
         let free = DeviceRanges(open.filter { $0["promised"] != true }, named: "device")
@@ -211,7 +208,7 @@ struct ReservationPage: VisitorPage {
             """
             The energy of <strong>\(count: devices.count, "device", "devices")</strong> \
             (\(ReservationPage.some(devices))) from \
-            \(String(item.text("start").prefix(10))) to \(ReservationsPage.last(item)) goes to \
+            \(item.day("start")) to \(ReservationsPage.last(item)) goes to \
             \(user: buyer), \(target == 0 ? "all of it" : "at most \(grouped: target) kWh"). You
             cannot take that back.
             """, values, to: path, "Yes, give them", place: "/my/reservations", back: path)

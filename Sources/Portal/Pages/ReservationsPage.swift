@@ -1,6 +1,5 @@
 import Catalogue
 import Client
-import HTTPTypes
 import Ledger
 import Markup
 import Primitives
@@ -22,18 +21,16 @@ struct ReservationsPage: VisitorPage {
         let asked = try await routes.client.all(
             "/v1/reservations?owner=\(visitor.account)", limit: 100)
         return .page(
-            PortalPage(
-                title: "Reservations", heading: "Reservations",
-                body: """
-                    \(notice)\(problems[""].map { PortalPage.refusal($0) } ?? .empty)\
-                    \(asked.isEmpty
-                        ? visitor.ownKind.mayOwnDevices
-                            ? "<p>No buyer asks for your devices’ energy now.</p>\n" : .empty
-                        : HTML.section("What buyers ask of your devices", table(asked)))\
-                    \(own.isEmpty ? .empty : HTML.section("What you have asked for", table(own)))\
-                    \(isTrader ? form(values, problems) : .empty)
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/reservations"))
+            title: "Reservations", place: "/my/reservations", problems: problems,
+            body: """
+                \(notice)\(problems[""].map { PortalPage.refusal($0) } ?? .empty)\
+                \(asked.isEmpty
+                    ? visitor.ownKind.mayOwnDevices
+                        ? "<p>No buyer asks for your devices’ energy now.</p>\n" : .empty
+                    : HTML.section("What buyers ask of your devices", table(asked)))\
+                \(own.isEmpty ? .empty : HTML.section("What you have asked for", table(own)))\
+                \(isTrader ? form(values, problems) : .empty)
+                """)
     }
 
     /// Requests that wait for the account's answer, and its own that are met or have lapsed.
@@ -92,7 +89,7 @@ struct ReservationsPage: VisitorPage {
                     HTML.link("/my/reservations/\(id)", HTML(id)),
                     target == 0 ? "all" : "\(grouped: target)",
                     "\(grouped: item.number("completedKilowattHours") ?? 0)",
-                    HTML(String(item.text("start").prefix(10))), HTML(ReservationsPage.last(item)),
+                    HTML(item.day("start")), HTML(ReservationsPage.last(item)),
                     HTML("\(item.text("givenDevices")) of \(item.text("askedDevices"))"),
                 ]
             })
@@ -112,8 +109,7 @@ struct ReservationsPage: VisitorPage {
             generate becomes yours by itself.</p>
             \(HTML.form(
                 "/my/reservations/review", "Find devices", isQuestion: true,
-                PortalRoutes.number
-                    + HTML.fields(values.filling(ReservationWish.fields, problems))))
+                PortalRoutes.number + values.html(ReservationWish.fields, problems)))
             """
         // Who generates mostly answers buyers, and asks for nothing himself.
         guard visitor.ownKind.mayOwnDevices else {
@@ -132,18 +128,12 @@ struct ReservationsPage: VisitorPage {
         guard let terms = wish.terms else { return try await page(values, problems: wish.problems) }
         let again = values.address("/my/reservations", ReservationWish.names)
         let fields = ReservationWish.names.map { HTML.hidden($0, values[$0]) }
-        return .page(
-            PortalPage(
-                title: "Is that right?", heading: "Is that right?",
-                body: """
-                    <section class="narrow"><p class="lead">\(wish.sentence)</p>
-                    <p>\(terms.conditions.joined(separator: " "))</p>
-                    \(HTML.form(
-                        "/my/reservations", "Yes, ask for it",
-                        PortalRoutes.number(in: values) + fields.joined(by: .empty)))
-                    <p><a href="\(again)">No, change it</a></p></section>
-
-                    """, place: "/my/reservations"))
+        return LastLook.review(
+            """
+            <p class="lead">\(wish.sentence)</p>
+            <p>\(terms.conditions.joined(separator: " "))</p>
+            """, values, sending: fields, to: "/my/reservations", "Yes, ask for it",
+            place: "/my/reservations", back: again)
     }
 
     func ask(_ values: FormValues) async throws -> PortalAnswer {
@@ -152,13 +142,9 @@ struct ReservationsPage: VisitorPage {
         do {
             let notice = try await routes.once(values) {
                 let receipt = try await signed(.reserve(terms))
-                return """
-                    <p class="notice" role="status">The owners are asked: \
-                    \(HTML.link(
-                        "/my/reservations/\(receipt.index.rawValue)",
-                        "reservation \(receipt.index.rawValue)")).</p>
-
-                    """
+                let entry = receipt.index.rawValue
+                let link = HTML.link("/my/reservations/\(entry)", "reservation \(entry)")
+                return .done("The owners are asked: \(link).")
             }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {

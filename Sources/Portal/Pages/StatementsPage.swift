@@ -1,6 +1,5 @@
 import Client
 import Foundation
-import HTTPTypes
 import Ledger
 import Markup
 import Primitives
@@ -23,7 +22,7 @@ struct StatementsPage: VisitorPage {
             return [
                 "<a href=\"/redemptions/\(entry)\">\(user: name)</a>",
                 "\(grouped: item.number("kilowattHours") ?? 0)", HTML(user: item.text("purpose")),
-                HTML(item.text("periodStart").prefix(10).description),
+                HTML(item.day("periodStart")),
                 """
                 <input type="checkbox" name="of" value="\(entry)" aria-label="Statement \(entry)">
                 """,
@@ -50,9 +49,8 @@ struct StatementsPage: VisitorPage {
 
             """
         return .page(
-            PortalPage(
-                title: "Statements", heading: "Statements of use", body: body,
-                place: "/my/certificates"))
+            title: "Statements", heading: "Statements of use", place: "/my/certificates", body: body
+        )
     }
 
     /// Leads to the sheet that everybody can see.

@@ -16,33 +16,31 @@ struct TodayPage: VisitorPage {
         let account = try await client.json("/v1/accounts/\(visitor.account)")
         let balance = try await Holdings(of: visitor.account, client).balance
         let devices = try await client.json("/v1/devices?owner=\(visitor.account)&limit=200")
-        let count = devices["items"]?.array?.count ?? 0
+        let count = devices.items.count
         let more = devices["next"]?.string != nil
         let jobs = try await routes.store.jobs(of: visitor.account).prefix(5)
         let sum = balance.reduce(0) { $0 + $1.kilowattHours }
         let name = account.text("legalName")
         let activity = try await ActivityPage(routes, visitor).latest()
         return .page(
-            PortalPage(
-                title: "Today",
-                heading: name.isEmpty ? "Your account" : HTML(user: name),
-                body: """
-                    \(try await waiting(account.text("status")))<div class="grid">
-                    \(try await task())\(sum == 0 && visitor.judges ? .empty : HTML.number(
-                        "\(grouped: sum) <small>kWh</small>", "certificates to pass on or use"))\
-                    \(try await bound())\
-                    \(try await used())\(count == 0 && !visitor.generates ? .empty : HTML.number(
-                        "\(count)\(more ? "+" : "")", "solar devices"))\
-                    \(HTML.number(
-                        HTML(visitor.account.description),
-                        "your account’s number, by which others find it"))\
-                    </div>
-                    \(sum == 0 && jobs.isEmpty && activity.isNew
-                        ? FirstSteps.html(
-                            visitor.account, ProtoAccountKind(word: account.text("kind")),
-                            hasDevices: count > 0) : .empty)\
-                    \(years(balance))\(work(Array(jobs)))\(activity.section)
-                    """, place: "/my"))
+            title: "Today", heading: name.isEmpty ? "Your account" : HTML(user: name), place: "/my",
+            body: """
+                \(try await waiting(account.text("status")))<div class="grid">
+                \(try await task())\(sum == 0 && visitor.judges ? .empty : HTML.number(
+                    "\(grouped: sum) <small>kWh</small>", "certificates to pass on or use"))\
+                \(try await bound())\
+                \(try await used())\(count == 0 && !visitor.generates ? .empty : HTML.number(
+                    "\(count)\(more ? "+" : "")", "solar devices"))\
+                \(HTML.number(
+                    HTML(visitor.account.description),
+                    "your account’s number, by which others find it"))\
+                </div>
+                \(sum == 0 && jobs.isEmpty && activity.isNew
+                    ? FirstSteps.html(
+                        visitor.account, ProtoAccountKind(word: account.text("kind")),
+                        hasDevices: count > 0) : .empty)\
+                \(years(balance))\(work(Array(jobs)))\(activity.section)
+                """)
     }
 
     /// What those have who keep an eye on others.
@@ -156,16 +154,13 @@ struct TodayPage: VisitorPage {
         let rows = balance.reversed().map { year -> [HTML] in
             [HTML("\(year.vintage)"), "\(grouped: year.kilowattHours)"]
         }
-        return """
-            <section><h2>By year of generation</h2>
-            \(HTML.table("Certificates that are not used", [.text("Year"), .number("kWh")], rows))\
-            \(use)</section>
-
-            """
+        let table = HTML.table(
+            "Certificates that are not used", [.text("Year"), .number("kWh")], rows)
+        return HTML.section("By year of generation", table + use)
     }
 
     private func work(_ jobs: [Job]) -> HTML {
         guard !jobs.isEmpty else { return .empty }
-        return "<section><h2>Latest files</h2>\n\(JobPage.list(jobs))</section>\n"
+        return HTML.section("Latest files", JobPage.list(jobs))
     }
 }

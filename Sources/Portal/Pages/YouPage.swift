@@ -1,6 +1,5 @@
 import Client
 import Foundation
-import HTTPTypes
 import Markup
 import Primitives
 
@@ -17,29 +16,28 @@ struct YouPage: Sendable {
         let password = HTML.form(
             "/my/you", "Change it",
             HTML.hidden("do", "password")
-                + HTML.field(
+                + HTML.fields([
                     .init(
                         "old", "Your password now", .input("password"), problem: problems["old"],
-                        completion: "current-password"))
-                + HTML.field(
+                        completion: "current-password"),
                     .init(
                         "new", "Your new one", .input("password"),
                         hint: "At least 15 characters; a few words do.", problem: problems["new"],
-                        completion: "new-password")))
+                        completion: "new-password"),
+                ]))
         return .page(
-            PortalPage(
-                title: "Your login", heading: "Your login",
-                body: """
-                    \(notice)<div class="grid">
-                    <section class="w6"><h2>Password</h2>
-                    <p class="note">Changing it ends your other sessions.</p>
-                    \(password)</section>
-                    <section class="w6"><h2>Two-factor login</h2>
-                    \(visitor.hasSecond ? off : on(problems["code"], secret))</section></div>
-                    <p class="note">This member’s machine can sign for whoever is logged in. Who
-                    does not want that keeps a key file, and uses the command line.</p>
+            title: "Your login", problems: problems,
+            body: """
+                \(notice)<div class="grid">
+                <section class="w6"><h2>Password</h2>
+                <p class="note">Changing it ends your other sessions.</p>
+                \(password)</section>
+                <section class="w6"><h2>Two-factor login</h2>
+                \(visitor.hasSecond ? off : on(problems["code"], secret))</section></div>
+                <p class="note">This member’s machine can sign for whoever is logged in. Who
+                does not want that keeps a key file, and uses the command line.</p>
 
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent))
+                """)
     }
 
     private var off: HTML {

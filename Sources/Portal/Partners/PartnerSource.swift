@@ -85,9 +85,7 @@ extension Entrance {
 
     /// Takes a source's key from the ledger, where it still is.
     package func end(_ source: PartnerSource, by signer: Signer) async throws {
-        guard let bytes = try await client.find("/v1/keys/\(source.publicKey)"),
-            try NodeClient.json(bytes, "key")["validUntilEntry"] == .null
-        else { return }
+        guard try await client.validKey(source.publicKey) != nil else { return }
         let key = Data([UInt8](hex: source.publicKey) ?? [])
         _ = try await signer.submit(.changeKeys(.with { $0.remove = [key] }), channel: .cli)
     }

@@ -97,8 +97,7 @@ package final class PullService: Service {
             "from \(source.name)", .reads, size: answer.size, for: source.account, key.publicKey,
             source.choices, at: Entrance.now)
         try FileManager.default.moveItem(atPath: path, toPath: jobs.file(id))
-        guard let job = try await entrance.store.job(id) else { throw CancellationError() }
-        try await jobs.start(job, key, source.choices, replaces: false)
+        try await jobs.start(id, key, source.choices, replaces: false)
         return try await end(of: id)
     }
 

@@ -36,10 +36,9 @@ package struct MintService: Service {
 
     private func look(at held: HeldReads) async throws {
         // One that the node does not know must not keep the others from their certificates.
-        let path = "/v1/reviews/\(held.entry.rawValue)"
-        guard let found = try await entrance.client.find(path) else { return }
-        let review = try NodeClient.json(found, path)
-        guard review.text("status") != "held" else { return }
+        guard let review = try await entrance.client.record("/v1/reviews/\(held.entry.rawValue)"),
+            review.text("status") != "held"
+        else { return }
         if review.text("status") == "released", review["mintedByEntry"] == .null,
             let key = entrance.signingKey(held.seed, at: HeldReads.place(held.entry))
         {

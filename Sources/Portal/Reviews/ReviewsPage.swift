@@ -69,14 +69,13 @@ struct ReviewsPage: VisitorPage {
             body += HTML.section("Your own readings", try await list("The latest first", own))
         }
         return .page(
-            PortalPage(
-                title: "Reviews", heading: "Reviews",
-                body: """
-                    <p>Readings that are far above what a device of their size and place is expected
-                    to give wait here. They become certificates when somebody independent has looked
-                    at them.</p>
-                    \(body)
-                    """, place: "/my/reviews"))
+            title: "Reviews", place: "/my/reviews",
+            body: """
+                <p>Readings that are far above what a device of their size and place is expected
+                to give wait here. They become certificates when somebody independent has looked
+                at them.</p>
+                \(body)
+                """)
     }
 
     private func list(_ caption: HTML, _ items: [CanonicalJSON]) async throws -> HTML {
@@ -86,9 +85,7 @@ struct ReviewsPage: VisitorPage {
         }
         let rows = items.map { item -> [HTML] in
             [
-                HTML.link(
-                    "/my/reviews/\(item.text("entry"))",
-                    HTML(String(item.text("submitted").prefix(10)))),
+                HTML.link("/my/reviews/\(item.text("entry"))", HTML(item.day("submitted"))),
                 HTML(user: names[item.text("account")] ?? ""), HTML(item.text("readsCount")),
                 ReviewsPage.word(item.text("status")),
             ]
@@ -105,11 +102,10 @@ struct ReviewsPage: VisitorPage {
 
     func page(of id: String, notice: HTML = .empty) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let bytes = try await routes.client.find("/v1/reviews/\(entry)")
+            let item = try await routes.client.record("/v1/reviews/\(entry)")
         else {
-            return .page(.problem("No such review", "<p>It is not on the ledger.</p>", .notFound))
+            return .problem("No such review", "<p>It is not on the ledger.</p>", .notFound)
         }
-        let item = try NodeClient.json(bytes, "review")
         let reads = try await routes.client.all("/v1/entries/\(entry)/reads", limit: 400)
         let account = item.text("account")
         let name = try await routes.client.name(of: account)
@@ -117,7 +113,7 @@ struct ReviewsPage: VisitorPage {
             [
                 HTML(String(read.text("start").prefix(16)).replacing("T", with: " ")),
                 HTML(String(read.text("end").prefix(16)).replacing("T", with: " ")),
-                "\(decimal: (read.number("wattHours") ?? 0).thousandth)",
+                "\(decimal: read.wattHours.thousandth)",
             ]
         }
         var charts = HTML.empty
@@ -125,17 +121,17 @@ struct ReviewsPage: VisitorPage {
             charts += try await chart(device, of: reads)
         }
         return .page(
-            PortalPage(
-                title: "Readings of \(account)", heading: "Readings of \(user: name)",
-                body: """
-                    \(notice)<section><p class="lead">\(ReviewsPage.state(item))</p>
-                    \(charts)\(HTML.table(
-                        "\(count: UInt64(reads.count), "reading", "readings")",
-                        [.text("From"), .text("To"), .number("kWh")], Array(rows)))
-                    \(try await buttons(entry, item))\
-                    </section>
+            title: "Readings of \(account)", heading: "Readings of \(user: name)",
+            place: "/my/reviews",
+            body: """
+                \(notice)<section><p class="lead">\(ReviewsPage.state(item))</p>
+                \(charts)\(HTML.table(
+                    "\(count: UInt64(reads.count), "reading", "readings")",
+                    [.text("From"), .text("To"), .number("kWh")], Array(rows)))
+                \(try await buttons(entry, item))\
+                </section>
 
-                    """, place: "/my/reviews"))
+                """)
     }
 
     private static func state(_ item: CanonicalJSON) -> HTML {
@@ -192,7 +188,7 @@ struct ReviewsPage: VisitorPage {
             <figure><svg class="area" viewBox="0 0 620 106" role="img" aria-label="Days of \
             \(month)">\(bars)</svg>
             <figcaption><a href="/devices/\(device)">\(device)</a> gave \
-            \(grouped: (found.number("wattHours") ?? 0) / WattHours.perDREC) kWh on \
+            \(grouped: found.wattHours / WattHours.perDREC) kWh on \
             \(count: known, "day", "days") of \(month). By its size, place and past it is expected \
             to give about \(kilowattHours("expectedFromWattHours")) to \
             \(kilowattHours("expectedToWattHours")) kWh in that time. The band shows that \
@@ -222,8 +218,7 @@ struct ReviewsPage: VisitorPage {
         }
         guard visitor.isReviewer else { return .empty }
         let owner = try await routes.client.json("/v1/accounts/\(item.text("account"))")
-        let related =
-            (owner["delegates"]?.array ?? []).compactMap(\.string) + [owner.text("sponsor")]
+        let related = owner.texts("delegates") + [owner.text("sponsor")]
         guard !related.contains("\(visitor.account)") else {
             return "<p>You sponsor this account or act for it, so another reviewer decides.</p>\n"
         }

@@ -27,26 +27,23 @@ struct ApplyPages: Sendable {
         _ values: FormValues = FormValues(), problems: [String: String] = [:]
     ) async throws -> PortalAnswer {
         guard let sponsor = routes.sponsor else {
-            return .page(
-                .problem(
-                    "Ask the member who runs this portal",
-                    "<p>Accounts are not given by form here.</p>", .notFound))
+            return .problem(
+                "Ask the member who runs this portal",
+                "<p>Accounts are not given by form here.</p>", .notFound)
         }
-        let found = try await routes.client.json("/v1/accounts/\(sponsor)")
-        let name = found.text("legalName")
+        let name = try await routes.client.name(of: "\(sponsor)")
         return .page(
-            PortalPage(
-                title: "Open an account", heading: "Open an account",
-                body: """
-                    <section class="narrow"><p>\(user: name.isEmpty ? "\(sponsor)" : name) looks at
-                    it and lets you in, or tells you why not. The name of a company is public, yours
-                    is not.</p>
-                    \(HTML.form(
-                        "/my/register", "Ask for it",
-                        ApplyPages.wish(values, problems)
-                            + CredentialFields.html(values, problems)))</section>
+            title: "Open an account", problems: problems,
+            body: """
+                <section class="narrow"><p>\(user: name) looks at
+                it and lets you in, or tells you why not. The name of a company is public, yours
+                is not.</p>
+                \(HTML.form(
+                    "/my/register", "Ask for it",
+                    ApplyPages.wish(values, problems)
+                        + CredentialFields.html(values, problems)))</section>
 
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent))
+                """)
     }
 
     /// Which account it is to be.
@@ -56,27 +53,21 @@ struct ApplyPages: Sendable {
         _ values: FormValues, _ problems: [String: String], isOwn: Bool = true
     ) -> HTML {
         let fields: [HTML.FormField] = [
+            .init("kind", "What for", .choice(kinds.map { ($0.value, isOwn ? $0.own : $0.name) })),
             .init(
-                "kind", "What for", .choice(kinds.map { ($0.value, isOwn ? $0.own : $0.name) }),
-                value: values["kind"],
-                problem: problems["kind"]),
-            .init(
-                "legalName", "Company or organisation", value: values["legalName"],
-                hint: "Its legal name; a private person leaves it empty.",
-                problem: problems["legalName"], isRequired: false, completion: "organization"),
-            .init(
-                "country", "Country", value: values["country"], hint: "Its code or name.",
-                problem: problems["country"], completion: "country-name"),
+                "legalName", "Company or organisation",
+                hint: "Its legal name; a private person leaves it empty.", isRequired: false,
+                completion: "organization"),
+            .init("country", "Country", hint: "Its code or name.", completion: "country-name"),
         ]
-        return fields.map { HTML.field($0) }.joined(by: .empty)
+        return values.html(fields, problems)
     }
 
     /// Nil where something is wrong with it.
     static func wish(
         from values: FormValues, _ problems: inout [String: String]
     ) -> Entrance.Wish? {
-        let country = Country.named(values["country"])
-        if country == nil { problems["country"] = "No country has this code or name." }
+        let country = values.country("country", &problems)
         let name = values["legalName"]
         if let problem = LedgerName.problem(name) { problems["legalName"] = problem }
         let known = kinds.contains { $0.value == values["kind"] }
@@ -108,26 +99,24 @@ struct ApplyPages: Sendable {
     /// What an applicant sees instead of all other pages.
     static func waiting(_ application: Application) -> PortalAnswer {
         let day = HTML.date(Timestamp(application.made))
-        let name = application.legalName.isEmpty ? application.applicant : application.legalName
+        let name = application.name
         if let reason = application.declined {
-            return .page(
-                .problem(
-                    "Your account was declined",
-                    """
-                    <p>\(user: name), asked for on \(day): \(user: reason)</p>
-                    \(HTML.button("Reapply", "/my/leave", ["again": "yes"], isMain: true))\
-                    \(HTML.button("Log out", "/my/leave"))
-                    """, .ok))
+            return .problem(
+                "Your account was declined",
+                """
+                <p>\(user: name), asked for on \(day): \(user: reason)</p>
+                \(HTML.button("Reapply", "/my/leave", ["again": "yes"], isMain: true))\
+                \(HTML.button("Log out", "/my/leave"))
+                """, .ok)
         }
         return .page(
-            PortalPage(
-                title: "Waiting", heading: "Your account is on its way",
-                body: """
-                    <section class="narrow"><p class="lead">\(user: name), asked for on \(day).</p>
-                    <p>The member who runs this portal looks at it. Log in again later: what there
-                    is to do is here then.</p>
-                    \(HTML.button("Log out", "/my/leave"))</section>
+            title: "Waiting", heading: "Your account is on its way",
+            body: """
+                <section class="narrow"><p class="lead">\(user: name), asked for on \(day).</p>
+                <p>The member who runs this portal looks at it. Log in again later: what there
+                is to do is here then.</p>
+                \(HTML.button("Log out", "/my/leave"))</section>
 
-                    """))
+                """)
     }
 }

@@ -25,18 +25,16 @@ struct ClientsPage: VisitorPage {
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
         notice: HTML = .empty
     ) async throws -> PortalAnswer {
+        let fields: [HTML.FormField] = [
+            .init("person", "Who logs in first"),
+            .init(
+                "lent", "What \(visitor.own.description) may do for it",
+                .choice(ClientsPage.lent.map { ($0.value, $0.name) }), isRequired: false),
+        ]
         let register = HTML.form(
             "/my/clients", "Register it",
             PortalRoutes.number + ApplyPages.wish(values, problems, isOwn: false)
-                + HTML.field(
-                    .init(
-                        "person", "Who logs in first", value: values["person"],
-                        problem: problems["person"]))
-                + HTML.field(
-                    .init(
-                        "lent", "What \(visitor.own.description) may do for it",
-                        .choice(ClientsPage.lent.map { ($0.value, $0.name) }),
-                        value: values["lent"], isRequired: false)))
+                + values.html(fields, problems))
         let sections: HTML =
             visitor.maySponsor
             ? """
@@ -47,19 +45,14 @@ struct ClientsPage: VisitorPage {
 
             """ : try await clients() + work(values, problems)
         return .page(
-            PortalPage(
-                title: "Clients", heading: "Clients", body: notice + sections,
-                status: problems.isEmpty ? .ok : .unprocessableContent, place: "/my/clients"))
+            title: "Clients", place: "/my/clients", problems: problems, body: notice + sections)
     }
 
     private func work(_ values: FormValues, _ problems: [String: String]) -> HTML {
         """
         <section class="w6"><h2>Work for another account</h2>
         <p class="note">One that has let \(visitor.own.description) act for it.</p>
-        \(HTML.form(
-            "/my/act", "Work for it",
-            HTML.field(
-                .account(values, problem: problems["account"]))))</section>
+        \(HTML.form("/my/act", "Work for it", values.html([.account()], problems)))</section>
 
         """
     }
@@ -69,11 +62,9 @@ struct ClientsPage: VisitorPage {
         guard !waiting.isEmpty else { return .empty }
         let cards = waiting.map { application -> HTML in
             let id = HTML.hidden("application", "\(application.id)")
-            let name =
-                application.legalName.isEmpty ? application.applicant : application.legalName
             let country = Country.named(application.country)?.name ?? application.country
             return """
-                <section class="w6"><h2>\(user: name)</h2>
+                <section class="w6"><h2>\(user: application.name)</h2>
                 <p>\(user: application.applicant) asks for an account: \(application.kind.label),
                 \(country), \(HTML.ago(Timestamp(application.made))). You answer for whom you let
                 in.</p>
@@ -112,7 +103,7 @@ struct ClientsPage: VisitorPage {
         var found: [String] = []
         for id in entries.map({ $0.text("account") }) where id != own && !found.contains(id) {
             let account = try await routes.client.json("/v1/accounts/\(id)")
-            if account["delegates"]?.array?.contains(.string(own)) == true { found.append(id) }
+            if account.texts("delegates").contains(own) { found.append(id) }
         }
         return found
     }
@@ -151,7 +142,7 @@ struct ClientsPage: VisitorPage {
         let name = account.text("legalName")
         guard name.isEmpty, let number = AccountID(argument: id) else { return name }
         let people = try await routes.store.names(in: number)
-        let keys = account["keys"]?.array?.compactMap(\.string) ?? []
+        let keys = account.texts("keys")
         return keys.lazy.compactMap { PublicKey(hex: $0) }.compactMap { people[$0] }.first
             ?? "An individual"
     }
@@ -159,10 +150,10 @@ struct ClientsPage: VisitorPage {
     /// Working for it, where it lets one; a new link, where nobody has joined yet.
     private func work(for account: CanonicalJSON, _ id: String) async throws -> HTML {
         var forms = HTML.empty
-        if account["delegates"]?.array?.contains(.string("\(visitor.own)")) == true {
+        if account.texts("delegates").contains("\(visitor.own)") {
             forms += HTML.button("Work for it", "/my/act", ["account": id])
         }
-        for key in account["keys"]?.array?.compactMap(\.string) ?? [] {
+        for key in account.texts("keys") {
             guard let key = PublicKey(hex: key), try await routes.store.firstPerson(key) != nil
             else { continue }
             forms += HTML.button("Make a new link", "/my/clients", ["link": key.hex])
@@ -174,13 +165,11 @@ struct ClientsPage: VisitorPage {
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
         guard visitor.maySponsor else {
-            return .page(
-                .problem(
-                    "Your account registers no others",
-                    "<p>The member who runs this portal does.</p>", .forbidden))
+            return .problem(
+                "Your account registers no others",
+                "<p>The member who runs this portal does.</p>", .forbidden)
         }
-        let signer = routes.jobs.signer(visitor.own, visitor.key)
-        if let id = Int64(values["application"]) { return try await answer(id, values, signer) }
+        if let id = Int64(values["application"]) { return try await answer(id, values) }
         if let key = PublicKey(hex: values["link"]) {
             guard let (name, code) = try await routes.entrance.newLink(key, for: visitor.own) else {
                 return try await page(
@@ -198,11 +187,8 @@ struct ClientsPage: VisitorPage {
         do {
             let notice = try await routes.once(values) {
                 let (account, code) = try await routes.entrance.register(
-                    wish, for: name, lending: roles, by: signer)
-                return """
-                    <p class="notice" role="status">\(account.description) is registered.</p>
-                    \(link(name, code))
-                    """
+                    wish, for: name, lending: roles, by: ownSigner)
+                return .done("\(account.description) is registered.") + link(name, code)
             }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
@@ -224,26 +210,20 @@ struct ClientsPage: VisitorPage {
         routes.jobs.mailer.tell(login, subject, "/my")
     }
 
-    private func answer(
-        _ id: Int64, _ values: FormValues, _ signer: Signer
-    ) async throws -> PortalAnswer {
+    private func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
         guard decides, let application = try await routes.store.application(of: id),
             application.declined == nil
         else {
-            return .page(
-                .problem(
-                    "Somebody has answered already",
-                    "<p><a href=\"/my/clients\">Other requests</a></p>", .conflict))
+            return .problem(
+                "Somebody has answered already",
+                "<p><a href=\"/my/clients\">Other requests</a></p>", .conflict)
         }
         if values["answer"] == "accept" {
-            let account = try await routes.entrance.accept(application, by: signer)
+            let account = try await routes.entrance.accept(application, by: ownSigner)
             await tell(application, "Your account is ready")
             return try await page(
-                notice: """
-                    <p class="notice" role="status">\(user: application.applicant) can work now, \
-                    as \(account.description).</p>
-
-                    """)
+                notice: .done(
+                    "\(user: application.applicant) can work now, as \(account.description)."))
         }
         guard values["answer"] == "decline", let reason = values.filled("reason") else {
             return try await page(

@@ -17,7 +17,7 @@ struct Delegates: VisitorPage {
         ("most", "Devices, readings and certificates", [.devices, .metering, .trading]),
     ]
 
-    func section(_ values: FormValues, problem: String?) async throws -> HTML {
+    func section(_ values: FormValues, _ problems: [String: String]) async throws -> HTML {
         let all = try await routes.client.all("/v1/accounts/\(visitor.account)/delegations")
         let isAdmin = visitor.roles.contains(.admin)
         var agents: [HTML] = []
@@ -28,44 +28,33 @@ struct Delegates: VisitorPage {
                 HTML.item(
                     .people,
                     HTML.link("/accounts/\(id)", name.isEmpty ? HTML(id) : HTML(user: name)),
-                    [
-                        HTML(
-                            PeoplePage.words(
-                                delegation["roles"]?.array?.compactMap(\.string) ?? [])), HTML(id),
-                    ],
+                    [HTML(PeoplePage.words(delegation.texts("roles"))), HTML(id)],
                     isAdmin
                         ? HTML.button("End it", "/my/people", ["delegate": id], isGrave: true)
                         : .empty))
         }
-        let form: HTML =
-            isAdmin
-            ? HTML.form(
-                "/my/people", "Let it act",
-                HTML.field(
-                    .account(values, named: "delegate", problem: problem))
-                    + HTML.field(
-                        .init(
-                            "lent", "In",
-                            .choice(Delegates.roles.map { ($0.value, $0.name) }),
-                            value: values["lent"]))) : .empty
         let list: HTML =
             agents.isEmpty
             ? .empty
             : HTML.section(
                 "Other accounts that act for \(visitor.account.description)", HTML.feed(agents))
         guard isAdmin else { return list }
-        return list + HTML.folded("Let another account act", isOpen: problem != nil, form)
+        let fields: [HTML.FormField] = [
+            .account("delegate"),
+            .init("lent", "In", .choice(Delegates.roles.map { ($0.value, $0.name) })),
+        ]
+        let form = HTML.form("/my/people", "Let it act", values.html(fields, problems))
+        let isOpen = problems["delegate"] != nil
+        return list + HTML.folded("Let another account act", isOpen: isOpen, form)
     }
 
     /// Lets an account act, or ends that where no role is named.
     ///
-    /// - Returns: what is wrong, nil where it is done.
-    func change(_ values: FormValues) async throws -> String? {
-        let id: AccountID
-        do {
-            id = try await routes.client.account(called: values["delegate"])
-        } catch let unclear as UnclearName {
-            return unclear.description
+    /// - Returns: what is wrong with which field; nothing where it is done.
+    func change(_ values: FormValues) async throws -> [String: String] {
+        var problems: [String: String] = [:]
+        guard let id = try await values.account("delegate", routes.client, &problems) else {
+            return problems
         }
         let roles = Delegates.roles.first { $0.value == values["lent"] }?.roles ?? []
         let action = ProtoChangeDelegation.with {
@@ -74,9 +63,9 @@ struct Delegates: VisitorPage {
         }
         do {
             try await signed(.changeDelegation(action))
-            return nil
+            return [:]
         } catch ClientFailure.refused(let reason) {
-            return reason
+            return ["delegate": reason]
         }
     }
 }

@@ -18,20 +18,16 @@ struct GovernancePage: VisitorPage {
         notice: HTML = .empty
     ) async throws -> PortalAnswer {
         guard visitor.isInitiative else {
-            return .page(
-                .problem(
-                    "The initiative decides that", "<p>Your account is another one.</p>",
-                    .forbidden))
+            return .problem(
+                "The initiative decides that", "<p>Your account is another one.</p>", .forbidden)
         }
         return .page(
-            PortalPage(
-                title: "Network", heading: "Network",
-                body: """
-                    \(notice)\(try await waiting())\(try await yields())<div class="grid">
-                    \(yield(values, problems))\(suspend(values, problems))</div>
+            title: "Network", place: "/my/network", problems: problems,
+            body: """
+                \(notice)\(try await waiting())\(try await yields())<div class="grid">
+                \(yield(values, problems))\(suspend(values, problems))</div>
 
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/network"))
+                """)
     }
 
     /// Accounts that others rely on, and that nobody has looked at yet.
@@ -43,7 +39,7 @@ struct GovernancePage: VisitorPage {
             return [
                 HTML.link("/accounts/\(id)", HTML(id)), HTML(user: account.text("legalName")),
                 HTML(ProtoAccountKind(word: account.text("kind"))?.label ?? ""),
-                HTML(Country.named(account.text("country"))?.name ?? ""),
+                HTML(account.countryName),
                 HTML.link("/accounts/\(account.text("sponsor"))", HTML(account.text("sponsor"))),
                 HTML.button("Approve", "/my/network", ["do": "approve", "account": id]),
             ]
@@ -67,7 +63,7 @@ struct GovernancePage: VisitorPage {
             return [
                 HTML(Country.named(country)?.name ?? country),
                 HTML(item.text("kilowattHoursPerKilowattPeak")), HTML(user: item.text("source")),
-                HTML.time(Moment(argument: effective)?.timestamp ?? Timestamp(0)),
+                HTML.time(item.time("effective")),
                 item.text("status") != "pending"
                     ? .empty
                     : HTML.button(
@@ -87,27 +83,22 @@ struct GovernancePage: VisitorPage {
 
     private func yield(_ values: FormValues, _ problems: [String: String]) -> HTML {
         let fields: [HTML.FormField] = [
+            .init("country", "Country", hint: "Its code or name."),
             .init(
-                "country", "Country", value: values["country"], hint: "Its code or name.",
-                problem: problems["country"]),
+                "yield", "kWh of 1 kWp in a year", .input("number"),
+                hint: "Such as 1600. Devices of the country can’t have generated much more."),
             .init(
-                "yield", "kWh of 1 kWp in a year", .input("number"), value: values["yield"],
-                hint: "Such as 1600. Devices of the country can’t have generated much more.",
-                problem: problems["yield"]),
+                "source", "Where it is from",
+                hint: "Such as Global Solar Atlas 2.0; everybody can read it."),
             .init(
-                "source", "Where it is from", value: values["source"],
-                hint: "Such as Global Solar Atlas 2.0; everybody can read it.",
-                problem: problems["source"]),
-            .init(
-                "effective", "From", .input("date"), value: values["effective"],
-                hint: "Empty: as soon as the network permits.", problem: problems["effective"],
+                "effective", "From", .input("date"), hint: "Empty: as soon as the network permits.",
                 isRequired: false),
         ]
         return """
             <section class="w6"><h2>Set a country’s yield</h2>
             \(HTML.form(
                 "/my/network", "Set it",
-                HTML.hidden("do", "yield") + fields.map { HTML.field($0) }.joined(by: .empty)))
+                HTML.hidden("do", "yield") + values.html(fields, problems)))
             <p><a href="/network">The default yield and all other limits</a></p>
             </section>
 
@@ -115,21 +106,18 @@ struct GovernancePage: VisitorPage {
     }
 
     private func suspend(_ values: FormValues, _ problems: [String: String]) -> HTML {
-        """
-        <section class="w6"><h2>Suspend an account, or let it act again</h2>
-        \(HTML.form(
-            "/my/network", "Do it",
-            HTML.field(
-                .account(values, problem: problems["account"]))
-                + HTML.field(
-                    .init(
-                        "do", "What",
-                        .choice([
-                            ("suspend", "Suspend it at once: it can do nothing"),
-                            ("approve", "Let it act again"),
-                        ])))))</section>
+        let what = HTML.FormField(
+            "do", "What",
+            .choice([
+                ("suspend", "Suspend it at once: it can do nothing"),
+                ("approve", "Let it act again"),
+            ]))
+        let fields = values.html([.account()], problems) + HTML.field(what)
+        return """
+            <section class="w6"><h2>Suspend an account, or let it act again</h2>
+            \(HTML.form("/my/network", "Do it", fields))</section>
 
-        """
+            """
     }
 
     // MARK: Changes
@@ -141,12 +129,7 @@ struct GovernancePage: VisitorPage {
         let done: String
         switch values["do"] {
         case "approve", "suspend":
-            var id: AccountID?
-            do {
-                id = try await routes.client.account(called: values["account"])
-            } catch let unclear as UnclearName {
-                problems["account"] = unclear.description
-            }
+            let id = try await values.account("account", routes.client, &problems)
             let isApproval = values["do"] == "approve"
             if let id, !isApproval, !LastLook.isTaken(values) {
                 let name = try await routes.client.name(of: "\(id)")
@@ -175,9 +158,8 @@ struct GovernancePage: VisitorPage {
         guard problems.isEmpty, let action else {
             return try await page(values, problems: problems)
         }
-        let signer = routes.jobs.signer(visitor.own, visitor.key)
         do {
-            _ = try await signer.submit(action, channel: .web)
+            _ = try await ownSigner.submit(action, channel: .web)
         } catch ClientFailure.refused(let reason) {
             let field = values["do"] == "yield" ? "effective" : "account"
             return try await page(values, problems: [field: reason])
@@ -188,8 +170,7 @@ struct GovernancePage: VisitorPage {
     private func yield(
         from values: FormValues, _ problems: inout [String: String]
     ) -> ProtoTransactionBody.OneOf_Action? {
-        let country = Country.named(values["country"])
-        if country == nil { problems["country"] = "No country has this code or name." }
+        let country = values.country("country", &problems)
         let yield = UInt64(decimal: values["yield"])
         let limits = ParameterBounds.yieldKwhPerKwp
         if yield.map({ !limits.contains($0) }) ?? true {

@@ -38,7 +38,7 @@ struct PeoplePage: VisitorPage {
         let account = try await routes.client.json("/v1/accounts/\(visitor.account)")
         let names = try await routes.store.names(in: visitor.account)
         var people: [HTML] = []
-        for key in account["keys"]?.array?.compactMap(\.string) ?? [] {
+        for key in account.texts("keys") {
             guard let publicKey = PublicKey(hex: key) else { continue }
             let record = try await routes.client.json("/v1/keys/\(key)")
             let isOwn = publicKey == visitor.key.publicKey
@@ -50,7 +50,7 @@ struct PeoplePage: VisitorPage {
                 HTML.item(
                     .people, names[publicKey].map { HTML(user: $0) } ?? "A key file",
                     [
-                        HTML(PeoplePage.words(record["roles"]?.array?.compactMap(\.string) ?? [])),
+                        HTML(PeoplePage.words(record.texts("roles"))),
                         "key \(HTML.code("\(key.prefix(12))…"))",
                     ], remove))
         }
@@ -68,19 +68,15 @@ struct PeoplePage: VisitorPage {
 
             """ : .empty
         return .page(
-            PortalPage(
-                title: "People", heading: "People",
-                body: """
-                    \(notice)\
-                    \(HTML.section(
-                        "Who can act for \(visitor.account.description)",
-                        HTML.feed(people)))\
-                    \(invite)\(try await Delegates(routes: routes, visitor: visitor)
-                        .section(values, problem: problems["delegate"]))\
-                    \(Programs(routes: routes, visitor: visitor)
-                        .section(values, problem: problems["program"]))
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent,
-                place: "/my/people"))
+            title: "People", place: "/my/people", problems: problems,
+            body: """
+                \(notice)\
+                \(HTML.section(
+                    "Who can act for \(visitor.account.description)",
+                    HTML.feed(people)))\
+                \(invite)\(try await Delegates(routes, visitor).section(values, problems))\
+                \(Programs(routes, visitor).section(values, problems))
+                """)
     }
 
     /// What ends with a key that many programs may use, nobody sees from its row.
@@ -96,14 +92,13 @@ struct PeoplePage: VisitorPage {
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
         guard isAdmin else {
-            return .page(
-                .problem(
-                    "Only administrators do that", "<p>Ask one of your account.</p>", .forbidden))
+            return .problem(
+                "Only administrators do that", "<p>Ask one of your account.</p>", .forbidden)
         }
         if let key = PublicKey(hex: values["remove"]) {
             guard LastLook.isTaken(values) else { return try await ask(about: key, values) }
             let action = ProtoChangeKeys.with { $0.remove = [Data(key.bytes)] }
-            _ = try await signer.submit(.changeKeys(action), channel: .web)
+            try await signed(.changeKeys(action))
             try await routes.store.forget(key)
             return try await page(notice: .done("The access has ended."))
         }
@@ -116,11 +111,9 @@ struct PeoplePage: VisitorPage {
                 notice: try await routes.once(values) { try await programs.make(values) })
         }
         if values.filled("delegate") != nil {
-            let problem = try await Delegates(routes: routes, visitor: visitor).change(values)
-            guard let problem else {
-                return try await page(notice: .done("The change is saved."))
-            }
-            return try await page(values, problems: ["delegate": problem])
+            let problems = try await Delegates(routes, visitor).change(values)
+            guard problems.isEmpty else { return try await page(values, problems: problems) }
+            return try await page(notice: .done("The change is saved."))
         }
         let name = values["name"]
         guard !name.isEmpty, name.count <= 100,

@@ -19,31 +19,25 @@ struct Programs: VisitorPage {
         ("365", "A year"), ("90", "90 days"), ("0", "Until it is ended"),
     ]
 
-    func section(_ values: FormValues, problem: String?) -> HTML {
+    func section(_ values: FormValues, _ problems: [String: String]) -> HTML {
         guard visitor.roles.contains(.admin), visitor.account == visitor.own else { return .empty }
         return HTML.folded(
-            "Let a program act", isOpen: problem != nil,
+            "Let a program act", isOpen: problems["program"] != nil,
             """
             <p class="note">It sends a token with each request: files of readings as your system
             writes them, for instance.</p>
             \(HTML.form(
                 "/my/people", "Make a token",
                 PortalRoutes.number + HTML.hidden("do", "program")
-                    + HTML.fields(fields(values, problem), of: "program")))
+                    + values.html(Programs.fields, problems, of: "program")))
             """)
     }
 
-    private func fields(_ values: FormValues, _ problem: String?) -> [HTML.FormField] {
-        [
-            .init(
-                "program", "What it is", value: values["program"],
-                hint: "Such as: our monitoring.", problem: problem),
-            .init(
-                "lent", "May", .choice(Programs.roles.map { ($0.value, $0.name) }),
-                value: values["lent"]),
-            .init("days", "How long", .choice(Programs.days), value: values["days"]),
-        ]
-    }
+    private static let fields: [HTML.FormField] = [
+        .init("program", "What it is", hint: "Such as: our monitoring."),
+        .init("lent", "May", .choice(roles.map { ($0.value, $0.name) })),
+        .init("days", "How long", .choice(days)),
+    ]
 
     /// What the page says once the token is there.
     func make(_ values: FormValues) async throws -> HTML {
@@ -52,7 +46,7 @@ struct Programs: VisitorPage {
         let days = UInt64(decimal: choice.value).flatMap { $0 == 0 ? nil : $0 }
         let granted = try await routes.entrance.makeToken(
             String(values["program"].prefix(100)), roles, seconds: days.map { $0 * 86_400 },
-            by: routes.jobs.signer(visitor.own, visitor.key))
+            by: ownSigner)
         let example =
             "curl -H 'Authorization: Bearer \(granted.secret)' -H 'Content-Type: text/csv' "
             + "--data-binary @june.csv \(routes.address)/v1/acting/\(visitor.own)/reads"

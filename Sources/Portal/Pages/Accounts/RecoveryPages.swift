@@ -14,69 +14,60 @@ struct RecoveryPages: Sendable {
     /// Shown as long as nobody has said that it is on paper.
     static func sheet(_ visitor: Visitor) -> PortalAnswer {
         guard let seed = visitor.sheet else {
-            return .page(
-                .problem(
-                    "There is no sheet to print",
-                    """
-                    <p>It was put away, or whoever registered the account has its takeover key. Each
-                    sheet is shown until somebody says that it is on paper.</p>
-                    """, .notFound))
+            return .problem(
+                "There is no sheet to print",
+                """
+                <p>It was put away, or whoever registered the account has its takeover key. Each
+                sheet is shown until somebody says that it is on paper.</p>
+                """, .notFound)
         }
         return .page(
-            PortalPage(
-                title: "Recovery sheet", heading: "Recovery sheet of \(visitor.own.description)",
-                body: """
-                    <section class="narrow">
-                    <p class="lead">Print this page, and keep it where you keep contracts.</p>
-                    <p>If nobody of your account can log in any more, this code lets you in:</p>
-                    <p><code>\(RecoveryCode.text(of: seed))</code></p>
-                    <p>Whoever has it can take the account over: by “Password lost” on the page to
-                    log in, with the number \(visitor.own.description) and the code.</p>
-                    <p class="note">Without this sheet, what the account holds can never be moved
-                    again once all its passwords are lost.</p>
-                    <p class="screen"><button type="button" data-print hidden>Print it</button></p>
-                    \(HTML.form(
-                        "/my/sheet", "It is on paper: do not show it again", .empty))</section>
+            title: "Recovery sheet", heading: "Recovery sheet of \(visitor.own.description)",
+            body: """
+                <section class="narrow">
+                <p class="lead">Print this page, and keep it where you keep contracts.</p>
+                <p>If nobody of your account can log in any more, this code lets you in:</p>
+                <p><code>\(RecoveryCode.text(of: seed))</code></p>
+                <p>Whoever has it can take the account over: by “Password lost” on the page to
+                log in, with the number \(visitor.own.description) and the code.</p>
+                <p class="note">Without this sheet, what the account holds can never be moved
+                again once all its passwords are lost.</p>
+                <p class="screen"><button type="button" data-print hidden>Print it</button></p>
+                \(HTML.form(
+                    "/my/sheet", "It is on paper: do not show it again", .empty))</section>
 
-                    """))
+                """)
     }
 
     // MARK: Using it
+
+    private static let fields: [HTML.FormField] = [
+        .account(), .init("code", "Code of the sheet", hint: "Blanks do not matter."),
+    ]
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:]
     ) -> PortalAnswer {
         .page(
-            PortalPage(
-                title: "Password lost", heading: "Password lost",
-                body: """
-                    <section class="narrow">
-                    <p>An administrator of your account can invite you again, below People. That is
-                    the quick way.</p>
-                    <p>Is nobody left who can log in? Then take the recovery sheet. All other keys
-                    of the account end, and you get a new sheet.</p>
-                    \(HTML.form(
-                        "/my/recover", "Take the account over",
-                        HTML.field(
-                            .account(values, problem: problems["account"]))
-                            + HTML.field(
-                                .init(
-                                    "code", "Code of the sheet", value: values["code"],
-                                    hint: "Blanks do not matter.", problem: problems["code"]))
-                            + CredentialFields.html(values, problems)))</section>
+            title: "Password lost", problems: problems,
+            body: """
+                <section class="narrow">
+                <p>An administrator of your account can invite you again, below People. That is
+                the quick way.</p>
+                <p>Is nobody left who can log in? Then take the recovery sheet. All other keys
+                of the account end, and you get a new sheet.</p>
+                \(HTML.form(
+                    "/my/recover", "Take the account over",
+                    values.html(RecoveryPages.fields, problems)
+                        + CredentialFields.html(values, problems)))</section>
 
-                    """, status: problems.isEmpty ? .ok : .unprocessableContent))
+                """)
     }
 
     func recover(_ values: FormValues) async throws -> PortalAnswer {
         let form = CredentialFields(values)
         var problems = form.problems
-        var account: AccountID?
-        do {
-            account = try await routes.client.account(called: values["account"])
-        } catch let unclear as UnclearName {
-            problems["account"] = unclear.description
-        }
+        let account = try await values.account("account", routes.client, &problems)
         let code = RecoveryCode.seed(of: values["code"])
         if code == nil { problems["code"] = "The code has 16 groups of four digits or a to f." }
         guard problems.isEmpty, let account, let code else {
