@@ -175,6 +175,7 @@ let package = Package(
                 .embedInCode("Verification/bytes.js"),
                 .embedInCode("Verification/strict-json.js"),
                 .embedInCode("Verification/fields.js"),
+                .embedInCode("Verification/kinds.js"),
                 .embedInCode("Verification/messages.js"),
                 .embedInCode("Verification/trees.js"),
                 .embedInCode("Verification/proof-file.js"),

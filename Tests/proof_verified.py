@@ -131,7 +131,7 @@ class VerifiedEnergy:
             return Movement(3, parts, None, {LOCKED}, RETIRED)
         if name in ("withdraw_offer", "buy", "anchor_retirement"):
             return self.of_offer(entry, change)
-        return movement(entry, {ACTIVE, LOCKED} if self.version == 4 else {ACTIVE})
+        return movement(entry, {ACTIVE, LOCKED} if self.version >= 4 else {ACTIVE})
 
     def of_offer(self, entry, change):
         """What may be done to lots that are on offer."""

@@ -23,14 +23,14 @@ import proof_verified
 from proof_axes import (
     check_placed, check_range, common, event, placed_by, ranges, read_of, version_of, withdrawal)
 from proof_pieces import (
-    ACCOUNT, AUTHORITY_SET, BODY, DELEGATION, DETAILS, DEVICE, FINALIZATION, H, HEADER, KEY, LOT, RECEIPT,
+    ACCOUNT, AUTHORITY_SET, BODY, DELEGATION, DETAILS, DEVICE, FINALIZATION, H, HEADER, KEY, LOT, RECEIPT, VERSIONS,
     Refused, canonical, data, decode, encode_authorities, hashes, is_consistent, is_in_state, is_signed,
     is_signed_as, items, log_root, members, need, number, parse, pieces, tagged, u64)
 
 STEPS = ["format", "genesis", "authorities", "head", "log", "signatures", "state", "keys",
          "lineage", "energy", "witnesses"]
-MEDIA_TYPE = "application/vnd.drec.proof.v1+json"
-MEDIA_TYPES = [MEDIA_TYPE, *(f"application/vnd.drec.proof.v{version}+json" for version in (2, 3, 4))]
+MEDIA_TYPES = [f"application/vnd.drec.proof.v{place + 1}+json" for place in range(len(VERSIONS))]
+MEDIA_TYPE = MEDIA_TYPES[0]
 # What an action needs a signer for: admin 1, devices 2, metering 4, trading 8.
 ROLES = {"submit_reads": 4, "withdraw_reads": 4, "mint": 4, "trade": 8, "redeem": 8, "retire": 8, "reserve": 8,
          "register_account": 1, "change_delegation": 1, "register_devices": 2, "update_device": 2, "close_device": 2,
@@ -266,7 +266,7 @@ class Proof(proof_verified.VerifiedEnergy):
     def check_state(self):
         kinds = {2: ("account", 8), 3: ("key", 32), 4: ("delegation", 16), 5: ("device", 16),
                  15: ("lot", 24)}
-        if self.version == 4:
+        if self.version >= 4:
             kinds.update({kind: (name, size) for kind, (name, size, _) in proof_verified.LEAVES.items()})
         last, self.state, self.lots = b"", {}, []
         for key, value, bitmap, siblings in self.leaves:
@@ -397,8 +397,8 @@ class Proof(proof_verified.VerifiedEnergy):
         for project, *_ in self.ranges:
             self.attested(project)
         self.check_certificates()
-        # In the fourth version the energy asks for leaves, too.
-        need(self.version == 4 or not self.unused, "a leaf of no use")
+        # From the fourth version on the energy asks for leaves, too.
+        need(self.version >= 4 or not self.unused, "a leaf of no use")
 
     def check_origin(self):
         """An account or a device: its leaf, and the entry that made it so."""

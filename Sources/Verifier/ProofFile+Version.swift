@@ -46,6 +46,31 @@ extension ProtoTransactionBody {
         case .extendOffer: nil
         }
     }
+
+    /// What the action needs a key for; nil for actions that no proof has a use for.
+    var right: KeyRight? {
+        switch action {
+        case .submitReads, .withdrawReads, .mint, .submitEvidence: .role(.metering)
+        case .trade, .redeem, .retire, .reserve, .offer, .withdrawOffer, .buy,
+            .requestCertificates:
+            .role(.trading)
+        case .registerAccount, .changeDelegation: .role(.admin)
+        case .registerDevices, .updateDevice, .closeDevice, .handOverMeter, .replaceMeter:
+            .role(.devices)
+        case .commitProfile(let action): .role(action.device == 0 ? .admin : .devices)
+        case .attest, .anchorCertificates, .anchorRetirement: .ownRole(.attesting)
+        case .revokeAttestation(let action):
+            // The initiative takes back what a banned account had vouched for.
+            action.attestor == account ? .ownRole(.attesting) : .role(.admin)
+        case .issue: .ownKey
+        case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
+            .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
+            .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,
+            .reviewEvidence, .changeReservation, .setRoutePolicy, .setProgramme, .setAttestor,
+            .openProject, .assignDevices, .transferUnits, .extendOffer, nil:
+            nil
+        }
+    }
 }
 
 extension ProtoReceipt {

@@ -47,26 +47,6 @@ enum KeyRight {
 }
 
 extension ProvenEntry {
-    /// What the action needs a key for; nil for actions that no proof has a use for.
-    var right: KeyRight? {
-        switch body.action {
-        case .submitReads, .withdrawReads, .mint, .submitEvidence: .role(.metering)
-        case .trade, .redeem, .retire, .reserve, .offer, .withdrawOffer, .buy,
-            .requestCertificates:
-            .role(.trading)
-        case .registerAccount, .changeDelegation: .role(.admin)
-        case .registerDevices, .updateDevice, .closeDevice, .handOverMeter, .replaceMeter:
-            .role(.devices)
-        case .commitProfile(let action): .role(action.device == 0 ? .admin : .devices)
-        case .attest, .anchorCertificates, .anchorRetirement: .ownRole(.attesting)
-        case .revokeAttestation(let action):
-            // The initiative takes back what a banned account had vouched for.
-            action.attestor == body.account ? .ownRole(.attesting) : .role(.admin)
-        case .issue: .ownKey
-        default: nil
-        }
-    }
-
     /// The roles that the entry gave a delegate, none where it ended the delegation; nil where it
     /// did neither.
     fileprivate func granted(from account: UInt64, to delegate: UInt64) -> UInt32? {
@@ -96,7 +76,7 @@ extension ProvenLeaves {
     mutating func authorise(
         _ entry: ProvenEntry, among entries: [ProvenEntry]
     ) throws(ProofFailure) {
-        guard let right = entry.right else {
+        guard let right = entry.body.right else {
             throw ProofFailure(.keys, "entry #\(entry.index) has an action of no use here")
         }
         // Who is registered signs the registration too.

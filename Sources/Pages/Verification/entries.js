@@ -1,6 +1,7 @@
 // What happened, who signed it, and what is: steps 5 to 8.
 import { H, ZERO, bigAt, hex, isEqual, isSignedAs, joined, need, order, u64 }
   from "./bytes.js";
+import { ATTESTING, NO_ROLE, ROLES, roleOf } from "./kinds.js";
 import {
   ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, decode, onlyEvent, versionOf,
 } from "./messages.js";
@@ -139,28 +140,6 @@ function lastGrant(entries, before, account, delegate) {
   const last = grants.at(-1);
   return last === undefined
     ? null : { index: last.index, roles: onlyEvent(last, "delegationChanged").roles };
-}
-
-const [ADMIN, DEVICES, METERING, TRADING, ATTESTING] = [1, 2, 4, 8, 16];
-const NO_ROLE = 0;
-/** What an action needs a signer for. */
-const ROLES = {
-  submit_reads: METERING, withdraw_reads: METERING, mint: METERING, submit_evidence: METERING,
-  trade: TRADING, redeem: TRADING, retire: TRADING, reserve: TRADING, offer: TRADING,
-  withdraw_offer: TRADING, buy: TRADING, request_certificates: TRADING,
-  register_account: ADMIN, change_delegation: ADMIN, revoke_attestation: ADMIN,
-  register_devices: DEVICES, update_device: DEVICES, close_device: DEVICES,
-  hand_over_meter: DEVICES, replace_meter: DEVICES, commit_profile: DEVICES,
-  attest: ATTESTING, anchor_certificates: ATTESTING, anchor_retirement: ATTESTING,
-  issue: NO_ROLE,
-};
-
-function roleOf({ action, body }) {
-  if (action === "commit_profile" && body.commit_profile.device === 0n) return ADMIN;
-  if (action === "revoke_attestation" && body.revoke_attestation.attestor === body.account) {
-    return ATTESTING;
-  }
-  return ROLES[action];
 }
 
 /** Step 8: the signers' keys were in force, and one of them may act for the account. */

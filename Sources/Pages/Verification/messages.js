@@ -1,27 +1,8 @@
 // Protobuf messages of the network, in their canonical encoding alone.
 import { need, joined, textOf } from "./bytes.js";
 import { MESSAGES } from "./fields.js";
+import { FORMATS } from "./kinds.js";
 
-// What the versions of proof files know, by number, each one besides those before it: a file that
-// has more is refused.
-const FORMATS = [
-  {
-    TransactionBody: [
-      1, 2, 3, 4, 5, 6, 7, 8, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 40, 41, 42, 43, 44, 45, 46,
-      47, 48, 70, 90, 91, 92, 93,
-    ],
-    Parameters: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14],
-    Event: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15],
-  },
-  { TransactionBody: [75], Parameters: [15], Event: [32] },
-  { TransactionBody: [49, 50, 94, 95], Parameters: [16], Event: [16, 17] },
-  {
-    TransactionBody: [
-      26, 27, 28, 52, 53, 54, 71, 72, 73, 74, 96, 97, 98, 110, 111, 112, 113,
-    ],
-    Parameters: [], Event: [24, 25, 26, 27, 28, 29, 30, 31],
-  },
-];
 /** The version that brought a field, by message and name. */
 const BROUGHT = {};
 for (const message of Object.keys(FORMATS[0])) {

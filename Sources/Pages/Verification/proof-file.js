@@ -2,10 +2,11 @@
 import {
   H, U64_LIMIT, asBytes, fromBase64, fromHex, isEqual, need, pieces, textOf,
 } from "./bytes.js";
+import { FORMATS } from "./kinds.js";
 import { canonical, items, members, number, parseJSON } from "./strict-json.js";
 
 const ANY_TYPE = "application/vnd.drec.proof.v";
-const MEDIA_TYPES = [1, 2, 3, 4].map((version) => `${ANY_TYPE}${version}+json`);
+const MEDIA_TYPES = FORMATS.map((_, place) => `${ANY_TYPE}${place + 1}+json`);
 export const FILE_LIMIT = 16 * 1024 * 1024;
 export const GENESIS_LIMIT = 1024 * 1024;
 const GENESIS_FORMAT = "drec-genesis-1";

@@ -1,0 +1,44 @@
+// The kinds of transactions and events that proof files know, and who must sign each.
+
+// What the versions of proof files know, by number, each one besides those before it: a file that
+// has more is refused.
+export const FORMATS = [
+  {
+    TransactionBody: [
+      1, 2, 3, 4, 5, 6, 7, 8, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 40, 41, 42, 43, 44, 45, 46,
+      47, 48, 70, 90, 91, 92, 93,
+    ],
+    Parameters: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14],
+    Event: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15],
+  },
+  { TransactionBody: [75], Parameters: [15], Event: [32] },
+  { TransactionBody: [49, 50, 94, 95], Parameters: [16], Event: [16, 17] },
+  {
+    TransactionBody: [
+      26, 27, 28, 52, 53, 54, 71, 72, 73, 74, 96, 97, 98, 110, 111, 112, 113,
+    ],
+    Parameters: [], Event: [24, 25, 26, 27, 28, 29, 30, 31],
+  },
+];
+
+const [ADMIN, DEVICES, METERING, TRADING] = [1, 2, 4, 8];
+export const [NO_ROLE, ATTESTING] = [0, 16];
+/** What an action needs a signer for. */
+export const ROLES = {
+  submit_reads: METERING, withdraw_reads: METERING, mint: METERING, submit_evidence: METERING,
+  trade: TRADING, redeem: TRADING, retire: TRADING, reserve: TRADING, offer: TRADING,
+  withdraw_offer: TRADING, buy: TRADING, request_certificates: TRADING,
+  register_account: ADMIN, change_delegation: ADMIN, revoke_attestation: ADMIN,
+  register_devices: DEVICES, update_device: DEVICES, close_device: DEVICES,
+  hand_over_meter: DEVICES, replace_meter: DEVICES, commit_profile: DEVICES,
+  attest: ATTESTING, anchor_certificates: ATTESTING, anchor_retirement: ATTESTING,
+  issue: NO_ROLE,
+};
+
+export function roleOf({ action, body }) {
+  if (action === "commit_profile" && body.commit_profile.device === 0n) return ADMIN;
+  if (action === "revoke_attestation" && body.revoke_attestation.attestor === body.account) {
+    return ATTESTING;
+  }
+  return ROLES[action];
+}
