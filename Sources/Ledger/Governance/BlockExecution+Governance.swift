@@ -17,7 +17,7 @@ package enum ParameterBounds {
     package static let sigmasPpm: ClosedRange<UInt64> = 0...10_000_000
 
     /// Up to which number this program knows the rules.
-    package static let rules: ClosedRange<UInt64> = 0...5
+    package static let rules: ClosedRange<UInt64> = 0...6
 
     /// The name of the first parameter that is out of bounds, or nil.
     package static func violation(in value: ProtoParameters) -> String? {
