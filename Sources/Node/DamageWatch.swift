@@ -5,11 +5,14 @@ import Store
 /// Looks through the chain's file beside all else, over and over, and says that the node is not
 /// ready when something in it is not what it was.
 ///
-/// A look takes about a millisecond, and a hundred times as long passes until the next one: what is
-/// served and what becomes final are not slower for it. A small chain is looked through within
-/// seconds of the start, one of millions of entries within hours.
+/// A look takes about a millisecond, and a long rest follows: what is served and what becomes final
+/// are not slower for it. A small chain is looked through within seconds of the start, one of
+/// millions of entries within a day.
 package struct DamageWatch: Service {
-    private static let restFactor = 100
+    /// The rest after a look, as a multiple of its time. After the first looks it is longer, so
+    /// that an idle node with a large chain stays below 1 % of a core.
+    private static let (firstRestFactor, restFactor) = (100, 300)
+    private static let firstLooks = 200
     private static let shortestRest = Duration.milliseconds(10)
     /// Between two times that all is looked through.
     private static let pause = Duration.seconds(600)
@@ -48,6 +51,7 @@ package struct DamageWatch: Service {
 
     private func lookThrough() async {
         var check = ChainCheck()
+        var looks = 0
         while !Task.isCancelled {
             let started = ContinuousClock.now
             do {
@@ -59,7 +63,11 @@ package struct DamageWatch: Service {
             } catch {
                 // The store cannot answer now: the same piece is looked at again.
             }
-            let rest = (ContinuousClock.now - started) * DamageWatch.restFactor
+            looks += 1
+            let factor =
+                looks < DamageWatch.firstLooks
+                ? DamageWatch.firstRestFactor : DamageWatch.restFactor
+            let rest = (ContinuousClock.now - started) * factor
             try? await Task.sleep(
                 for: check.isOver ? DamageWatch.pause : max(rest, DamageWatch.shortestRest))
             if check.isOver { check = ChainCheck() }
