@@ -15,6 +15,8 @@ package enum LedgerLimits {
     /// How far ahead a reservation may end, and how long after its end readings may come.
     package static let reservationSeconds: UInt64 = 3_653 * 86_400
     package static let lateSeconds: UInt64 = 366 * 86_400
+    /// How long after that its devices stay assigned, for readings that wait to be minted.
+    package static let mintSeconds: UInt64 = 366 * 86_400
     package static let lotsConsumedPerTransaction = 1_024
     package static let keysPerAccount = 32
     package static let delegatesPerAccount = 16

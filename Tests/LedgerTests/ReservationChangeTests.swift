@@ -4,7 +4,7 @@ import SampleNetworks
 import Testing
 import Wire
 
-@Suite("Reservations that change or follow one another, by rules 3 and 4")
+@Suite("Reservations that change or follow one another, by the rules of their time")
 struct ReservationChangeTests {
     @Test(
         "A released device is not added again; older rules allow it", arguments: [3, 4] as [UInt64])
@@ -37,6 +37,50 @@ struct ReservationChangeTests {
         let minted = try ledger.apply(
             Reviewed.mint(deferred), as: Inhabited.developer, by: "developer", reads: rows)
         #expect(try ledger.shares(minted).map { $0.prefix(5) } == [rules < 4 ? "owner" : "buyer"])
+    }
+
+    @Test("A reservation of the past takes nothing that is due", arguments: [5, 6] as [UInt64])
+    func backdated(rules: UInt64) throws {
+        var ledger = try Reserving.network(rules: rules)
+        let first = try ledger.reserved()
+        let rows = [SampleNetwork.history(3, "2023-06-02", "2023-06-03", 2_500)]
+        let deferred = try ledger.submit(rows, deferred: true)
+        try ledger.seal(at: time("2023-10-01"))
+        let second = try ledger.apply(
+            Reserving.reserve { $0.end = time("2025-01-01").rawValue }, as: Inhabited.buyer,
+            by: "buyer")
+        func give(_ device: UInt64) throws -> RefusalCode? {
+            try ledger.refusal(
+                Reserving.answer(second, device...device), as: Inhabited.developer,
+                by: ["developer"])?.code
+        }
+        #expect(try give(3) == (rules < 6 ? nil : .deviceReserved))
+        try ledger.apply(
+            Reviewed.mint(deferred), as: Inhabited.developer, by: "developer", reads: rows)
+        #expect(try ledger.value(of: first).completed == (rules < 6 ? 0 : 2))
+        // 366 days after the time for late readings, and a second more.
+        try ledger.seal(at: time("2024-08-30"))
+        #expect(try give(4) == (rules < 6 ? nil : .deviceReserved))
+        try ledger.seal(at: time("2024-08-30T00:00:01Z"))
+        #expect(try give(5) == nil)
+    }
+
+    @Test("One that no energy can come to gives way at once", arguments: [false, true])
+    func givesWay(hasLapsed: Bool) throws {
+        var ledger = try Reserving.network()
+        let first = try ledger.apply(
+            Reserving.reserve {
+                $0.start = time("2023-06-25").rawValue
+                ($0.allOrNone, $0.answerBy) = (hasLapsed, time("2023-06-20").rawValue)
+            }, as: Inhabited.buyer, by: "buyer")
+        try ledger.apply(Reserving.answer(first, 3...3), as: Inhabited.developer, by: "developer")
+        if !hasLapsed {
+            try ledger.apply(
+                Reserving.change(first) { $0.end = 1 }, as: Inhabited.buyer, by: "buyer")
+        }
+        try ledger.seal(at: time("2023-06-21"))
+        let second = try ledger.reserved(3...3)
+        #expect(try ledger.value(of: second).given == 1)
     }
 
     @Test(

@@ -107,7 +107,7 @@ extension BlockExecution {
         set(baseline, for: .baseline(device))
     }
 
-    /// Deletes assignments of reservations that are over.
+    /// Deletes assignments of reservations that hold their devices no longer.
     ///
     /// - Throws: a refusal where another one has the device in the same time.
     mutating func makeRoom(
@@ -116,10 +116,8 @@ extension BlockExecution {
         for assignment in try state.assignments(of: device) {
             guard let other = try reservation(assignment.reservation) else { continue }
             let isApart = assignment.end <= start || end <= assignment.start
-            // Readings that came in time may still wait for a reviewer, or to be minted.
-            let kept = other.terms.end + other.terms.lateSeconds + 366 * Timestamp.secondsPerDay
-            if hasRules4, isApart, !other.isMet, context.time.rawValue <= kept { continue }
-            if other.isOver(at: context.time) {
+            if hasRules4, isApart, other.awaitsMints(at: context.time) { continue }
+            guard other.holdsDevices(at: context.time, rules: context.parameters.rules) else {
                 state.set(nil, for: .assignment(device, start: assignment.start))
                 continue
             }

@@ -19,6 +19,19 @@ extension ProtoReservationValue {
     }
 
     package var isMet: Bool { terms.target > 0 && completed >= terms.target }
+
+    /// Whether readings that came in time may still wait for a reviewer, or to be minted.
+    func awaitsMints(at time: Timestamp) -> Bool {
+        !isMet && time.rawValue <= terms.end + terms.lateSeconds + LedgerLimits.mintSeconds
+    }
+
+    /// Whether its devices can be given to nobody else for its time. From rules 6 on that lasts as
+    /// long as energy can come to it (L14).
+    package func holdsDevices(at time: Timestamp, rules: UInt64) -> Bool {
+        guard isOver(at: time) else { return true }
+        let takes = terms.start < terms.end && (isWhole || !terms.allOrNone)
+        return rules >= 6 && takes && awaitsMints(at: time)
+    }
 }
 
 extension ProtoFrequency {
