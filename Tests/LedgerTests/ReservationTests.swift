@@ -41,6 +41,25 @@ struct ReservationTests {
         try ledger.seal()
     }
 
+    @Test("A window across New Year gives to both vintages, each with its own remainder")
+    func newYear() throws {
+        var ledger = try Reserving.network()
+        let reservation = try ledger.reserved(target: 20) { $0.start = time("2022-12-01").rawValue }
+        let entry = try ledger.submit([
+            SampleNetwork.history(3, "2022-12-31T12:00:00Z", "2023-01-01T12:00:00Z", 28_800)
+        ])
+        try ledger.seal()
+        // The 400 Wh that 2022 has open are no part of the six D-RECs that 2023 must give.
+        #expect(
+            try ledger.shares(entry) == [
+                "buyer 2022-12-31T12:00:00Z..2023-01-01T00:00:00Z 14400",
+                "buyer 2023-01-01T00:00:00Z..2023-01-01T05:00:00Z 6000",
+                "owner 2023-01-01T05:00:00Z..2023-01-01T12:00:00Z 8400",
+            ])
+        #expect(entry.placements.map(\.series.vintage) == [2022, 2023, 2023])
+        #expect(try ledger.value(of: reservation).completed == 20)
+    }
+
     @Test("What does not count as agreed stays with the owner")
     func outside() throws {
         var ledger = try Reserving.network()

@@ -19,8 +19,10 @@ enum Reviewed {
         days.map { day("\(month)-\($0 < 10 ? "0" : "")\($0)", wattHours) }
     }
 
-    static func network() throws -> LedgerHarness {
-        var ledger = try Inhabited.network(parameters: GenesisDocument.newParameters)
+    static func network(
+        parameters: ProtoParameters = GenesisDocument.newParameters
+    ) throws -> LedgerHarness {
+        var ledger = try Inhabited.network(parameters: parameters)
         try ledger.apply(
             SampleNetwork.registration("auditor", .auditor), as: Inhabited.initiative,
             by: "initiative", "auditor")

@@ -30,6 +30,15 @@ struct ReviewTests {
         try ledger.seal()
     }
 
+    @Test("Without a threshold the same day is minted at once")
+    func turnedOff() throws {
+        var parameters = GenesisDocument.newParameters
+        parameters.expectationSigmasPpm = 0
+        var ledger = try Reviewed.network(parameters: parameters)
+        let entry = try ledger.submit(Self.seventh)
+        #expect(entry.placements.map(\.length) == [900_000])
+    }
+
     @Test("The owner takes wrong readings back and sends them right")
     func free() throws {
         var ledger = try Reviewed.network()
