@@ -346,7 +346,8 @@ let package = Package(
             ], exclude: ["Answers/Recorded"],
             swiftSettings: house),
         .testTarget(
-            name: "ClientTests", dependencies: ["Client", "Primitives"], swiftSettings: house),
+            name: "ClientTests", dependencies: ["Client", "Ledger", "Primitives"],
+            swiftSettings: house),
         .testTarget(
             name: "PortalTests", dependencies: ["Portal", "Client", "Intake", "Primitives"],
             swiftSettings: house),

@@ -111,7 +111,13 @@ extension ListedGateway {
 
     package func verifiedEnergy(of range: DRECRange) async throws -> VerifiedEnergy? { nil }
 
-    package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection { .init() }
+    /// A search by size pauses behind the first device, and then finds the second.
+    package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection {
+        var selection = DeviceSelection()
+        guard criteria.leastWatts != nil else { return selection }
+        if criteria.after == nil { selection.next = 1 } else { selection.devices = [DeviceID(2)] }
+        return selection
+    }
 
     package func matching(
         _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64

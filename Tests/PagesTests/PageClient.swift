@@ -93,7 +93,7 @@ let wrongPaths: [(path: String, status: HTTPResponse.Status)] = [
     ("/retirements?reason=none", .badRequest), ("/transactions?action=Trade", .badRequest),
     ("/transactions?owner=A1", .badRequest), ("/blocks?kind=active", .badRequest),
     ("/devices/D1/reads?month=2021-13", .badRequest), ("/devices/D9/reads", .notFound),
-    ("/devices/A1/reads", .badRequest),
+    ("/devices/A1/reads", .badRequest), ("/find?after=x", .badRequest),
     ("/search?q=hello", .notFound), ("/search?q=D99", .notFound),
     ("/search?q=DREC101-2021-999", .notFound),
 ]

@@ -35,6 +35,8 @@ extension OpenAPI {
         "kilowattHours": "So many at most.",
         "units": "How many are wanted; 1 where it is left out.",
         "/v1/names q": "The beginning of a name, or of some of its words, in any case.",
+        "/v1/selection buyer": "Who would ask for them: its own devices are left out.",
+        "/v1/selection after": "`next` of the answer before, which had the same criteria.",
         "/v1/blocks before": "Only blocks below this height.",
         "/v1/devices/{id}/reads before": "Reads that start before this second of Unix time.",
         "/v1/events after": "Events behind this id, or place; `B0` is before all of them.",

@@ -213,7 +213,7 @@ enum OpenAPI {
         "cursor": .text("`next` of the page before, with the same filters."),
         "format": .words(ListForm.allCases.map(\.rawValue).sorted()),
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
-        "after": .natural, "q": .text("An id of any kind, or a name."),
+        "buyer": .account, "after": .natural, "q": .text("An id of any kind, or a name."),
         "month": .form("^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$", example: "2021-11"),
     ]
 

@@ -11,7 +11,7 @@ extension PublicRoutes {
             as: DeviceSelection.fields,
             taking: [
                 "country", "kind", "offTaker", "owner", "leastWatts", "mostWatts",
-                "commissionedFrom", "freeFrom", "freeUntil",
+                "commissionedFrom", "freeFrom", "freeUntil", "buyer", "after",
             ]
         ) { asked in
             var criteria = DeviceCriteria()
@@ -24,6 +24,8 @@ extension PublicRoutes {
             criteria.commissionedFrom = try time(asked, "commissionedFrom")
             criteria.freeFrom = try time(asked, "freeFrom")
             criteria.freeUntil = try time(asked, "freeUntil")
+            criteria.buyer = try asked.value("buyer", .account)
+            criteria.after = try asked.value("after", .number)
             return try await gateway.selection(criteria)
         }
         table.read(

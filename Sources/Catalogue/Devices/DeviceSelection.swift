@@ -16,6 +16,10 @@ package struct DeviceCriteria: Hashable, Sendable {
     /// Promised to nobody in this time.
     package var freeFrom: Timestamp?
     package var freeUntil: Timestamp?
+    /// Who would ask: it cannot be given its own devices.
+    package var buyer: AccountID?
+    /// The search goes on behind this number.
+    package var after: UInt64?
 
     package init() {}
 
@@ -26,6 +30,7 @@ package struct DeviceCriteria: Hashable, Sendable {
             && (kind.map { device.kind == UInt64($0.rawValue) } ?? true)
             && (offTaker.map { device.offTaker == UInt64($0.rawValue) } ?? true)
             && (owner.map { device.owner == $0.rawValue } ?? true)
+            && buyer?.rawValue != device.owner
             && device.capacityWatts >= leastWatts ?? 0
             && device.capacityWatts <= mostWatts ?? .max
             && device.commissioned >= commissionedFrom?.rawValue ?? 0
@@ -57,8 +62,10 @@ package struct DeviceSelection: Sendable {
     package var yearWattHours: UInt64 = 0
     /// Devices that would fit and are promised to others.
     package var promised: UInt64 = 0
-    /// Whether there was more than a node looks at for one answer.
-    package var isCut = false
+    /// The last number that was looked at, where there are more than go into one answer.
+    package var next: UInt64?
+    /// Whether more were found than one reservation can ask for.
+    package var isFull = false
     /// Where there is none: how many there are with one wish less.
     package var nearest: [Nearest] = []
 
@@ -88,6 +95,8 @@ package struct DeviceSelection: Sendable {
     }
 
     package init() {}
+
+    package var isCut: Bool { next != nil }
 }
 
 extension DeviceSelection: Described {
@@ -97,10 +106,14 @@ extension DeviceSelection: Described {
         }
         Field("count", "Number of them", .number) { UInt64($0.devices.count) }
         Field("owners", "Owners", .number) { UInt64($0.owners.count) }
+        Field("ownerAccounts", "Their accounts", .list(.account)) { $0.owners.sorted() }
         Field("capacityWatts", "Capacity", .watts) { $0.capacity }
         Field("expectedWattHours", "Expected in a year", .wattHours) { $0.yearWattHours }
         Field("promised", "Promised to others in that time", .number) { $0.promised }
         Field("isCut", "More than one answer has", .flag) { $0.isCut }
+        Field("next", "Goes on after", .numberOrNone, about: "`after` of the next request.") {
+            $0.next ?? 0
+        }
         Field("nearest", "With one wish less", .list(.record(nearestFields))) { $0.nearest }
     }
 

@@ -109,7 +109,7 @@ package struct ReservedDevice: Described {
     package let device: DeviceRecord
     /// Whether its owner gives its energy.
     package let isGiven: Bool
-    /// Whether another reservation has it in that time, so that it cannot be given.
+    /// Whether another reservation or an attested project has it in that time: it cannot be given.
     package let isPromised: Bool
 
     package init(_ device: DeviceRecord, isGiven: Bool, isPromised: Bool = false) {
@@ -126,6 +126,8 @@ package struct ReservedDevice: Described {
         Field("offTaker", "Used by", .choice) { $0.device.value.details.offTaker }
         Field("capacityWatts", "Capacity", .watts) { $0.device.value.details.capacityWatts }
         Field("given", "Given", .flag) { $0.isGiven }
-        Field("promised", "Promised to another buyer", .flag) { $0.isPromised }
+        Field(
+            "promised", "Promised to another buyer", .flag, about: "Or to an attested project."
+        ) { $0.isPromised }
     }
 }

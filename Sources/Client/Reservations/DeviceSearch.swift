@@ -13,10 +13,50 @@ package struct FoundDevices: Sendable {
     /// Those that would fit and are promised to others.
     package let promised: UInt64
 
+    /// Answers that one search follows: each gets on by some 4 000 devices or more.
+    private static let answers = 300
+
     /// - Throws: where there are none, with the wish that keeps them away; or more than one
     ///   reservation can ask for.
     package init(_ criteria: DeviceCriteria, _ client: NodeClient) async throws {
-        let address = NodeClient.address(
+        try await self.init { after in
+            try await client.json(FoundDevices.address(criteria, after: after))
+        }
+    }
+
+    /// Follows a search from answer to answer.
+    package init(asking answer: (_ after: UInt64?) async throws -> CanonicalJSON) async throws {
+        var all = DeviceRanges(kept: [])
+        var answers: [CanonicalJSON] = []
+        while answers.isEmpty || answers.last?["isCut"] == true {
+            let after = answers.last?.number("next")
+            guard answers.isEmpty || after != nil, answers.count < FoundDevices.answers else {
+                throw ClientFailure.refused(
+                    "there are too many devices to look at: say more of what you want")
+            }
+            let found = try await answer(after)
+            answers.append(found)
+            guard let more = DeviceRanges(found.text("devices")) else { continue }
+            all = DeviceRanges(Array(all.devices) + Array(more.devices))
+            let (most, runs) = (LedgerLimits.devicesPerReservation, LedgerLimits.deviceRuns)
+            guard all.count <= most, all.runs.count <= runs else {
+                throw ClientFailure.refused(
+                    "there are more such devices than one reservation can ask for (\(most), in "
+                        + "\(runs) ranges of numbers): say more of what you want")
+            }
+        }
+        guard all.count > 0 else { throw FoundDevices.none(answers.first?["nearest"]?.array ?? []) }
+        func sum(_ name: String) -> UInt64 { answers.reduce(0) { $0 &+ ($1.number(name) ?? 0) } }
+        let accounts = answers.flatMap { $0["ownerAccounts"]?.array ?? [] }.compactMap(\.string)
+        devices = all
+        count = all.count
+        owners = UInt64(Set(accounts).count)
+        yearKilowattHours = sum("expectedWattHours") / WattHours.perDREC
+        promised = sum("promised")
+    }
+
+    private static func address(_ criteria: DeviceCriteria, after: UInt64?) -> String {
+        NodeClient.address(
             "/v1/selection",
             [
                 ("country", criteria.country.map(\.description)),
@@ -28,29 +68,21 @@ package struct FoundDevices: Sendable {
                 ("commissionedFrom", criteria.commissionedFrom.map { String($0.rawValue) }),
                 ("freeFrom", criteria.freeFrom.map { String($0.rawValue) }),
                 ("freeUntil", criteria.freeUntil.map { String($0.rawValue) }),
+                ("buyer", criteria.buyer.map(\.description)),
+                ("after", after.map { String($0) }),
             ])
-        let found = try await client.json(address)
-        count = found.number("count") ?? 0
-        guard count > 0, let devices = DeviceRanges(found.text("devices")) else {
-            let nearest = (found["nearest"]?.array ?? []).map { item in
-                DeviceSelection.Nearest(
-                    without: item.text("without"), count: item.number("count") ?? 0,
-                    isCut: item["isCut"] == true
-                ).words
-            }
-            throw ClientFailure.refused(
-                "there are no such devices"
-                    + (nearest.isEmpty ? "" : ", but " + nearest.joined(separator: ", ")))
+    }
+
+    private static func none(_ nearest: [CanonicalJSON]) -> ClientFailure {
+        let words = nearest.map { item in
+            DeviceSelection.Nearest(
+                without: item.text("without"), count: item.number("count") ?? 0,
+                isCut: item["isCut"] == true
+            ).words
         }
-        guard found["isCut"] != true else {
-            throw ClientFailure.refused(
-                "there are more such devices than one reservation can ask for, or many that are "
-                    + "not like that: say more of what you want")
-        }
-        self.devices = devices
-        owners = found.number("owners") ?? 0
-        yearKilowattHours = (found.number("expectedWattHours") ?? 0) / WattHours.perDREC
-        promised = found.number("promised") ?? 0
+        return .refused(
+            "there are no such devices"
+                + (words.isEmpty ? "" : ", but " + words.joined(separator: ", ")))
     }
 }
 

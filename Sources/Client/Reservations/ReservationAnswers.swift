@@ -49,7 +49,8 @@ package struct ReservationAnswers: Sendable {
         if !declined, those("promised").count > 0 {
             let free = those("promised", false).text
             throw ClientFailure.refused(
-                "promised to another buyer in that time: \(those("promised").text)"
+                "promised to another buyer or an attested project in that time: "
+                    + those("promised").text
                     + (free.isEmpty ? "" : ". You can give \(free)"))
         }
         return chosen ?? DeviceRanges(meant, named: "device")

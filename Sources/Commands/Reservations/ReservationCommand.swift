@@ -87,6 +87,7 @@ struct ReservationCommand: AsyncParsableCommand {
             var search = DeviceCriteria()
             search.leastWatts = fromKw.map { UInt64(min(max(0, $0), 1_000_000) * 1_000) }
             search.mostWatts = toKw.map { UInt64(min(max(0, $0), 1_000_000) * 1_000) }
+            search.buyer = try signing.account()
             search.commissionedFrom = since?.timestamp
             (search.freeFrom, search.freeUntil) = (period.start, period.end)
             search.country = try country.map { try Country.argument($0, "--country") }

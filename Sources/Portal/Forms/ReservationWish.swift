@@ -45,10 +45,11 @@ struct ReservationWish {
 
     static let names = fields.map(\.name)
 
-    init(_ values: FormValues, _ client: NodeClient) async throws {
+    init(_ values: FormValues, of buyer: AccountID, _ client: NodeClient) async throws {
         self.values = values
         let wish = DeviceWish(needsPeriod: true, values.filled(_:))
-        let search = wish.criteria
+        var search = wish.criteria
+        search.buyer = buyer
         problems = wish.problems
         let amount = UInt64(decimal: values["amount"])
         if amount ?? 0 == 0 { problems["amount"] = "A whole number of kWh, please." }

@@ -112,7 +112,7 @@ struct ReservationPage: VisitorPage {
             .compactMap { DeviceRanges($0["action"]?.text("devices") ?? "") }
         func state(_ device: CanonicalJSON) -> HTML {
             if device["given"] == true { return "given" }
-            if device["promised"] == true { return "promised to another buyer" }
+            if device["promised"] == true { return "promised to another buyer or project" }
             guard let id = DeviceID(argument: device.text("device")) else { return .empty }
             return declined.contains { $0.contains(id) }
                 ? "declined" : isOpen ? "not yet" : "not given"

@@ -124,7 +124,7 @@ struct ReservationsPage: VisitorPage {
     // MARK: Asking
 
     func review(_ values: FormValues) async throws -> PortalAnswer {
-        let wish = try await ReservationWish(values, routes.client)
+        let wish = try await ReservationWish(values, of: visitor.account, routes.client)
         guard let terms = wish.terms else { return try await page(values, problems: wish.problems) }
         let again = values.address("/my/reservations", ReservationWish.names)
         let fields = ReservationWish.names.map { HTML.hidden($0, values[$0]) }
@@ -137,7 +137,7 @@ struct ReservationsPage: VisitorPage {
     }
 
     func ask(_ values: FormValues) async throws -> PortalAnswer {
-        let wish = try await ReservationWish(values, routes.client)
+        let wish = try await ReservationWish(values, of: visitor.account, routes.client)
         guard let terms = wish.terms else { return try await page(values, problems: wish.problems) }
         do {
             let notice = try await routes.once(values) {

@@ -119,7 +119,7 @@ extension ChainAccess {
             return nil
         }
         var found: [ReservedDevice] = []
-        var promises = PromiseCheck(self, at: time)
+        var promises = try PromiseCheck(self, at: time)
         for device in value.devices.devices where last.map({ device > $0 }) ?? true {
             guard found.count < limit else { break }
             guard let record = try deviceRecord(device, at: time),

@@ -2,16 +2,19 @@ import Ledger
 import Primitives
 import Wire
 
-/// Tells which of many devices are given to a reservation that is not over.
+/// Tells which of many devices the ledger would not let their owners give for a time: a reservation
+/// holds them, or an attested project has them.
 struct PromiseCheck {
     private let access: ChainAccess
     private let time: Timestamp
-    /// By project, since thousands of devices share a reservation; 0 for one that is over.
+    private let rules: UInt64
+    /// By project, since thousands of devices share one; 0 for one that holds no devices any more.
     private var ends: [UInt64: UInt64] = [:]
 
-    init(_ access: ChainAccess, at time: Timestamp) {
+    init(_ access: ChainAccess, at time: Timestamp) throws {
         self.access = access
         self.time = time
+        rules = try access.parameters(at: time)?.rules ?? 0
     }
 
     mutating func has(_ device: DeviceID, from: Timestamp, until: Timestamp) throws -> Bool {
@@ -23,8 +26,9 @@ struct PromiseCheck {
 
     private mutating func end(of project: UInt64) throws -> UInt64 {
         if let end = ends[project] { return end }
+        // What is no reservation's is attested, and has no end but that of each assignment.
         let value = try access.reservation(of: ProjectID(project))?.value
-        let end = value.map { $0.isOver(at: time) ? 0 : $0.terms.end } ?? 0
+        let end = value.map { $0.holdsDevices(at: time, rules: rules) ? $0.terms.end : 0 } ?? .max
         ends[project] = end
         return end
     }

@@ -7,8 +7,9 @@ import Wire
 
 /// Finding what can be reserved, and D-RECs that are wholly of some kind.
 extension ChainAccess {
-    /// Looks into an index or at a leaf for one answer: a tenth of a second.
-    private static let looks = 20_000
+    /// Looks into an index or at a leaf for one answer: a tenth of a second. Enough for as many
+    /// devices of a country as one reservation takes, and to see that there is no other.
+    private static let looks = 2 * Int(LedgerLimits.devicesPerReservation) + 1
 
     /// Of lots, for one answer.
     private static let pages = 100
@@ -35,7 +36,7 @@ extension ChainAccess {
         _ criteria: DeviceCriteria, at time: Timestamp
     ) throws -> DeviceSelection {
         var selection = try selection(criteria, looks: ChainAccess.looks, at: time)
-        guard selection.devices.isEmpty else { return selection }
+        guard selection.devices.isEmpty, criteria.after == nil else { return selection }
         for (name, wider) in criteria.wider {
             let found = try self.selection(wider, looks: ChainAccess.looks / 10, at: time)
             if !found.devices.isEmpty {
@@ -61,13 +62,13 @@ extension ChainAccess {
             let counters = try message(ProtoCountersValue.self, for: .counters)
             runs = [run(from: 1, to: counters?.nextDevice ?? 1)]
         }
-        var selection = DeviceSelection()
-        var promises = PromiseCheck(self, at: time)
-        var yields: [CountryCode?: UInt64] = [:]
+        var promises = try PromiseCheck(self, at: time)
+        var promised: [UInt64] = []
         var search = ListSearch(runs: runs, isDescending: false, steps: ListSteps(looks))
-        let page = try search.page(
-            behind: nil, limit: Int(LedgerLimits.devicesPerReservation)
-        ) { number -> DeviceID? in
+        // One more tells that they are too many.
+        let most = Int(LedgerLimits.devicesPerReservation) + 1
+        let page = try search.page(behind: criteria.after, limit: most) {
+            number -> (number: UInt64, device: DeviceOutline)? in
             let id = DeviceID(number)
             guard let device = try outline(of: id, at: time), criteria.takes(device) else {
                 return nil
@@ -75,18 +76,42 @@ extension ChainAccess {
             if let from = criteria.freeFrom, let until = criteria.freeUntil,
                 try promises.has(id, from: from, until: until)
             {
-                selection.promised += 1
+                promised.append(number)
                 return nil
+            }
+            return (number, device)
+        }
+        var selection = try self.selection(of: page.items, at: time)
+        let last = selection.devices.last?.rawValue
+        selection.next = selection.isFull ? last : page.next
+        // What lies behind is the next answer's.
+        let end = selection.next ?? .max
+        selection.promised = UInt64(promised.count { $0 <= end })
+        return selection
+    }
+
+    /// The first of some devices, as many and in as many runs as one reservation asks for.
+    private func selection(
+        of found: [(number: UInt64, device: DeviceOutline)], at time: Timestamp
+    ) throws -> DeviceSelection {
+        var selection = DeviceSelection()
+        var yields: [CountryCode?: UInt64] = [:]
+        var runs = 0
+        for (number, device) in found {
+            if selection.devices.last?.rawValue != number - 1 { runs += 1 }
+            guard runs <= LedgerLimits.deviceRuns,
+                selection.devices.count < LedgerLimits.devicesPerReservation
+            else {
+                selection.isFull = true
+                break
             }
             let country = device.country
             if yields[country] == nil { yields[country] = try yearlyYield(of: country, at: time) }
+            selection.devices.append(DeviceID(number))
             selection.owners.insert(device.owner)
             selection.capacity += device.capacityWatts
             selection.yearWattHours += device.capacityWatts * (yields[country] ?? 0)
-            return id
         }
-        selection.devices = page.items
-        selection.isCut = page.next != nil
         return selection
     }
 
