@@ -42,6 +42,27 @@ class PaymentTests(PortalNetwork):
                      ["reads", "preview", self.path("payments.csv"), "--account", self.account]):
             self.drec(*verb, says="derived from payments")
 
+    def test_what_is_minted_later_stays_derived_in_proofs_and_on_statements_of_many_ranges(self):
+        self.lantern("0.05")
+        self.submit(HEADER + "LANTERN,2022-11-01,30\n", "--defer")
+        entry = self.json("reads", "deferred", "--account", self.account)["items"][0]["entry"]
+        self.drec("mint", str(entry), *self.owner)
+        self.device(self.owner, "ROOF", "--country", "NGA")
+        self.submit("device,start,end,wh\nROOF,2022-12-01,2022-12-02,50000\n")
+        series = self.json("lot", "list", "--owner", self.account)["items"][0]["range"].rsplit("-", 1)[0]
+        self.drec("provenance", f"{series}-1", "--proof", self.path("later.json"))
+        self.drec("verify", self.path("later.json"), "--genesis", self.path("net/genesis.json"),
+                  says="derived from payments")
+        derived, measured = (
+            self.json("redeem", *(f"{series}-{serial}" for serial in serials), "--beneficiary", "Acme", "--location",
+                      "DEU", "--purpose", "Light", "--year", "2022", *self.owner)["entry"]
+            for serials in (range(1, 35, 2), [40]))
+        pages = [self.network.get(f"/redemptions/{entries}")[1].decode()
+                 for entries in (derived, measured, f"{derived},{measured}")]
+        self.assertIn("include energy derived from payments", pages[0])
+        self.assertNotIn("derived from payments", pages[1])
+        self.assertIn(f"derived from payments is in #{derived}.", pages[2])
+
     def test_a_part_of_a_certificate_that_a_meter_completes_is_shown_as_derived(self):
         self.lantern("0.005")
         self.submit(HEADER + "LANTERN,2023-05-01,14\n")

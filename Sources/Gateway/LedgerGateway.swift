@@ -83,6 +83,9 @@ package protocol LedgerGateway: Sendable {
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
     func provenance(of range: DRECRange) async throws -> ProvenanceRecord?
+    /// Whether D-RECs have energy that was derived from payments; nil where so many of their reads,
+    /// or those that this node has, do not tell.
+    func hasDerivedEnergy(in ranges: [DRECRange], limit: Int) async throws -> Bool?
     /// What proves a subject to anybody who has the genesis document, as of the head; nil where
     /// there is no such subject.
     ///

@@ -194,4 +194,8 @@ extension NodeGateway {
     package func provenance(of range: DRECRange) async throws -> ProvenanceRecord? {
         try await read { try $0.provenance(of: range) }
     }
+
+    package func hasDerivedEnergy(in ranges: [DRECRange], limit: Int) async throws -> Bool? {
+        try await read { try $0.hasDerivedEnergy(in: ranges, limit: limit) }
+    }
 }

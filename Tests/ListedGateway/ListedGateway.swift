@@ -111,6 +111,10 @@ extension ListedGateway {
 
     package func verifiedEnergy(of range: DRECRange) async throws -> VerifiedEnergy? { nil }
 
+    package func hasDerivedEnergy(in ranges: [DRECRange], limit: Int) async throws -> Bool? {
+        false
+    }
+
     /// A search by size pauses behind the first device, and then finds the second.
     package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection {
         var selection = DeviceSelection()

@@ -30,6 +30,18 @@ struct ProvenanceTests {
         return chain
     }
 
+    @Test("Energy is called measured only where all of its reads were looked at")
+    func measured() throws {
+        let directory = try Directory()
+        let chain = try chain(directory)
+        let ranges = [try range(1, 1), try range(11, 11)]
+        let found = try [4, 3].map { limit in
+            try chain.store.readNow { try $0.hasDerivedEnergy(in: ranges, limit: limit) }
+        }
+        #expect(found == [false, nil])
+        try chain.store.close()
+    }
+
     @Test("Every kWh has sources of exactly 1 000 Wh that touch without a gap")
     func shares() throws {
         let directory = try Directory()

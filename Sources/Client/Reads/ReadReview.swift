@@ -44,9 +44,17 @@ package struct ReadReview: Sendable {
             channel: channel)
     }
 
-    package func mint(_ signer: Signer, channel: ProtoChannel) async throws -> FinalReceipt {
+    /// - Parameters:
+    ///   - known: the rows, where they are at hand.
+    ///   - channel: payments keep their own, by which proofs tell that energy is derived.
+    package func mint(
+        _ signer: Signer, rows known: [ReadRow]? = nil, channel: ProtoChannel
+    ) async throws -> FinalReceipt {
         var action = ProtoMint()
         action.evidence = entry.rawValue
-        return try await signer.submit(.mint(action), reads: try await rows(), channel: channel)
+        let reads = if let known { known } else { try await rows() }
+        let sent = try await client.json("/v1/entries/\(entry.rawValue)").text("channel")
+        return try await signer.submit(
+            .mint(action), reads: reads, channel: sent == "paymentEvent" ? .paymentEvent : channel)
     }
 }

@@ -32,9 +32,7 @@ struct MintCommand: AsyncParsableCommand {
         guard evidence.holds(rows) else {
             throw ClientFailure.refused("these are not the reads that \(entry) recorded")
         }
-        var action = ProtoMint()
-        action.evidence = entry.rawValue
-        let receipt = try await signing.signer().submit(.mint(action), reads: rows)
+        let receipt = try await evidence.mint(try signing.signer(), rows: rows, channel: .cli)
         if signing.node.json { return Output.raw(receipt.bytes) }
         RowReport(isJSON: false).issues(of: receipt)
         signing.report(receipt, "\(rows.count) reads of entry \(entry) minted")

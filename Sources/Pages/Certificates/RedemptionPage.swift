@@ -12,6 +12,9 @@ struct RedemptionPage: Sendable {
     /// Ranges whose sources the statement looks up; beyond, it leaves the devices out.
     private static let maximumRanges = 16
 
+    /// Reads that one page looks through for energy that is derived from payments.
+    static let reads = 200_000
+
     /// Devices that are described one by one.
     private static let shownDevices = 3
 
@@ -36,8 +39,11 @@ struct RedemptionPage: Sendable {
         let path = "/redemptions/\(entry.rawValue)"
         let address = site.address(askedAt: asked.host)
         let derived =
-            origins.contains(where: \.hasDerivedEnergy)
-            ? " They include energy derived from payments." : ""
+            switch try await gateway.hasDerivedEnergy(in: ranges, limit: RedemptionPage.reads) {
+            case .some(true): " They include energy derived from payments."
+            case .some(false): ""
+            case .none: " This page could not check whether all of their energy was measured."
+            }
         return Page(
             title: "Statement of use \(entry)", heading: "Statement of use \(entry.description)",
             body: """

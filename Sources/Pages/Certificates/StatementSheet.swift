@@ -47,11 +47,28 @@ struct StatementSheet: Sendable {
                 <article class="statement\(records.count > 12 ? " densest" : " dense")">
                 \(RedemptionPage.permalink(address, words))\(try await table(records))
                 <p class="note">These certificates are used for good: nobody can sell or claim them
-                again. Each statement has a page of its own, with its proof.</p></article>
+                again.\(try await derived(records)) Each statement has a page of its own, with its \
+                proof.</p></article>
                 <p class="screen downloads"><button type="button" data-print hidden>Print, or save
                 as PDF</button></p>
 
                 """, path: path, lifetime: .numbered)
+    }
+
+    /// Which of them have energy that was not measured.
+    private func derived(_ records: [RedemptionRecord]) async throws -> String {
+        var entries: [Bool?: [String]] = [:]
+        for record in records {
+            let found = try await gateway.hasDerivedEnergy(
+                in: record.value.ranges.compactMap { DRECRange($0) },
+                limit: RedemptionPage.reads / records.count)
+            entries[found, default: []].append(record.entry.description)
+        }
+        let derived = entries[true].map { " Energy derived from payments is in \(Words.list($0))." }
+        let open = entries[Bool?.none].map {
+            " This sheet could not check whether all energy of \(Words.list($0)) was measured."
+        }
+        return (derived ?? "") + (open ?? "")
     }
 
     private func table(_ records: [RedemptionRecord]) async throws -> HTML {

@@ -227,25 +227,12 @@ extension ChainAccess {
             row[2] as Int64 == 0 ? sum + UInt64(share(row, of: energy).count) : sum
         }
         var sources = try rows.compactMap { row in try source(row, within: energy) }
-        try markDerived(&sources)
-        return (sources, filled)
-    }
-
-    /// The latest first, so that one look at a device serves all reads since it last changed.
-    private func markDerived(_ sources: inout [EnergySource]) throws {
-        var known: [DeviceID: (times: ClosedRange<UInt64>, isDerived: Bool)] = [:]
+        var derived = DerivedCheck(self)
         for index in sources.indices.reversed() {
-            let (id, start) = (sources[index].device, sources[index].read.start)
-            if known[id]?.times.contains(start.rawValue) != true {
-                known[id] = try device(id, at: start).map { effective, value in
-                    (
-                        min(effective, start.rawValue)...start.rawValue,
-                        value.details.source == .paymentEvent
-                    )
-                }
-            }
-            sources[index].isDerived = known[id]?.isDerived ?? false
+            let source = sources[index]
+            sources[index].isDerived = try derived.has(source.device, at: source.read.start)
         }
+        return (sources, filled)
     }
 
     /// What a placement has of some energy.
