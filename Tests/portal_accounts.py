@@ -453,7 +453,19 @@ class PortalAccountTests(PortalNetwork):
                          kind="application/json")
         self.assertEqual(other[0], 422, "a key that came with something else")
         self.assertEqual(self.json("show", "A3")["id"], "A3")
+        self.device(self.register("developer")[1], "API-3", "--country", "MWI")
+        year = time.gmtime().tm_year + 1
+        wish = {"kilowattHours": 0, "country": "MWI", "from": f"{year}-01-01", "to": f"{year}-12-31"}
+        asked = [self.act(token, "/v1/acting/A4/reservations", wish, key="next year", kind="application/json")
+                 for _ in range(2)]
+        self.assertEqual((asked[0][0], asked[0]), (200, asked[1]))
+        shown = self.json("reservation", "show", str(asked[0][2]["entry"]))
+        self.assertEqual((shown["buyer"], shown["askedDevices"], shown["targetKilowattHours"]), ("A4", 1, 0))
         for path, body, status in (
+                ("/v1/acting/A4/reservations", {**wish, "kilowattHours": -1}, 422),
+                ("/v1/acting/A4/reservations", {**wish, "frequency": "often"}, 422),
+                ("/v1/acting/A4/reservations", {**wish, "country": "ISL"}, 409),
+                ("/v1/acting/A3/reservations", wish, 403),
                 ("/v1/acting/A4/trades", {"kilowattHours": 10 ** 9, "to": "A3"}, 422),
                 ("/v1/acting/A4/trades", {"kilowattHours": 1, "to": "A999"}, 422),
                 ("/v1/acting/A4/trades", {"amount": 1}, 400), ("/v1/acting/A4/trades", [1], 400),

@@ -9,6 +9,7 @@ import re
 import sqlite3
 import time
 import unittest
+import urllib.parse
 
 import processes
 from portal_client import PortalNetwork
@@ -82,6 +83,22 @@ class PromiseTests(PortalNetwork):
         buyer.ask("POST", f"/my/reservations/{entry}", {"do": "end"})
         self.assertNotIn("A buyer asks", person.ask("GET", "/my")[2])
         self.assertNotIn("Give them", person.ask("GET", f"/my/reservations/{entry}")[2])
+
+    def test_only_what_can_be_given_is_found_and_all_of_it_can_be_asked_for(self):
+        owner, devices = self.devices("USA")
+        self.attested_project(owner)
+        attested = self.json("device", "list", "--owner", owner[-1])["items"][3]["id"]
+        ask = ["reservation", "ask", "--country", "USA", "--year", str(YEAR)]
+        self.drec(*ask, *owner, code=1, says="no such devices")
+        self.drec(*ask, *self.buyer, says="of 3 devices")
+        self.drec("reservation", "give", self.ask([attested]), *owner, code=1, says="or an attested project")
+        rest = json.loads(self.network.get(f"/v1/selection?country=USA&after={devices[2][1:]}")[1])
+        self.assertEqual((rest["devices"], rest["ownerAccounts"], rest["next"]), (attested, [owner[-1]], None))
+        buyer, wish = self.member("ali", self.buyer), {"country": "USA", "amount": "0", **PERIOD}
+        self.assertIn("all of it", buyer.ask("GET", "/my/reservations/review?" + urllib.parse.urlencode(wish))[2])
+        entry = re.search(r"reservation (\d+)", buyer.ask("POST", "/my/reservations", wish)[2]).group(1)
+        shown = self.json("reservation", "show", entry)
+        self.assertEqual((shown["askedDevices"], shown["targetKilowattHours"]), (3, 0))
 
     def test_devices_name_their_buyer_and_late_deliveries_stand_apart(self):
         owner, devices = self.devices("RWA")

@@ -34,7 +34,8 @@ struct ReservationWish {
         } + termFields
 
     private static let termFields = [
-        HTML.FormField("amount", "How many kWh", .input("number")),
+        HTML.FormField(
+            "amount", "How many kWh", .input("number"), hint: "0 for all that they generate."),
         HTML.FormField(
             "frequency", "Readings at least", .choice(frequencies),
             hint: "Coarser readings do not count for you."),
@@ -52,7 +53,9 @@ struct ReservationWish {
         search.buyer = buyer
         problems = wish.problems
         let amount = UInt64(decimal: values["amount"])
-        if amount ?? 0 == 0 { problems["amount"] = "A whole number of kWh, please." }
+        if amount == nil { problems["amount"] = "A whole number of kWh, or 0 for all." }
+        let frequency = ProtoFrequency(word: values.filled("frequency") ?? "monthly")
+        if frequency == nil { problems["frequency"] = "Choose one, such as monthly." }
         let now = Entrance.now
         let allBy = Moment(argument: values["allBy"]).map {
             $0.timestamp.rawValue + Timestamp.secondsPerDay
@@ -76,14 +79,13 @@ struct ReservationWish {
             problems[""] = reason.beginningSentence + "."
             return
         }
-        let frequency = ProtoFrequency(word: values["frequency"]) ?? .monthly
         terms = .with {
             $0.devices = found.devices.messages
             $0.target = amount
             $0.start = from.rawValue
             $0.end = end.rawValue
             $0.lateSeconds = ReservationWish.lateSeconds
-            $0.frequency = frequency
+            $0.frequency = frequency ?? .monthly
             ($0.allOrNone, $0.answerBy) = (allBy != nil, allBy ?? 0)
         }
         tell(found, amount, expected: wish.expected(of: found.yearKilowattHours))
@@ -99,11 +101,15 @@ struct ReservationWish {
     }
 
     private mutating func tell(_ found: FoundDevices, _ amount: UInt64, expected: UInt64) {
+        let until: HTML =
+            amount == 0
+            ? "<strong>all of it</strong>"
+            : "until <strong>\(grouped: amount) kWh</strong> have come"
         sentence = """
             You ask \(found.owners) \(found.owners == 1 ? "owner" : "owners") for the energy of \
             <strong>\(count: found.count, "device", "devices")</strong>\(kinds) from \
             \(values["from"]) to \
-            \(values["to"]), until <strong>\(grouped: amount) kWh</strong> have come. They can \
+            \(values["to"]), \(until). They can \
             generate about \(grouped: expected) kWh in that time.
             """
         if found.promised > 0 {

@@ -8,7 +8,8 @@ import NIOCore
 import Primitives
 import Wire
 
-/// What programs do with a token: hand in devices and readings, pass certificates on, use them.
+/// What programs do with a token: hand in devices and readings, pass certificates on, use them,
+/// reserve energy.
 struct MachineRoutes: Sendable {
     /// Largest question in JSON.
     private static let jsonLimit = 16 * 1_024 * 1_024
@@ -65,6 +66,7 @@ struct MachineRoutes: Sendable {
             "reads": (.metering, { try await file(.reads, $0, $1, $2) }),
             "trades": (.trading, { try await deed(.transfer, $0, $1, $2) }),
             "redemptions": (.trading, { try await deed(.use, $0, $1, $2) }),
+            "reservations": (.trading, { try await reservation($0, $1, $2) }),
         ]
     }
 
@@ -235,14 +237,40 @@ struct MachineRoutes: Sendable {
         _ kind: CertificateDeed.Kind, _ account: AccountID, _ machine: Machine,
         _ request: Request
     ) async throws -> MachineAnswer {
+        try await sign(MachineRoutes.names(kind), account, machine, request) { values in
+            var values = values
+            values.add(kind.rawValue, as: "deed")
+            return try await routes.deed(values, of: account).checked()
+        }
+    }
+
+    private func reservation(
+        _ account: AccountID, _ machine: Machine, _ request: Request
+    ) async throws -> MachineAnswer {
+        let names = ReservationWish.names.map { ($0 == "amount" ? "kilowattHours" : $0, $0) }
+        return try await sign(Dictionary(names) { $1 }, account, machine, request) { values in
+            let wish = try await ReservationWish(values, of: account, routes.client)
+            if let reason = wish.problems[""] { throw ClientFailure.refused(reason) }
+            guard let terms = wish.terms else {
+                throw CertificateDeed.Wrong(problems: wish.problems)
+            }
+            return .reserve(terms)
+        }
+    }
+
+    /// Signs what an object in JSON asks for, as if it were a form.
+    ///
+    /// - Parameter names: the form's fields, by what programs call them.
+    private func sign(
+        _ names: [String: String], _ account: AccountID, _ machine: Machine, _ request: Request,
+        _ make: (FormValues) async throws -> ProtoTransactionBody.OneOf_Action
+    ) async throws -> MachineAnswer {
         let body = try await request.body.collect(upTo: FormValues.byteLimit)
         let bytes = Data(body.readableBytesView)
         guard let object = try? JSONSerialization.jsonObject(with: bytes) as? [String: Any] else {
             throw MachineAnswer.problem(.badRequest, "The body is no object in JSON.")
         }
-        let names = MachineRoutes.names(kind)
         var values = FormValues()
-        values.add(kind.rawValue, as: "deed")
         for (name, value) in object {
             guard let field = names[name] else {
                 let known = names.keys.sorted().joined(separator: ", ")
@@ -256,10 +284,10 @@ struct MachineRoutes: Sendable {
         let path: String
         do {
             path = try await once(request, machine, Array(bytes)) {
-                let deed = try await routes.deed(values, of: account)
+                let action = try await make(values)
                 do {
                     let receipt = try await routes.jobs.signer(account, machine.key)
-                        .submit(try deed.checked(), channel: .api)
+                        .submit(action, channel: .api)
                     return "/v1/entries/\(receipt.index.rawValue)"
                 } catch ClientFailure.unsettled(let transaction, _) {
                     return "/v1/transactions/\(transaction)"
