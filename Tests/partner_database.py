@@ -3,6 +3,7 @@
 there is no PostgreSQL.
 """
 
+import calendar
 import glob
 import json
 import os
@@ -11,6 +12,7 @@ import pwd
 import shutil
 import subprocess
 import tempfile
+import time
 import unittest
 
 import processes
@@ -97,19 +99,36 @@ class PartnerDatabaseTests(PortalNetwork):
                 self.source("add", name, *self.developer, "--", *command, code=code, says=(says,))
         self.assertEqual(self.source("list").stdout, "")
 
-        answer = self.source("add", "meters", *self.developer, "--every", "1h", "--", *asked, query)
+        # A client that notes since when it is asked, and shows the error page while a file is there.
+        since, down = pathlib.Path(self.path("since")), pathlib.Path(self.path("down"))
+        client = ["sh", "-c", 'echo "$DREC_SINCE" >>"$0"; [ ! -e "$1" ] || exec cat "$2"; shift 2; exec "$@"',
+                  str(since), str(down), page, *asked, query]
+        begun = int(time.time())
+        answer = self.source("add", "meters", *self.developer, "--every", "1h", "--", *client)
         self.assertIn("5 rows of 1 device", answer.stdout)
         processes.poll("the first are recorded", lambda: self.note().startswith("5 recorded, 0 known"))
+        recorded = time.time()
+        self.assertEqual(set(since.read_text().split()), {"1970-01-01T00:00:00Z"})
+
+        down.touch()
+        self.source("ask", "meters")
+        processes.poll("the error page is told", lambda: "web page" in self.note())
+        down.unlink()
 
         # Among new ones a row that a slow gateway sends late; those of the last days come again.
         self.insert(7, 4_000)
         self.insert(6, 4_000)
         self.source("ask", "meters")
         processes.poll("two more are", lambda: self.note().startswith("2 recorded, 5 known"))
+        # A week before the last run that was recorded: the one that failed has moved nothing.
+        failed, last = since.read_text().split()[-2:]
+        self.assertEqual(failed, last)
+        moment = calendar.timegm(time.strptime(last, "%Y-%m-%dT%H:%M:%SZ")) + 7 * 86_400
+        self.assertTrue(begun <= moment <= recorded, last)
 
         self.database.stop()
         self.source("ask", "meters")
-        processes.poll("that the database is away is told", lambda: "psql ended with" in self.note())
+        processes.poll("that the database is away is told", lambda: "ended with" in self.note())
         self.assertIn("could not be fetched", self.member("dana", self.developer).ask("GET", "/my")[2])
         self.database.start()
         self.insert(8, 4_000)

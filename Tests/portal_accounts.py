@@ -135,6 +135,7 @@ class PortalAccountTests(PortalNetwork):
         self.drec("account", "suspend", other, *self.initiative)
         self.assertEqual(self.make_orders_due(account), 1)
         processes.poll("the order has failed", lambda: "not done" in home.ask("GET", "/my/orders")[2])
+        self.assertIn(f"not done. The recipient must be an active account. {other}", home.ask("GET", "/my/orders")[2])
         self.assertRegex(home.ask("GET", "/my")[2], r'(?s)notice bad">((?!</div>).)*not done')
 
     def test_a_monthly_order_is_done_by_itself_and_once(self):

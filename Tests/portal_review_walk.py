@@ -4,6 +4,7 @@ day. Needs Chromium and Playwright.
 """
 
 import datetime
+import json
 import unittest
 
 from portal_browser import CHROMIUM, PortalWalk
@@ -23,7 +24,7 @@ class ReviewWalkTests(PortalWalk):
         _, auditor = self.register("auditor")
         for mark, page in self.small_and_large():
             home, owner = self.register("developer")
-            self.device(owner, "ROOF")
+            device = self.device(owner, "ROOF")
             energy = [30_000] * 62 + [45_000] * 6 + [150_000]
             path = self.write("days.csv", "device,start,end,wh\n" + "".join(
                 f"ROOF,{FIRST + datetime.timedelta(day)},{FIRST + datetime.timedelta(day + 1)},{wh}\n"
@@ -47,6 +48,15 @@ class ReviewWalkTests(PortalWalk):
             page.click("tbody tr:first-child a")
             for words in ("2023-09-07", "on 7 days of 2023-09", "is expected to give about"):
                 self.assertIn(words, page.inner_text("main"))
+            # The band is a day's share of what the month is expected to give; the held day rises above it.
+            month = next(month for month in json.loads(self.network.get(f"/v1/devices/{device}/months")[1])["items"]
+                         if month["month"] == "2023-09")
+            band, held = page.locator("svg rect.expected"), page.locator("svg rect.redeemed")
+            top, height = (int(band.get_attribute(name)) for name in ("y", "height"))
+            self.assertEqual((held.get_attribute("height"), held.get_attribute("y")), ("100", "4"))
+            for edge, name in (top, "expectedToWattHours"), (top + height, "expectedFromWattHours"):
+                self.assertAlmostEqual(104 - edge, 100 * month[name] / 30 / energy[-1], delta=2)
+            self.assertGreater(band.bounding_box()["height"], 0)
             self.look(page)
             page.click("text=They are right")
             page.wait_for_selector("text=on the ledger")

@@ -313,6 +313,25 @@ class VerificationPageTests(RunningNetwork):
             self.assertNotIn("Verified", told)
         self.assertNotEqual(self.page.title(), "harm")
 
+    def test_reserved_energy_holds_up_to_the_second_that_met_the_target(self):
+        _, owner = self.register("developer")
+        account, buyer = self.register("buyer")
+        device = self.device(owner, "RESERVED")
+        day = datetime.date.today() - datetime.timedelta(9)
+        entry = self.json("reservation", "ask", "--devices", device, "--kwh", "6", "--from", str(day),
+                          "--through", str(day), *buyer)["entry"]
+        self.drec("reservation", "give", str(entry), *owner)
+        self.drec("reads", "submit", self.write(
+            "reserved.csv", f"device,start,end,wh\nRESERVED,{day},{day + datetime.timedelta(1)},24000\n"), *owner)
+        with open(self.genesis, "rb") as file:
+            genesis = file.read()
+        for holder, energy in (account, 6_000), (owner[-1], 18_000):
+            raw = self.raw(self.json("lot", "list", "--owner", holder)["items"][0]["range"])
+            statement = self.judge(raw, True, holder)["statement"]
+            self.assertEqual([source["shareWattHours"] for source in statement["sources"]], [energy])
+            self.assertEqual([step["to"] for step in statement["steps"]], [holder])
+            self.assertTrue(verify_proofs.Proof(raw, genesis).run().holds, holder)
+
     def test_changed_files_are_refused(self):
         chance = random.Random(SEED)
         for number in range(24):
