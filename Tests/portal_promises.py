@@ -89,7 +89,7 @@ class PromiseTests(PortalNetwork):
         self.attested_project(owner)
         attested = self.json("device", "list", "--owner", owner[-1])["items"][3]["id"]
         ask = ["reservation", "ask", "--country", "USA", "--year", str(YEAR)]
-        self.drec(*ask, *owner, code=1, says="no such devices")
+        self.drec(*ask, *owner, code=1, says=("no such devices", "3 of your own"))
         self.drec(*ask, *self.buyer, says="of 3 devices")
         self.drec("reservation", "give", self.ask([attested]), *owner, code=1, says="or an attested project")
         rest = json.loads(self.network.get(f"/v1/selection?country=USA&after={devices[2][1:]}")[1])

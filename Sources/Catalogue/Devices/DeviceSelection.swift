@@ -49,6 +49,7 @@ package struct DeviceCriteria: Hashable, Sendable {
             ("size", without { ($0.leastWatts, $0.mostWatts) = (nil, nil) }),
             ("commissionedFrom", without { $0.commissionedFrom = nil }),
             ("free", without { ($0.freeFrom, $0.freeUntil) = (nil, nil) }),
+            ("buyer", without { $0.buyer = nil }),
         ].filter { $0.1 != self }
     }
 }
@@ -88,7 +89,7 @@ package struct DeviceSelection: Sendable {
                 "country": "in other countries", "kind": "of other kinds",
                 "offTaker": "for other users",
                 "size": "of other sizes", "commissionedFrom": "that are older",
-                "free": "whose energy is promised already in that time",
+                "free": "whose energy is promised already in that time", "buyer": "of your own",
             ]
             return "\(isCut ? "over " : "")\(count) \(others[without] ?? without)"
         }
