@@ -86,11 +86,7 @@ struct ActivityFeed {
                     : Digits.count(number, "meter read", "meter reads")
                 sentence = "\(who) reported \(count)"
                 energy = "\(grouped: accepted.wattHours / WattHours.perDREC) kWh"
-            case .lotsMoved(let moved):
-                let count = moved.created.filter { $0.entry == record.index.rawValue }
-                    .reduce(UInt64(0)) { $0 + (DRECRange($1.range)?.count ?? 0) }
-                guard let owner = moved.created.first?.owner, count > 0 else { continue }
-                (icon, sentence) = try await lots(moved.action, count, to: owner, record, who)
+            case .lotsMoved(let moved): (icon, sentence) = try await lots(moved, record, who)
             case .accountRegistered(let registered):
                 icon = .people
                 sentence = "\(try await names.plain(AccountID(registered.account))) joined"
@@ -127,12 +123,15 @@ struct ActivityFeed {
 
     /// What became of certificates.
     private mutating func lots(
-        _ action: ProtoLotsAction, _ count: UInt64, to owner: UInt64, _ record: TransactionRecord,
-        _ who: HTML
+        _ moved: ProtoLotsMoved, _ record: TransactionRecord, _ who: HTML
     ) async throws -> (icon: Icon, sentence: HTML) {
+        // What is left of a lot is among the new ones too, with the status that it had.
+        let (action, before) = (moved.action, Set(moved.consumed.map(\.status)))
+        let count = moved.created.filter { !before.contains($0.status) }.map(\.range).kilowattHours
         switch action {
         case .trade:
-            let whom = try await names.plain(AccountID(owner))
+            let count = record.body.trade.ranges.kilowattHours
+            let whom = try await names.plain(AccountID(record.body.trade.to))
             return (.transfer, "\(who) transferred \(grouped: count) kWh to \(whom)")
         case .sell: return (.transfer, "\(who) bought \(grouped: count) kWh")
         case .redeem:
