@@ -7,8 +7,7 @@ import Verifier
 extension PublicRoutes {
     /// Proof files: what anybody can check offline.
     func addProofs(to table: inout RouteTable) {
-        let all = OpenAPI.Body.either(ProofFile.Version.allCases.map(\.mediaType))
-        table.read("/v1/drecs/{id}/proof", operation(of: .range, all)) { asked in
+        table.read("/v1/drecs/{id}/proof", operation(of: .range)) { asked in
             try await proof(.drecs(asked.identified(by: .drecs)), asked)
         }
         table.read("/v1/accounts/{id}/proof", operation(of: .account)) { asked in
@@ -23,12 +22,10 @@ extension PublicRoutes {
         }
     }
 
-    private func operation(
-        of id: Shape, _ answer: OpenAPI.Body = .bytes(type: ProofFile.Version.first.mediaType)
-    ) -> OpenAPI.Operation {
+    private func operation(of id: Shape) -> OpenAPI.Operation {
         OpenAPI.Operation(
-            summary: "A proof of it that needs no node.", id: id, queries: ["after"], answer: answer
-        )
+            summary: "A proof of it that needs no node.", id: id, queries: ["after"],
+            answer: .either(ProofFile.Version.allCases.map(\.mediaType)))
     }
 
     /// What proves a subject offline, as of the head.
