@@ -61,8 +61,8 @@ extension SampleRecords {
         statistics.months = [month]
         var sum = NetworkStatistics.Country(country)
         sum.issued = WattHours(10_400)
-        sum.active = 8
-        sum.redeemed = 2
+        sum.byStatus.active = 8
+        sum.byStatus.redeemed = 2
         statistics.countries = [sum]
         return statistics
     }

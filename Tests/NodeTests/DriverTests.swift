@@ -53,7 +53,7 @@ extension NodeSuites {
                 let totals = try await gateway.totals()
                 let issued = (0..<100).reduce(UInt64(0)) { $0 + 997 + UInt64($1) }
                 #expect(totals.issuedWattHours == issued && totals.reads == 100)
-                #expect(totals.active == issued / 1_000 && totals.accounts == 103)
+                #expect(totals.byStatus.active == issued / 1_000 && totals.accounts == 103)
                 let held = ListQuery<LotRecord>([
                     .lotOwner: .number(SampleNetwork.developer),
                     .lotStatus: .number(UInt64(ProtoLotStatus.active.rawValue)),

@@ -41,7 +41,7 @@ extension NodeSuites {
                 }
                 let totals = try await gateway.totals()
                 #expect(totals.transactions == 4 && totals.accounts == 3 && totals.devices == 2)
-                #expect(totals.issuedWattHours == 12_345 && totals.active == 12)
+                #expect(totals.issuedWattHours == 12_345 && totals.byStatus.active == 12)
                 #expect(
                     try await gateway.key(key("buyer").publicKey)?.value.account
                         == SampleNetwork.buyer)

@@ -33,9 +33,9 @@ extension MemoryGateway {
         }
         var sum = NetworkStatistics.Country(india)
         sum.issued = WattHours(250_400)
-        sum.active = 130
-        sum.redeemed = 100
-        sum.retired = 20
+        sum.byStatus.active = 130
+        sum.byStatus.redeemed = 100
+        sum.byStatus.retired = 20
         statistics.countries = countries ?? [sum]
         return statistics
     }

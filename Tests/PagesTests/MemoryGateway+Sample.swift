@@ -32,9 +32,9 @@ extension MemoryGateway {
         gateway.sums.projects = 1
         gateway.sums.reads = 21
         gateway.sums.issuedWattHours = 1_250_400
-        gateway.sums.active = 130
-        gateway.sums.redeemed = 100
-        gateway.sums.retired = 20
+        gateway.sums.byStatus.active = 130
+        gateway.sums.byStatus.redeemed = 100
+        gateway.sums.byStatus.retired = 20
         gateway.sums.transactions = 8
         gateway.sums.height = 8
         return gateway

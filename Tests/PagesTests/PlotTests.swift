@@ -4,6 +4,7 @@ import HTTPTypes
 import Ledger
 import Primitives
 import Testing
+import Wire
 
 @Suite("Plots of the numbers")
 struct PlotTests {
@@ -47,7 +48,7 @@ struct PlotTests {
         gateway.months = PlotTests.months([12 * 2021], issued: .max, redeemed: .max)
         var country = NetworkStatistics.Country(try #require(CountryCode("IND")))
         country.issued = WattHours(.max)
-        country.active = .max
+        country.byStatus.active = .max
         gateway.countries = [country]
         let body = try await fetch("/numbers", from: gateway).body
         #expect(try PlotTests.bars("issued", "height", in: body) == [150])
@@ -68,7 +69,7 @@ struct PlotTests {
             guard let code = CountryCode(letters) else { return nil }
             var country = NetworkStatistics.Country(code)
             country.issued = WattHours(UInt64(index + 1) * 10_000)
-            country.active = UInt64(index + 1) * 10
+            country.byStatus.active = UInt64(index + 1) * 10
             return country
         }
         let body = try await fetch("/numbers", from: gateway).body

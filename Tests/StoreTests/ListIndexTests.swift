@@ -150,10 +150,10 @@ struct ListIndexTests {
             #expect(countries.map(\.country.description) == ["KEN", "ZAF"])
             #expect(
                 countries.reduce(0) { $0 + $1.issued.rawValue } == totals.issuedWattHours)
-            #expect(countries.reduce(0) { $0 + $1.active } == totals.active)
-            #expect(countries.reduce(0) { $0 + $1.redeemed } == totals.redeemed)
-            #expect(countries.reduce(0) { $0 + $1.retired } == totals.retired)
-            #expect(totals.redeemed == 7 && totals.retired == 4)
+            #expect(countries.reduce(0) { $0 + $1.byStatus.active } == totals.byStatus.active)
+            #expect(countries.reduce(0) { $0 + $1.byStatus.redeemed } == totals.byStatus.redeemed)
+            #expect(countries.reduce(0) { $0 + $1.byStatus.retired } == totals.byStatus.retired)
+            #expect(totals.byStatus.redeemed == 7 && totals.byStatus.retired == 4)
             let months = statistics.months
             #expect(months.map(\.month) == [CivilMonth(VariedChain.now)])
             #expect(months[0].issued.rawValue == totals.issuedWattHours)

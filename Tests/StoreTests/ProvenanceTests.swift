@@ -247,7 +247,7 @@ struct ProvenanceTests {
             #expect(deferred.steps.map(\.entry) == [minted.transactions[0].index])
             let totals = try access.totals(height: chain.replica.head.height)
             #expect(totals.reads == 3 && totals.issuedWattHours == 45_001)
-            #expect(totals.active == 45)
+            #expect(totals.byStatus.active == 45)
         }
         try chain.store.close()
     }

@@ -238,10 +238,12 @@ struct QueryTests {
                 let totals = try access.totals(height: Height(5))
                 let series = try access.projects(after: nil, limit: 100).flatMap(\.series)
                 #expect(!series.isEmpty)
-                #expect(totals.active == series.reduce(0) { $0 + $1.value.active })
-                #expect(totals.redeemed == series.reduce(0) { $0 + $1.value.redeemed })
-                #expect(totals.retired == series.reduce(0) { $0 + $1.value.retired })
-                #expect(totals.active == 8 && totals.redeemed == 2 && totals.retired == 1)
+                #expect(totals.byStatus.active == series.reduce(0) { $0 + $1.value.active })
+                #expect(totals.byStatus.redeemed == series.reduce(0) { $0 + $1.value.redeemed })
+                #expect(totals.byStatus.retired == series.reduce(0) { $0 + $1.value.retired })
+                #expect(
+                    totals.byStatus.active == 8 && totals.byStatus.redeemed == 2
+                        && totals.byStatus.retired == 1)
             }
         }
         try check(chain.store)

@@ -52,11 +52,9 @@ enum ChainAnswers {
         Field("projects", .number) { $0.all.projects }
         Field("reads", .number) { $0.all.reads }
         Field("issuedWattHours", .wattHours) { $0.all.issuedWattHours }
-        Field("activeKilowattHours", .kilowattHours) { $0.all.active }
-        Field("listedKilowattHours", .kilowattHours) { $0.all.listed }
-        Field("registryLockedKilowattHours", .kilowattHours) { $0.all.registryLocked }
-        Field("redeemedKilowattHours", .kilowattHours) { $0.all.redeemed }
-        Field("retiredKilowattHours", .kilowattHours) { $0.all.retired }
+        SeriesRecord.statuses.of { (totals: (all: NetworkTotals, base: FinalHeader?)) in
+            totals.all.byStatus
+        }
         Field("transactions", .number) { $0.all.transactions }
         Field("height", .block) { $0.all.height }
         Field("history", .optional(history)) { $0.base }

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Wire
 
 /// The records of the interface.
 extension OpenAPI {
@@ -74,7 +75,9 @@ extension OpenAPI {
         "Holding": holding,
         "Provenance": holding.with([
             "truncated": .list(.text("The name of a list that is only a part.")),
-            "statusKilowattHours": .open("D-RECs by status."),
+            "statusKilowattHours": Shape.object([:]).with(
+                optional: Dictionary(
+                    uniqueKeysWithValues: ProtoLotStatus.counted.map { ("\($0)", Shape.number) })),
             "owners": .list(
                 .object(["account": .account, "range": .range, "status": .word])),
             "sources": .list(

@@ -82,12 +82,15 @@ extension SeriesRecord: Described {
         Field("owner", "Owner", .account) { $0.value.owner }
         Field("issuedWattHours", "Issued", .wattHours) { $0.value.issuedWattHours }
         Field("openWattHours", "Open", .wattHours) { $0.openWattHours }
-        Field("activeKilowattHours", "Active", .kilowattHours) { $0.value.active }
-        Field("listedKilowattHours", "Listed", .kilowattHours) { $0.value.listed }
-        Field("registryLockedKilowattHours", "Locked", .kilowattHours) {
-            $0.value.registryLocked
+        statuses.of { (series: Self) in series.value }
+    }
+
+    /// A field for the kWh in each status.
+    package static let statuses = Fields<ProtoSeriesValue> {
+        ProtoLotStatus.counted.map { status in
+            Field<ProtoSeriesValue>("\(status)KilowattHours", status.label, .kilowattHours) {
+                $0[status]
+            }
         }
-        Field("redeemedKilowattHours", "Redeemed", .kilowattHours) { $0.value.redeemed }
-        Field("retiredKilowattHours", "Retired", .kilowattHours) { $0.value.retired }
     }
 }

@@ -45,11 +45,7 @@ package struct NetworkStatistics: Sendable {
     package struct Country: Equatable, Sendable {
         package let country: CountryCode
         package var issued = WattHours.zero
-        package var active: UInt64 = 0
-        package var listed: UInt64 = 0
-        package var registryLocked: UInt64 = 0
-        package var redeemed: UInt64 = 0
-        package var retired: UInt64 = 0
+        package var byStatus = ProtoSeriesValue()
 
         package init(_ country: CountryCode) { self.country = country }
     }
@@ -68,10 +64,6 @@ extension NetworkStatistics.Country: Described {
     package static let fields = Fields<NetworkStatistics.Country>("StatisticsCountry") {
         Field("country", "Country", .country) { $0.country.description }
         Field("issuedWattHours", "Issued", .wattHours) { $0.issued.rawValue }
-        Field("activeKilowattHours", "Active", .kilowattHours) { $0.active }
-        Field("redeemedKilowattHours", "Redeemed", .kilowattHours) { $0.redeemed }
-        Field("retiredKilowattHours", "Retired", .kilowattHours) { $0.retired }
-        Field("listedKilowattHours", "For sale", .kilowattHours) { $0.listed }
-        Field("registryLockedKilowattHours", "Official", .kilowattHours) { $0.registryLocked }
+        SeriesRecord.statuses.of { (country: Self) in country.byStatus }
     }
 }

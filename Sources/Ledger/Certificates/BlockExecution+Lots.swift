@@ -114,17 +114,3 @@ extension [ProtoRange] {
     /// How many D-RECs they are, each of 1 kWh.
     package var kilowattHours: UInt64 { reduce(0) { $0 + ($1.last - $1.first + 1) } }
 }
-
-extension ProtoLotStatus {
-    /// The status in words.
-    package var name: String {
-        switch self {
-        case .active: "active"
-        case .listed: "listed"
-        case .registryLocked: "locked by a registry"
-        case .redeemed: "redeemed"
-        case .retired: "retired"
-        case .unspecified, .UNRECOGNIZED: "unknown"
-        }
-    }
-}

@@ -208,14 +208,9 @@ private struct LotSums {
     }
 
     func apply(to series: inout ProtoSeriesValue) {
-        func changed(_ count: UInt64, _ status: ProtoLotStatus) -> UInt64 {
-            UInt64(truncatingIfNeeded: Int64(truncatingIfNeeded: count) + (sums[status] ?? 0))
+        for status in ProtoLotStatus.counted {
+            series[status] &+= UInt64(truncatingIfNeeded: sums[status] ?? 0)
         }
-        series.active = changed(series.active, .active)
-        series.listed = changed(series.listed, .listed)
-        series.registryLocked = changed(series.registryLocked, .registryLocked)
-        series.redeemed = changed(series.redeemed, .redeemed)
-        series.retired = changed(series.retired, .retired)
     }
 }
 

@@ -20,9 +20,7 @@ struct ProjectPage: Sendable {
         let owner = try await names.link(AccountID(record.value.owner))
         let issued = record.series.reduce(UInt64(0)) { $0 &+ $1.value.issuedWattHours }
         let used = record.series.reduce(UInt64(0)) { $0 &+ $1.value.redeemed }
-        let left = record.series.reduce(UInt64(0)) {
-            $0 &+ $1.value.active &+ $1.value.listed &+ $1.value.registryLocked
-        }
+        let left = record.series.reduce(UInt64(0)) { $0 &+ $1.value.unspent }
         return Page(
             title: "Project \(id)", heading: "Project \(id.description)",
             body: """
@@ -51,9 +49,8 @@ struct ProjectPage: Sendable {
     /// Columns without a number in any year are left out.
     private func seriesTable(_ record: ProjectRecord) -> HTML {
         let totals: [(name: HTML, count: (ProtoSeriesValue) -> UInt64)] = [
-            ("Not used", { $0.active &+ $0.listed &+ $0.registryLocked }),
-            ("Of these for sale", { $0.listed }), ("Used", { $0.redeemed }),
-            ("Retired", { $0.retired }),
+            ("Not used", { $0.unspent }), ("Of these for sale", { $0.listed }),
+            ("Used", { $0.redeemed }), ("Retired", { $0.retired }),
         ]
         let shown = totals.filter { total in record.series.contains { total.count($0.value) > 0 } }
         return HTML.table(
@@ -90,17 +87,15 @@ struct ProjectPage: Sendable {
     private func conservation(_ record: ProjectRecord) -> HTML {
         let lines = record.series.map { series -> HTML in
             let value = series.value
-            let counted =
-                value.active &+ value.listed &+ value.registryLocked &+ value.redeemed
-                &+ value.retired
-            let sum = counted &* WattHours.perDREC &+ series.openWattHours
+            let parts = ProtoLotStatus.counted.map { status -> HTML in
+                "\(grouped: value[status]) \(status == .registryLocked ? "locked" : status.name)"
+            }
+            let sum = (value.unspent &+ value.spent) &* WattHours.perDREC &+ series.openWattHours
             let verdict: HTML =
                 sum == value.issuedWattHours ? .badge("Holds", .good) : .badge("Broken", .bad)
             return """
                 <li>\(series.id.description): issued \(grouped: value.issuedWattHours) Wh = \
-                1000 × (\(grouped: value.active) active + \(grouped: value.listed) listed + \
-                \(grouped: value.registryLocked) locked + \(grouped: value.redeemed) redeemed + \
-                \(grouped: value.retired) retired) + \(grouped: series.openWattHours) Wh open \
+                1000 × (\(parts.joined(by: " + "))) + \(grouped: series.openWattHours) Wh open \
                 \(verdict)</li>
 
                 """

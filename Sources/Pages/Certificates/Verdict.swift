@@ -15,8 +15,7 @@ struct Verdict {
         let isOne = record.range.count == 1
         let holdings = Story.holdings(in: record)
         guard let only = holdings.first, holdings.count == 1 else {
-            let free = holdings.filter { $0.status != .redeemed && $0.status != .retired }
-                .reduce(0) { $0 + $1.count }
+            let free = holdings.filter { !$0.status.isSpent }.reduce(0) { $0 + $1.count }
             (icon, tone) = (.clock, "waiting")
             answer =
                 free == 0

@@ -2,6 +2,7 @@ import Catalogue
 import Ledger
 import Markup
 import Primitives
+import Wire
 
 /// What was issued in each country and what has become of it, as bars with a table.
 struct CountryPlot {
@@ -55,7 +56,8 @@ struct CountryPlot {
             result += "<text x=\"2\" y=\"\(y + 14)\">\(country.country.description)</text>\n"
             var x = CountryPlot.left
             for (style, amount) in [
-                ("owned", country.unused), ("used", country.redeemed), ("left", country.retired),
+                ("owned", country.unused), ("used", country.byStatus.redeemed),
+                ("left", country.byStatus.retired),
             ] where amount > 0 {
                 let scaled =
                     UInt128(amount) * UInt128(WattHours.perDREC) * UInt128(CountryPlot.width)
@@ -83,8 +85,9 @@ struct CountryPlot {
                 return [
                     HTML.link("/lots?country=\(code)", HTML(CountryNames.label(of: code))),
                     HTML(Words.kilowattHours(country.issued.rawValue)),
-                    HTML(Digits.grouped(country.unused)), HTML(Digits.grouped(country.redeemed)),
-                    HTML(Digits.grouped(country.retired)),
+                    HTML(Digits.grouped(country.unused)),
+                    HTML(Digits.grouped(country.byStatus.redeemed)),
+                    HTML(Digits.grouped(country.byStatus.retired)),
                 ]
             })
     }
@@ -103,6 +106,6 @@ extension NetworkStatistics.Country {
     /// In kWh, whether its D-RECs are for sale, locked for a registry's certificates, or neither.
     fileprivate var unused: UInt64 {
         let issued = issued.rawValue / WattHours.perDREC
-        return issued - min(issued, redeemed + retired)
+        return issued - min(issued, byStatus.spent)
     }
 }

@@ -77,7 +77,7 @@ struct HomePage: Sendable {
                 "\(grouped: totals.issuedWattHours / WattHours.perDREC) <small>kWh</small>",
                 "certified solar energy"))\
             \(HTML.number(
-                "\(grouped: totals.redeemed) <small>kWh</small>", "used by buyers"))\
+                "\(grouped: totals.byStatus.redeemed) <small>kWh</small>", "used by buyers"))\
             \(HTML.number(
                 "\(grouped: totals.devices)",
                 "solar \(totals.devices == 1 ? "device" : "devices")\(places)"))</div>

@@ -1,7 +1,9 @@
 import Catalogue
 import Gateway
+import Ledger
 import Markup
 import Primitives
+import Wire
 
 /// What was issued and used, by month, country and kind.
 struct NumbersPage: Sendable {
@@ -13,13 +15,10 @@ struct NumbersPage: Sendable {
         let statistics = try await gateway.statistics()
         let tiles: [(name: HTML, value: HTML)] = [
             ("Solar energy issued", "\(grouped: totals.issuedWattHours / WattHours.perDREC) kWh"),
-            (
-                "kWh not used",
-                HTML(Digits.grouped(totals.active + totals.listed + totals.registryLocked))
-            ),
-            ("kWh of these for sale", HTML(Digits.grouped(totals.listed))),
-            ("kWh used", HTML(Digits.grouped(totals.redeemed))),
-            ("kWh retired", HTML(Digits.grouped(totals.retired))),
+            ("kWh not used", HTML(Digits.grouped(totals.byStatus.unspent))),
+            ("kWh of these for sale", HTML(Digits.grouped(totals.byStatus.listed))),
+            ("kWh used", HTML(Digits.grouped(totals.byStatus.redeemed))),
+            ("kWh retired", HTML(Digits.grouped(totals.byStatus.retired))),
             ("Devices", HTML(Digits.grouped(totals.devices))),
             ("Accounts", HTML(Digits.grouped(totals.accounts))),
             (

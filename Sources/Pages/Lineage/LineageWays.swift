@@ -133,7 +133,8 @@ struct LineageWays {
         return switch lot.status {
         case .redeemed: .now(.redeemed, lot.owner, lot.entry)
         case .retired: .now(.retired, lot.owner, lot.entry)
-        default: .now(.held, lot.owner, nil)
+        case .active, .listed, .registryLocked, .unspecified, .UNRECOGNIZED:
+            .now(.held, lot.owner, nil)
         }
     }
 }

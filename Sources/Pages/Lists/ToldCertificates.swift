@@ -6,10 +6,9 @@ import Wire
 
 extension LotRecord: Told {
     func told(by teller: inout ItemTeller) async throws -> HTML {
-        let isSpent = status == .redeemed || status == .retired
-        return HTML.item(
-            status == .retired ? .cross : isSpent ? .document : .sun,
-            tone: status == .retired ? "waiting" : isSpent ? "spent" : .empty,
+        HTML.item(
+            status == .retired ? .cross : status.isSpent ? .document : .sun,
+            tone: status == .retired ? "waiting" : status.isSpent ? "spent" : .empty,
             HTML.link(
                 "/drecs/\(range)",
                 "\(grouped: range.count) kWh \(try await teller.origin(of: range.series))"),

@@ -142,12 +142,9 @@ extension ChainAccess {
             case "reads": totals.reads = value
             case "issued": totals.issuedWattHours = value
             case "transactions": totals.transactions = value
-            case "active": totals.active = value
-            case "listed": totals.listed = value
-            case "registryLocked": totals.registryLocked = value
-            case "redeemed": totals.redeemed = value
-            case "retired": totals.retired = value
-            default: break
+            case let name:
+                guard let total = StatusTotal.all.first(where: { $0.name == name }) else { break }
+                totals.byStatus[total.status] = value
             }
         }
         if let counters = try message(ProtoCountersValue.self, for: .counters) {

@@ -14,7 +14,7 @@ enum ChainSchema {
             for statement in second { try db.execute(sql: statement) }
         }
         migrator.registerMigration("totals by status") { db in
-            try sumSeries(ChainAccess(db), SeriesTotals.first)
+            try sumSeries(ChainAccess(db), [.active, .redeemed, .retired])
         }
         migrator.registerMigration("authority transitions") { db in
             // The last block of each epoch. No older program knew of a second epoch.
@@ -62,7 +62,7 @@ enum ChainSchema {
         migrator.registerMigration("names, generation by day") { try addNames($0) }
         migrator.registerMigration("verified energy") { try $0.execute(sql: standing) }
         migrator.registerMigration("totals of what is for sale and official") { db in
-            try sumSeries(ChainAccess(db), SeriesTotals.second)
+            try sumSeries(ChainAccess(db), [.listed, .registryLocked])
             try ChainAccess(db).countSeriesByCountry()
         }
         migrator.registerMigration("buckets that are split one by one") { try countBuckets($0) }
@@ -124,16 +124,13 @@ enum ChainSchema {
     }
 
     /// Sums up the series once; from then on each block adds its own.
-    private static func sumSeries(
-        _ access: ChainAccess,
-        _ totals: [(name: String, count: @Sendable (ProtoSeriesValue) -> UInt64)]
-    ) throws {
+    private static func sumSeries(_ access: ChainAccess, _ statuses: [ProtoLotStatus]) throws {
         let series = try access.allSeries().map(\.value)
         guard !series.isEmpty else { return }
-        for (name, count) in totals {
+        for total in StatusTotal.all where statuses.contains(total.status) {
             try access.run(
                 "INSERT INTO total VALUES (?, ?)",
-                [name, Int64(bitPattern: series.reduce(0) { $0 + count($1) })])
+                [total.name, Int64(bitPattern: series.reduce(0) { $0 + $1[total.status] })])
         }
     }
 

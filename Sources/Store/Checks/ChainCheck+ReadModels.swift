@@ -82,7 +82,7 @@ extension ChainAccess {
         ).map { unsigned($0) }
         for (_, value) in try allSeries() {
             sums["issued", default: 0] &+= value.issuedWattHours
-            for (name, count) in SeriesTotals.all { sums[name, default: 0] &+= count(value) }
+            for total in StatusTotal.all { sums[total.name, default: 0] &+= value[total.status] }
         }
         for row in try Row.fetchAll(db, sql: "SELECT name, value FROM total") {
             let name: String = row[0]

@@ -58,7 +58,7 @@ extension ChainAccess {
     ) throws {
         let old = try message(ProtoSeriesValue.self, for: key) ?? .init()
         let new = try value.map { try decode(ProtoSeriesValue.self, $0, key) } ?? .init()
-        for (name, count) in SeriesTotals.all { totals.add(name, count(new) &- count(old)) }
+        for one in StatusTotal.all { totals.add(one.name, new[one.status] &- old[one.status]) }
     }
 
     private func recordReads(

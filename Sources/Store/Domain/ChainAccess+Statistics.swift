@@ -59,11 +59,9 @@ extension ChainAccess {
             }
         }
         try change(.issuedByCountry) { $0.issued = WattHours($1) }
-        try change(.activeByCountry) { $0.active = $1 }
-        try change(.listedByCountry) { $0.listed = $1 }
-        try change(.registryLockedByCountry) { $0.registryLocked = $1 }
-        try change(.redeemedByCountry) { $0.redeemed = $1 }
-        try change(.retiredByCountry) { $0.retired = $1 }
+        for total in StatusTotal.all {
+            try change(total.byCountry) { $0.byStatus[total.status] = $1 }
+        }
         statistics.countries = countries.values.sorted { $0.country < $1.country }
     }
 

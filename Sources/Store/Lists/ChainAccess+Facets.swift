@@ -196,11 +196,9 @@ struct FacetIndex {
             indexed.postings.insert(Posting(.projectVintage, key.word1, item))
             let country = try country(of: item)
             indexed.count(.issuedByCountry, country, series.issuedWattHours)
-            indexed.count(.activeByCountry, country, series.active)
-            indexed.count(.listedByCountry, country, series.listed)
-            indexed.count(.registryLockedByCountry, country, series.registryLocked)
-            indexed.count(.redeemedByCountry, country, series.redeemed)
-            indexed.count(.retiredByCountry, country, series.retired)
+            for total in StatusTotal.all {
+                indexed.count(total.byCountry, country, series[total.status])
+            }
         case .redemption:
             let redemption = try access.decode(ProtoRedemptionValue.self, value, key)
             let record = RedemptionRecord(

@@ -38,7 +38,7 @@ struct SnapshotReadModels {
         case .series:
             let series = try access.decode(ProtoSeriesValue.self, leaf.value, leaf.key)
             add("issued", series.issuedWattHours)
-            for (name, count) in SeriesTotals.all { add(name, count(series)) }
+            for total in StatusTotal.all { add(total.name, series[total.status]) }
         default: break
         }
     }
