@@ -36,15 +36,12 @@ final class KnownSigners: Sendable {
         }
     }
 
-    /// Transactions have become final: what changes keys may have removed some.
+    /// Transactions have become final, and may have removed keys: those have no role any more.
     func settle(_ transactions: [AppliedTransaction]) {
-        let changesKeys = transactions.contains { applied in
-            switch applied.transaction.body.action {
-            case .changeKeys, .takeOver: true
-            default: false
-            }
+        let removesKeys = transactions.lazy.flatMap(\.receipt.events).contains {
+            if case .keyChanged(let key) = $0.event { key.roles == 0 } else { false }
         }
-        guard changesKeys else { return }
+        guard removesKeys else { return }
         state.withLock { state in
             state.keys.removeAll()
             state.changes += 1

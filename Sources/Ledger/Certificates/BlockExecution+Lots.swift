@@ -10,7 +10,7 @@ extension BlockExecution {
             throw Refusal(.recipientInvalid, "to", "\(recipient)")
         }
         let ranges = try checkRanges(action.ranges)
-        try move(ranges, LotMovement(.trade, from: id, to: recipient))
+        try move(ranges, LotMovement(.trade, from: id, to: recipient, takesIssued: true))
     }
 
     mutating func redeem(_ action: ProtoRedeem, of id: AccountID) throws {
@@ -23,7 +23,7 @@ extension BlockExecution {
             action.periodEnd <= Timestamp.maximum.rawValue
         else { throw Refusal(.periodInvalid, "period_end") }
         let ranges = try checkRanges(action.ranges)
-        try move(ranges, LotMovement(.redeem, from: id, into: .redeemed))
+        try move(ranges, LotMovement(.redeem, from: id, into: .redeemed, takesIssued: true))
         var value = ProtoRedemptionValue()
         value.account = id.rawValue
         value.ranges = action.ranges
@@ -44,7 +44,10 @@ extension BlockExecution {
         }
         let ranges = try checkRanges(action.ranges)
         let isCorrection = action.reason == .correction
-        try move(ranges, LotMovement(.retire, from: id, into: .retired, takesFrozen: isCorrection))
+        try move(
+            ranges,
+            LotMovement(
+                .retire, from: id, into: .retired, takesFrozen: isCorrection, takesIssued: true))
         if isCorrection { try giveUp(ranges) }
         var value = ProtoRetirementValue()
         value.account = id.rawValue

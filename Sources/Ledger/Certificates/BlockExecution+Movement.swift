@@ -10,11 +10,13 @@ struct LotMovement {
     let after: ProtoLotStatus
     /// Whether the energy may lack standing evidence.
     let takesFrozen: Bool
+    /// Whether certificates that a registry issued move like D-RECs, if whole (L27).
+    let takesIssued: Bool
 
     init(
         _ action: ProtoLotsAction, from owner: AccountID, to recipient: AccountID? = nil,
         outOf before: ProtoLotStatus = .active, into after: ProtoLotStatus = .active,
-        takesFrozen: Bool = false
+        takesFrozen: Bool = false, takesIssued: Bool = false
     ) {
         self.action = action
         self.owner = owner
@@ -22,14 +24,7 @@ struct LotMovement {
         self.before = before
         self.after = after
         self.takesFrozen = takesFrozen
-    }
-
-    /// Whether certificates that a registry issued move like D-RECs, if whole (L27).
-    var takesIssued: Bool {
-        switch action {
-        case .trade, .redeem, .retire, .offer: before == .active
-        default: false
-        }
+        self.takesIssued = takesIssued
     }
 }
 

@@ -11,7 +11,7 @@ extension BlockExecution {
         guard let project, project.kind == .attested,
             [.spot, .fixed].contains(try requireProgramme(project.programme, "range").priceMode)
         else { throw Refusal(.notOfferable, "range") }
-        try move([range], LotMovement(.offer, from: id, into: .listed))
+        try move([range], LotMovement(.offer, from: id, into: .listed, takesIssued: true))
         let kinds = Set(lastMovement?.consumed.map(\.status) ?? [])
         guard kinds.count == 1, let kind = kinds.first else {
             throw Refusal(.notOfferable, "range")

@@ -65,7 +65,7 @@ extension BlockExecution {
         event.filled = filled
         record(.readsWithdrawn(event))
         guard !ranges.isEmpty else { return }
-        try move(ranges, LotMovement(.retire, from: id, into: .retired))
+        try move(ranges, LotMovement(.retire, from: id, into: .retired, takesIssued: true))
         var retirement = ProtoRetirementValue()
         retirement.account = id.rawValue
         retirement.ranges = ranges.map { ProtoRange($0) }

@@ -60,13 +60,6 @@ extension HTML {
         case .transaction(let id): link(transaction: id)
         case .record(let type, let values): try await facts(type, values, names: &names)
         case .list(let values): try await list(values, names: &names)
-        default: HTML.plain(value)
-        }
-    }
-
-    /// What needs no link.
-    private static func plain(_ value: FieldValue) -> HTML {
-        switch value {
         case .country(let code): HTML(CountryNames.label(of: code))
         case .time(let moment): time(moment)
         case .wattHours(let energy): HTML(Words.energy(energy))
@@ -82,7 +75,6 @@ extension HTML {
         case .choice(let choice):
             choice.tone == .plain ? HTML(choice.label) : badge(choice.label, choice.tone)
         case .roles(let bits): bits == 0 ? "None" : HTML(Words.roles(bits))
-        default: .empty
         }
     }
 
