@@ -50,4 +50,11 @@ enum Inhabited {
         try ledger.seal()
         return ledger
     }
+
+    /// The same with the parameters of a new network, under rules from 2 on.
+    static func network(rules: UInt64) throws -> LedgerHarness {
+        var parameters = GenesisDocument.newParameters
+        parameters.rules = rules
+        return try network(parameters: parameters)
+    }
 }

@@ -12,9 +12,7 @@ enum Reserving {
     static let last: UInt64 = 5
 
     static func network(rules: UInt64 = ParameterBounds.rules.upperBound) throws -> LedgerHarness {
-        var parameters = GenesisDocument.newParameters
-        parameters.rules = rules
-        var ledger = try Inhabited.network(parameters: parameters)
+        var ledger = try Inhabited.network(rules: rules)
         try ledger.apply(
             SampleNetwork.devices(
                 ["KEN", "KEN", "UGA"].enumerated().map { number, country in

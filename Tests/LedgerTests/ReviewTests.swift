@@ -66,16 +66,21 @@ struct ReviewTests {
         try ledger.seal()
     }
 
-    @Test("A held second of a day does not spare the rest of it from being judged")
-    func heldSecond() throws {
-        var ledger = try Reviewed.network()
+    @Test(
+        "From rules 4 on a held second of a day does not spare the rest of it from being judged",
+        arguments: [3, 4] as [UInt64])
+    func heldSecond(rules: UInt64) throws {
+        var parameters = GenesisDocument.newParameters
+        parameters.rules = rules
+        var ledger = try Reviewed.network(parameters: parameters)
         let days = (10...15).map { "2022-09-\($0)" }
         let seconds = days.map { SampleNetwork.history(1, $0, $0 + "T00:00:01Z", 0) }
         try ledger.submit(Self.seventh + seconds, deferred: true)
         let rest = days.map {
             SampleNetwork.history(1, $0 + "T00:00:01Z", $0 + "T23:59:59Z", 900_000)
         }
-        #expect(try ledger.refusal(of: rest)?.code == .aboveExpected)
+        let expected: RefusalCode? = rules < 4 ? nil : .aboveExpected
+        #expect(try ledger.refusal(of: rest)?.code == expected)
     }
 
     @Test("A counter goes on while what it told waits")

@@ -20,8 +20,10 @@ enum School {
     /// Units of account that exist from the beginning, by account.
     static let units: [UInt64: UInt64] = [1: 499_999_800 * unit, Inhabited.buyer: 200 * unit]
 
-    static func network(_ policy: ProtoRoutePolicy = .initial) throws -> LedgerHarness {
-        var ledger = try Inhabited.network(parameters: GenesisDocument.newParameters)
+    static func network(
+        _ policy: ProtoRoutePolicy = .initial, rules: UInt64 = ParameterBounds.rules.upperBound
+    ) throws -> LedgerHarness {
+        var ledger = try Inhabited.network(rules: rules)
         for (name, kind) in [
             ("auditor", ProtoAccountKind.auditor), ("metering", .meteringOperator),
             ("registrar", .registry), ("second auditor", .auditor),

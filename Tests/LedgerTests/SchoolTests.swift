@@ -45,9 +45,11 @@ struct SchoolTests {
         #expect((series.redeemed, series.registryLocked, series.active) == (2_000, 2_000, 8_000))
     }
 
-    @Test("A registry's retirement does not reach into another programme's certificates")
-    func twoProgrammes() throws {
-        var ledger = try School.network()
+    @Test(
+        "From rules 4 on a registry's retirement does not reach into another programme",
+        arguments: [3, 4] as [UInt64])
+    func twoProgrammes(rules: UInt64) throws {
+        var ledger = try School.network(rules: rules)
         var programme = SampleNetwork.programme(in: "ZAF", registrar: School.registrar)
         programme.attested = false
         for number: UInt64 in 4...5 {
@@ -73,7 +75,36 @@ struct SchoolTests {
             }
             return try ledger.refusal(.anchorRetirement(retirement), as: 9, by: ["registrar"])?.code
         }
-        #expect(refusals == [.certificateUnknown, nil])
+        let expected: [RefusalCode?] = rules < 4 ? [nil, .alreadySo] : [.certificateUnknown, nil]
+        #expect(refusals == expected)
+    }
+
+    @Test("From rules 4 on a device leaves only its latest project", arguments: [3, 4] as [UInt64])
+    func leaving(rules: UInt64) throws {
+        var ledger = try School.network(rules: rules)
+        try ledger.apply(School.open("NJ-2"), as: 3, by: "developer")
+        let next = School.assign([School.device], to: School.project + 1, from: "2023-03-01")
+        try ledger.apply(next, as: 3, by: "developer")
+        let none = School.assign([School.device], to: 0, from: "2023-02-01")
+        let expected: RefusalCode? = rules < 4 ? nil : .effectiveDateInvalid
+        #expect(try ledger.refusal(none, as: 3, by: ["developer"])?.code == expected)
+    }
+
+    @Test(
+        "From rules 4 on a device leaves no project with holes in a later year",
+        arguments: [3, 4] as [UInt64])
+    func leavingHoles(rules: UInt64) throws {
+        var ledger = try School.network(rules: rules)
+        // The holes are those of the project's other device, so this one may leave in any year.
+        let other = SampleNetwork.device("gym") { $0.country = "USA" }
+        try ledger.apply(SampleNetwork.devices([other]), as: 3, by: "developer")
+        try ledger.apply(School.assign([4], from: "2022-01-01"), as: 3, by: "developer")
+        let evidence = try ledger.attested(Self.may)
+        try ledger.issue(evidence, Self.may)
+        try ledger.revoke(evidence, as: School.auditor, by: "auditor")
+        let none = School.assign([4], to: 0, from: "2022-06-01")
+        let expected: RefusalCode? = rules < 4 ? nil : .holesOpen
+        #expect(try ledger.refusal(none, as: 3, by: ["developer"])?.code == expected)
     }
 
     @Test("A revocation freezes what it stood for, and a correction thaws all but what was wrong")

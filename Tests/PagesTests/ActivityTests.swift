@@ -44,7 +44,7 @@ struct ActivityTests {
         let part = try await page(
             .trade(trade), .trade, consumed: [lot(1, 250, entry: 3)],
             created: [lot(1, 10, entry: 3), sold, lot(21, 250, entry: 3)])
-        let sentence = "transferred 10.kWh to .*"
+        let sentence = "transferred 10.kWh to .*?Final"
         let expected = try #require(try matches(sentence, in: whole).first)
         #expect(try matches(sentence, in: part).first == expected)
     }
