@@ -341,8 +341,8 @@ let package = Package(
             dependencies: [
                 "Node", "Gateway", "Store", "Registry", "Peering", "Replica", "Consensus",
                 "Ledger", "Catalogue", "Merkle", "Verifier", "Primitives", "Wire", "SampleNetworks",
-                "API", grdb, lifecycle, logging, metrics, protobuf, hummingbird, hummingbirdTesting,
-                httpTypes, nioCore, subprocess, system,
+                "API", "Pages", grdb, lifecycle, logging, metrics, protobuf, hummingbird,
+                hummingbirdTesting, httpTypes, nioCore, subprocess, system,
             ], exclude: ["Answers/Recorded"],
             swiftSettings: house),
         .testTarget(

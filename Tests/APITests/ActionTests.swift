@@ -1,4 +1,5 @@
 import API
+import Catalogue
 import Foundation
 import Gateway
 import HTTPTypes
@@ -7,50 +8,27 @@ import HummingbirdTesting
 import Ledger
 import NIOCore
 import Primitives
+import SwiftProtobuf
 import Testing
 import Wire
 
 @Suite struct ActionTests {
-    static let actions: [ProtoTransactionBody.OneOf_Action] = [
-        .setParameters(.init()), .setYield(.init()), .approveAccount(.init()),
-        .suspendAccount(.init()), .cancelPending(.init()), .proposeAuthorityChange(.init()),
-        .approveAuthorityChange(.init()), .withdrawAuthorityChange(.init()),
-        .joinAuthorities(.init()), .reportDoubleVote(.init()), .registerAccount(.init()),
-        .changeKeys(.init()), .changeDelegation(.init()), .takeOver(.init()),
-        .commitProfile(.init()), .registerDevices(.init()), .updateDevice(.init()),
-        .closeDevice(.init()), .handOverMeter(.init()), .submitReads(.init()), .mint(.init()),
-        .trade(.init()), .redeem(.init()), .retire(.init()),
-    ]
-    static let events: [ProtoEvent.OneOf_Event] = [
-        .accountRegistered(.init()), .accountStatusChanged(.init()), .keyChanged(.init()),
-        .delegationChanged(.init()), .profileCommitted(.init()), .devicesRegistered(.init()),
-        .projectCreated(.init()), .deviceChanged(.init()), .governanceChanged(.init()),
-        .readsAccepted(.init()), .energyPlaced(.init()), .lotsMoved(.init()),
-        .authorityChangeMoved(.init()), .authorityJoined(.init()), .doubleVoteReported(.init()),
-    ]
-
-    @Test(arguments: actions)
-    func `every action is told by its case's name`(
-        action: ProtoTransactionBody.OneOf_Action
-    ) async throws {
+    @Test(arguments: ActionName.allCases)
+    func `every action is told by its case's name`(name: ActionName) async throws {
+        let action = try ProtoTransactionBody(jsonString: "{\"\(name)\":{}}").action
         var gateway = SampleGateway()
         gateway.change = { $0.action = action }
         let told = try await ask("/v1/entries/0", gateway: gateway).members()["action"]
-        let name = String(describing: action).prefix { $0 != "(" }
-        #expect(told?.object?["name"] == .string(String(name)))
+        #expect(told?.object?["name"] == .string("\(name)"))
     }
 
     @Test func `every event is told by its case's name`() async throws {
         var gateway = SampleGateway()
-        gateway.events = ActionTests.events.map { event in
-            var message = ProtoEvent()
-            message.event = event
-            return message
+        gateway.events = try EventName.allCases.map {
+            try ProtoEvent(jsonString: "{\"\($0.rawValue)\":{}}")
         }
         let told = try await ask("/v1/entries/0", gateway: gateway).members()["events"]
-        let names = ActionTests.events.map { event in
-            CanonicalJSON.string(String(String(describing: event).prefix { $0 != "(" }))
-        }
+        let names = EventName.allCases.map { CanonicalJSON.string($0.rawValue) }
         #expect(told?.array?.compactMap { $0.object?["name"] } == names)
     }
 

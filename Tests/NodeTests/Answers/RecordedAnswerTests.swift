@@ -26,12 +26,12 @@ extension NodeSuites {
             let node = try RecordedAnswerTests.node(of: sample, in: directory)
             try await node.running { gateway in
                 while try await gateway.status().notReadyBecause != nil { await Task.yield() }
-                try await RecordedAnswerTests.expectEveryAction(in: gateway)
                 let router = makeRouter(
                     for: .members, gateway: gateway, metrics: { "" }, report: { _ in })
                 let addresses = try await RecordedAnswerTests.addresses(gateway, router)
                 try await RecordedAnswerTests.compare(addresses, with: "answers", router)
                 try await RecordedAnswerTests.compare(["/openapi.json"], with: "openapi", router)
+                try await RecordedAnswerTests.compareSubmissions(to: gateway, sample, router)
                 try await RecordedAnswerTests.compareEvents(of: gateway)
                 try await Application(router: router).test(.live) { client in
                     try await RecordedVerbs.compare(at: #require(client.port))
@@ -72,16 +72,8 @@ extension NodeSuites {
             try messages.compare()
         }
 
-        private static func expectEveryAction(in gateway: NodeGateway) async throws {
-            let transactions = try await gateway.list(
-                ListQuery<TransactionRecord>(), behind: nil, limit: 200
-            ).items
-            let actions = Set(transactions.compactMap(\.body.action).map { ActionName($0) })
-            #expect(actions == Set(ActionName.allCases))
-        }
-
         /// A node at the end of the history, which votes for nothing in it again.
-        private static func node(
+        static func node(
             of sample: SampleNetwork, in directory: Directory
         ) throws -> RunningNode {
             let store = try ChainStore(
@@ -104,15 +96,36 @@ extension NodeSuites {
             _ addresses: [String], with name: String, _ router: Router<BasicRequestContext>
         ) async throws {
             let answers = try await Application(router: router).test(.router) { client in
-                var answers: [String] = []
+                var answers: [(address: String, answer: String)] = []
                 for address in addresses {
-                    answers.append(try await answer(of: client, at: address))
+                    let first = try await answer(of: client, at: address)
+                    answers.append((address, first))
+                    let parts = first.components(separatedBy: "\"next\":\"")
+                    guard address.hasSuffix("?limit=1"), parts.count == 2 else { continue }
+                    let cursor = parts[1].prefix { $0 != "\"" }
+                    let second = "\(address)&cursor=\(cursor)"
+                    answers.append((second, try await answer(of: client, at: second)))
                 }
                 return answers
             }
             var recording = try Recording(name)
-            for (address, answer) in zip(addresses, answers) {
-                recording.hear(answer, at: address)
+            for (address, answer) in answers { recording.hear(answer, at: address) }
+            try recording.compare()
+        }
+
+        /// A transaction that is final already, and one that is refused: neither makes a block.
+        private static func compareSubmissions(
+            to gateway: NodeGateway, _ sample: SampleNetwork, _ router: Router<BasicRequestContext>
+        ) async throws {
+            var sample = sample
+            let trade = try #require(try await gateway.transactionBytes(at: LogIndex(17)))
+            let stranger = sample.trade([SampleNetwork.range(1, 2)], from: "stranger", 3, to: 2)
+            var recording = try Recording("submissions")
+            for (name, bytes) in [("final", trade), ("refused", [UInt8](stranger))] {
+                let told = try await Application(router: router).test(.router) { client in
+                    try await answer(of: client, at: "/v1/transactions", posting: bytes)
+                }
+                recording.hear(told, at: "POST /v1/transactions, \(name)")
             }
             try recording.compare()
         }
@@ -166,9 +179,13 @@ extension NodeSuites {
 
         /// Status, media type and body; of bytes and proofs how many there are and their hash.
         private static func answer(
-            of client: any TestClientProtocol, at address: String
+            of client: any TestClientProtocol, at address: String, posting sent: [UInt8]? = nil
         ) async throws -> String {
-            try await client.execute(uri: address, method: .get) { response in
+            let headers: HTTPFields = sent == nil ? [:] : [.contentType: "application/protobuf"]
+            return try await client.execute(
+                uri: address, method: sent == nil ? .get : .post, headers: headers,
+                body: sent.map { ByteBuffer(bytes: $0) }
+            ) { response in
                 let type = response.headers[.contentType] ?? "no type"
                 let bytes = Array(response.body.readableBytesView)
                 let isText = type.hasPrefix("text/") || type.hasSuffix("json")

@@ -141,6 +141,16 @@ extension RecordedHistory {
                 }), as: Self.registrar, by: "registrar")
     }
 
+    /// The registry does not issue the last one that was asked for.
+    mutating func refuseCertificate() throws {
+        try apply(
+            .anchorCertificates(
+                .with {
+                    ($0.project, $0.vintage, $0.first, $0.last) = (104, 2023, 3, 3)
+                    $0.refused = true
+                }), as: Self.registrar, by: "registrar")
+    }
+
     private mutating func sell(_ project: UInt64) throws -> UInt64 {
         let until = now + 30 * 86_400
         func offer(_ first: UInt64, _ last: UInt64) -> Action {

@@ -46,6 +46,7 @@ struct RecordedHistory {
         try reserve()
         try review()
         try verify()
+        try refuseCertificate()
     }
 
     /// The time of the next block, in seconds.

@@ -26,6 +26,7 @@ enum RecordedVerbs {
         "reservation list": ["buyer=A3", "owner=A2"],
         "verification list": ["account=A2", "attestor=A6", "status=issued"],
         "market list": ["seller=A2", "vintage=2023"], "eac list": ["series=104-2023"],
+        "review list": ["account=A2", "status=held"],
         "yield list": ["country=ZAF"], "programme list": ["country=ZAF"],
         "authority list": ["open"], "reads deferred": ["all"], "attestor list": [],
         "authority joins": [], "block list": [], "account delegation list A2": [],
@@ -45,7 +46,43 @@ enum RecordedVerbs {
             ?? FilePath(CommandLine.arguments[0]).removingLastComponent().appending("drec")
     }
 
+    /// About a node's own files.
+    private static let leftOut = [
+        "node webhook list", "node source list", "authority evidence list",
+    ]
+
+    /// A verb, as the program's help has it.
+    private struct Verb: Decodable {
+        let commandName: String
+        let subcommands: [Verb]?
+
+        /// The verbs below it, each with all its words.
+        var paths: [String] {
+            (subcommands ?? []).flatMap { (verb: Verb) -> [String] in
+                [verb.commandName] + verb.paths.map { "\(verb.commandName) \($0)" }
+            }
+        }
+    }
+
+    private struct Help: Decodable {
+        let command: Verb
+    }
+
+    private static func expectEveryList() async throws {
+        let result = try await run(
+            .path(program), arguments: ["--experimental-dump-help"], output: .string(limit: 1 << 24)
+        )
+        let text = "\(result.standardOutput)"
+        let help = try JSONDecoder().decode(Help.self, from: Data(text.utf8))
+        let known: [String] = lists.map { $0.key } + others + leftOut
+        for path in help.command.paths where path.hasSuffix(" list") {
+            let isKnown = known.contains { $0.hasPrefix(path) }
+            #expect(isKnown, "\(path) is not recorded")
+        }
+    }
+
     static func compare(at port: Int) async throws {
+        try await expectEveryList()
         var calls: [[String]] = []
         for (verb, options) in lists {
             let words = verb.components(separatedBy: " ") + ["--limit=3"]
