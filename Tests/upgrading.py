@@ -19,6 +19,10 @@ from processes import free_ports, poll
 OLDER = os.environ.get("DREC_OLDER", "")
 
 
+def version(program):
+    return processes.run([program, "--version"], check=True).stdout.split()[1]
+
+
 class Network:
     """Four authorities, each a process that can be started by either program."""
 
@@ -49,9 +53,13 @@ class Network:
                 [program, "network", "up", self.net, "--node", f"node-{index}"],
                 stdout=log, stderr=log)
 
+    def stop(self, index):
+        node = self.nodes.pop(index)
+        node.send_signal(signal.SIGTERM)
+        node.wait(timeout=processes.PATIENCE)
+
     def replace(self, index, program):
-        self.nodes[index].send_signal(signal.SIGTERM)
-        self.nodes[index].wait(timeout=processes.PATIENCE)
+        self.stop(index)
         self.start(index, program)
         self.await_ready()
 
@@ -69,6 +77,17 @@ class Network:
 
     def await_ready(self):
         poll("all nodes are ready, with one head", self.is_ready)
+
+    def await_connected(self, count=4):
+        poll(f"{count} authorities are connected", lambda: count == sum(
+            one["connected"] for one in self.get(0, "/v1/operation", port=1)["authorities"]))
+
+    def rules(self):
+        """Those in force; a network that is new has the newest of its program."""
+        return self.get(0, "/v1/parameters")["items"][0]["parameters"].get("rules", 0)
+
+    def set_rules(self, rules, *more):
+        return self.initiative(DREC, "parameters", "set", "--rules", str(rules), *more)
 
     def drec(self, program, *arguments, node=0):
         return processes.run(
@@ -131,15 +150,28 @@ class UpgradeTests(unittest.TestCase):
         self.device(DREC, network, "solar", account)
         self.withdraw(network, "solar", account)
         operation = network.get(0, "/v1/operation", port=1)
-        # A network that is new has the newest rules.
-        newest = network.get(0, "/v1/parameters")["items"][0]["parameters"]["rules"]
-        self.assertEqual({one["rules"] for one in operation["authorities"]}, {newest})
+        self.assertEqual({one["rules"] for one in operation["authorities"]}, {network.rules()})
+
+    def test_rules_are_set_only_if_all_are_known_to_have_them(self):
+        network = Network(DREC)
+        rules = network.rules()
+        unknown = network.set_rules(99)
+        self.assertEqual(unknown.returncode, 1, unknown.stderr)
+        self.assertIn(f"this program knows rules up to {rules}", unknown.stderr)
+        network.stop(3)
+        network.await_connected(3)
+        refused = network.set_rules(rules)
+        self.assertEqual(refused.returncode, 1, refused.stderr)
+        self.assertIn(f"would stop authority-3 (not connected): install drec {version(DREC)}", refused.stderr)
+        self.assertEqual(network.get(0, "/v1/totals")["transactions"], 0)
 
     @unittest.skipUnless(OLDER, "DREC_OLDER names no older program")
     def test_an_older_network_is_upgraded_while_it_is_written_to(self):
         network = Network(OLDER)
+        rules = network.rules() + 1
         account = network.account(OLDER, "solar")
         self.device(OLDER, network, "solar", account)
+        accounts = network.get(0, "/v1/totals")["accounts"]
         written, over = [], threading.Event()
 
         def write():
@@ -155,33 +187,38 @@ class UpgradeTests(unittest.TestCase):
             network.replace(index, DREC)
             network.account(OLDER, f"old-{index}", node=3)
             network.account(DREC, f"new-{index}", node=index)
-        refused = network.initiative(DREC, "parameters", "set", "--rules", "1")
+        network.await_connected()
+        refused = network.set_rules(rules)
         self.assertEqual(refused.returncode, 1, refused.stderr)
-        self.assertIn("authority-3 (an older program)", refused.stderr)
-        early = network.own(DREC, "solar", account, "reads", "withdraw", "0", "--yes")
-        self.assertNotEqual(early.returncode, 0)
+        # A program without rules does not say its version.
+        older = f"drec {version(OLDER)}" if rules > 1 else "an older program"
+        self.assertIn(f"would stop authority-3 ({older}): install drec {version(DREC)}", refused.stderr)
+        self.assertEqual(network.rules(), rules - 1)
         over.set()
         writer.join()
         self.assertGreater(len(written), 3)
         network.replace(3, DREC)
-        poll("all are connected again", lambda: all(
-            one["connected"] for one in network.get(0, "/v1/operation", port=1)["authorities"]))
-        done = network.initiative(DREC, "parameters", "set", "--rules", "1")
+        network.await_connected()
+        done = network.set_rules(rules)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.withdraw(network, "solar", account)
-        self.assertEqual(network.get(3, "/v1/totals")["accounts"], 11 + len(written))
+        self.assertEqual(network.get(3, "/v1/totals")["accounts"], accounts + 6 + len(written))
         network.await_ready()
 
     @unittest.skipUnless(OLDER, "DREC_OLDER names no older program")
     def test_rules_pass_an_older_node_by_and_its_next_program_catches_up(self):
         network = Network(OLDER)
+        rules = network.rules() + 1
         for index in range(3):
             network.replace(index, DREC)
-        forced = network.initiative(DREC, "parameters", "set", "--rules", "1", "--although")
+        forced = network.set_rules(rules, "--although")
         self.assertEqual(forced.returncode, 0, forced.stderr)
         network.account(DREC, "later")
         heights = [network.get(index, "/v1/status")["height"] for index in (0, 3)]
         self.assertLess(heights[1], heights[0])
+        if rules > 1:
+            advice = f"The others run drec {version(DREC)}, whose rules this program does not know: install that"
+            poll(lambda: network.get(3, "/v1/status"), lambda: advice in network.get(3, "/v1/status")["advice"])
         network.replace(3, DREC)
 
 

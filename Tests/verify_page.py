@@ -10,6 +10,7 @@ import datetime
 import importlib.util
 import json
 import os
+import pathlib
 import random
 import shutil
 import subprocess
@@ -33,6 +34,7 @@ from processes import PATIENCE
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or ""
 FORGED = os.environ.get("DREC_PROOFS", "")
 PICTURES = os.environ.get("DREC_SCREENSHOTS", "")
+RELEASED = os.path.join(os.path.dirname(ROOT), "shared", "released", "verify.html")
 SUBJECT = "DREC101-2022-1..7"
 # With markup in it, which must stay text.
 PURPOSE = "<img src=x onerror=\"document.title='harm'\">"
@@ -331,6 +333,22 @@ class VerificationPageTests(RunningNetwork):
             self.assertEqual([source["shareWattHours"] for source in statement["sources"]], [energy])
             self.assertEqual([step["to"] for step in statement["steps"]], [holder])
             self.assertTrue(verify_proofs.Proof(raw, genesis).run().holds, holder)
+
+    @unittest.skipUnless(os.path.exists(RELEASED), "there is no ../shared/released/verify.html")
+    def test_the_released_page_refuses_a_later_format_in_its_first_step(self):
+        account, owner = self.register("developer")
+        self.device(owner, "WRONG")
+        wrong = self.write("wrong.csv", "device,start,end,wh\nWRONG,2022-06-01,2022-06-02,3000\n")
+        entry = self.rows("reads", "submit", wrong, *owner)["accepted"][0]["entry"]
+        self.drec("reads", "withdraw", str(entry), "--yes", *owner)
+        later = self.raw(self.json("lot", "list", "--owner", account)["items"][0]["range"])
+        self.assertNotIn("proof.v1", json.loads(later)["mediaType"])
+        self.judge(later, True)
+        self.open(pathlib.Path(RELEASED).as_uri(), offline=True)
+        with open(self.genesis, "rb") as file:
+            first = self.choose(later, file.read())["steps"][0]
+        self.assertEqual((first["step"], first["verdict"]), ("format", "fails"))
+        self.assertTrue(self.choose(self.valid, name="first.json")["holds"])
 
     def test_changed_files_are_refused(self):
         chance = random.Random(SEED)

@@ -1,19 +1,19 @@
 import Consensus
-import Gateway
+package import Gateway
 import Ledger
 import Primitives
 import Replica
 
 /// A block that the authorities made final and that this node cannot take in.
-struct RefusedBlock: Equatable, Sendable {
+package struct RefusedBlock: Equatable, Sendable {
     /// What to do, whatever the reason.
     static let advice =
         "Install the version of drec that the others run. Where it is the same, start this node "
         + "again once; if it refuses the block again, its files are damaged: stop it, run drec "
         + "node inspect --replay, and restore it."
 
-    /// - Parameter newer: what the others run, where it is newer than this program.
-    static func advice(_ newer: ProgramVersion?) -> String {
+    /// What to do, given what the others run where it is newer than this program.
+    package static func advice(_ newer: ProgramVersion?) -> String {
         guard let newer else { return advice }
         return "The others run drec \(newer.version), whose rules this program does not know: "
             + "install that version, and start this node again."

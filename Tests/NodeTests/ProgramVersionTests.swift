@@ -16,6 +16,17 @@ struct ProgramVersionTests {
         }
     }
 
+    @Test("A node that refuses a block names the version to install, where it knows a newer one")
+    func advice() throws {
+        let newer = try #require(ProgramVersion(said: "drec 9.1.0 rules 99"))
+        let sentence = """
+            The others run drec 9.1.0, whose rules this program does not know: install that \
+            version, and start this node again.
+            """
+        #expect(RefusedBlock.advice(newer) == sentence)
+        #expect(RefusedBlock.advice(nil).hasPrefix("Install the version of drec that the others"))
+    }
+
     @Test("Versions are ordered by their numbers")
     func order() throws {
         let versions = try ["0.9.1", "0.10.0", "0.10.0.1", "1.0"].map {
