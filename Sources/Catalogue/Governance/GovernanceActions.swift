@@ -27,47 +27,7 @@ package enum GovernanceActions {
     }
 
     /// What the network agrees on.
-    package static let parameters = Fields<ProtoParameters> {
-        Field("minimumDelaySeconds", "Shortest notice, s", .number) { $0.minimumDelaySeconds }
-        Field("historyLimitSeconds", "History before registration, s", .number) {
-            $0.historyLimitSeconds
-        }
-        Field("windowFactorPPM", "Ceiling of a read", .number, scale: .partsPerMillion) {
-            $0.windowFactorPpm
-        }
-        Field("dayFactorPPM", "Ceiling of a day", .number, scale: .partsPerMillion) {
-            $0.dayFactorPpm
-        }
-        Field("monthFactorPPM", "Ceiling of a month", .number, scale: .partsPerMillion) {
-            $0.monthFactorPpm
-        }
-        Field("degradationPPB", "Devices weaken a year by", .number, scale: .partsPerBillion) {
-            $0.degradationPpb
-        }
-        Field("scalerPPM", "Allowance for good places", .number, scale: .partsPerMillion) {
-            $0.scalerPpm
-        }
-        Field("defaultYieldKilowattHoursPerKilowattPeak", "Default yield, kWh/kWp", .number) {
-            $0.defaultYieldKwhPerKwp
-        }
-        Field("blockSignatures", "Signatures of a block", .number) { $0.blockSignatures }
-        Field("blockLeaves", "Changed leaves of a block", .number) { $0.blockLeaves }
-        Field("blockLots", "Lots of a block", .number) { $0.blockLots }
-        Field("blockReads", "Reads of a block", .number) { $0.blockReads }
-        Field("minimumBlockIntervalMilliseconds", "Shortest time between blocks, ms", .number) {
-            $0.minimumBlockIntervalMilliseconds
-        }
-        Field("heartbeatMilliseconds", "Longest time between blocks, ms", .number) {
-            $0.heartbeatMilliseconds
-        }
-        Field("rules", "Rules up to number", .laterNumber) { $0.rules }
-        Field(
-            "expectationSigmasPPM", "Unexpected energy from, standard deviations", .laterNumber,
-            scale: .millionths
-        ) {
-            $0.expectationSigmasPpm
-        }
-    }
+    package static let parameters = Fields<ProtoParameters> { NetworkParameter.all.map(\.field) }
 
     /// What a country's sun gives.
     static let yield = Fields<ProtoYield> {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Ledger
 import Primitives
@@ -28,10 +29,10 @@ struct ParametersCommand: AsyncParsableCommand {
                 Output.line(
                     "\(ParametersCommand.since(item.text("effective")))  "
                         + (item.text("status") == "inForce" ? "in force" : item.text("status")))
-                for field in Parameter.all {
+                for field in NetworkParameter.all {
                     let value = item["parameters"]?.text(field.name) ?? ""
                     if before?["parameters"]?.text(field.name) == value { continue }
-                    Output.line("  --\(field.option.word)  \(value)")
+                    Output.line("  --\(Choice.hyphenated(field.option))  \(value)")
                 }
                 before = item
             }
@@ -39,7 +40,11 @@ struct ParametersCommand: AsyncParsableCommand {
     }
 
     struct Change: DescribedVerb {
-        static var described: [DescribedOption] { Parameter.all.map(\.option) }
+        static var described: [DescribedOption] {
+            NetworkParameter.all.map {
+                DescribedOption(name: $0.option, help: $0.help, form: .number)
+            }
+        }
         static let configuration = CommandConfiguration(
             commandName: "set",
             abstract: "Change some parameters from a moment on, as the initiative.",
@@ -67,11 +72,11 @@ struct ParametersCommand: AsyncParsableCommand {
             let (before, later) = try ParametersCommand.base(items, at: effective?.timestamp)
             action.parameters = before
             var changes: [String] = []
-            for parameter in Parameter.all {
-                guard let new = given.numbers[parameter.option.name] else { continue }
+            for parameter in NetworkParameter.all {
+                guard let new = given.numbers[parameter.option] else { continue }
                 action.parameters[keyPath: parameter.value] = new
                 let old = before[keyPath: parameter.value]
-                changes.append("\(parameter.option.word) \(old) → \(new)")
+                changes.append("\(Choice.hyphenated(parameter.option)) \(old) → \(new)")
             }
             action.effective = effective?.timestamp.rawValue ?? 0
             let receipt = try await signing.submit(.setParameters(action))
@@ -133,5 +138,16 @@ struct ParametersCommand: AsyncParsableCommand {
     /// The moment from which something holds; what genesis says holds from the beginning.
     static func since(_ effective: String) -> String {
         effective == Timestamp(0).description ? "from the beginning" : "from \(effective)"
+    }
+}
+
+extension ProtoParameters {
+    /// Parameters as the public endpoint tells them; nil where one is missing.
+    init?(_ json: CanonicalJSON) {
+        self.init()
+        for one in NetworkParameter.all {
+            guard let value = json.number(one.name) ?? (one.isLater ? 0 : nil) else { return nil }
+            self[keyPath: one.value] = value
+        }
     }
 }

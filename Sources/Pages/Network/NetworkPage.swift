@@ -43,7 +43,7 @@ struct NetworkPage: Sendable {
                 \(changes.isEmpty
                     ? .empty
                     : HTML.section("Changes of authorities", changesTable(changes, set)))
-                \(HTML.folded("Its rules in numbers", parametersFacts(parameters)))
+                \(HTML.folded("Its rules in numbers", try await facts(parameters, &names)))
                 \(HTML.folded("The authorities’ keys", keys(of: set)))
                 \(HTML.folded("Hashes, and what programs ask for", ledger(status, isCosigned)))
                 """,
@@ -208,92 +208,17 @@ struct NetworkPage: Sendable {
         ])
     }
 
-    private func parametersFacts(_ records: [ParametersRecord]) -> HTML {
+    private func facts(
+        _ records: [ParametersRecord], _ names: inout AccountNames
+    ) async throws -> HTML {
         guard let record = records.first(where: { $0.status == .inForce }) else {
             return "<p>None are known here.</p>\n"
         }
-        let value = record.value
+        let since = record.effective.rawValue == 0 ? "The founding" : HTML.time(record.effective)
         let pending = records.filter { $0.status == .pending }.map { HTML.time($0.effective) }
-        return HTML.facts(
-            [
-                (
-                    "In force since",
-                    record.effective.rawValue == 0 ? "The founding" : HTML.time(record.effective)
-                ),
-                ("Others from", pending.joined(by: ", ")),
-                (
-                    "Other rules are announced ahead by",
-                    HTML(NetworkPage.seconds(value.minimumDelaySeconds))
-                ),
-                (
-                    "Energy from before a device was registered, as old as",
-                    HTML(NetworkPage.seconds(value.historyLimitSeconds))
-                ),
-                (
-                    "Most energy of one reading",
-                    "\(Scale.partsPerMillion.text(value.windowFactorPpm)) of a device’s full power"
-                ),
-                (
-                    "Most energy of a day",
-                    "\(Scale.partsPerMillion.text(value.dayFactorPpm)) of the day’s part of a yield"
-                ),
-                (
-                    "Most energy of a month",
-                    "\(Scale.partsPerMillion.text(value.monthFactorPpm)) of the month’s part of it"
-                ),
-                (
-                    "Devices weaken a year by",
-                    HTML(Scale.partsPerBillion.text(value.degradationPpb))
-                ),
-                (
-                    "Both raised, for sunny places, to",
-                    HTML(Scale.partsPerMillion.text(value.scalerPpm))
-                ),
-                (
-                    "A year’s energy where a country has no figure of its own",
-                    "\(grouped: value.defaultYieldKwhPerKwp) kWh for each kWp a year"
-                ),
-                (
-                    "A person looks at energy that is above the expected by",
-                    value.expectationSigmasPpm == 0
-                        ? "Never"
-                        : """
-                        \((value.expectationSigmasPpm / 1_000).thousandth) standard deviations
-                        """
-                ),
-            ] + NetworkPage.sizes(value))
-    }
-
-    private static func sizes(_ value: ProtoParameters) -> [(name: HTML, value: HTML)] {
-        [
-            ("Signatures in a block", HTML(Digits.grouped(value.blockSignatures))),
-            ("Leaves in a block", HTML(Digits.grouped(value.blockLeaves))),
-            ("Lots in a block", HTML(Digits.grouped(value.blockLots))),
-            ("Reads in a block", HTML(Digits.grouped(value.blockReads))),
-            (
-                "Between two blocks at least",
-                "\(grouped: value.minimumBlockIntervalMilliseconds) ms"
-            ),
-            (
-                "A block without work",
-                value.heartbeatMilliseconds == 0
-                    ? "Never" : "After \(HTML(milliseconds(value.heartbeatMilliseconds)))"
-            ),
-        ]
-    }
-
-    /// Exact: the largest of days, hours and seconds that it is a multiple of.
-    private static func seconds(_ count: UInt64) -> String {
-        if count > 0, count.isMultiple(of: 86_400) {
-            return Digits.count(count / 86_400, "day", "days")
-        }
-        if count > 0, count.isMultiple(of: 3_600) {
-            return Digits.count(count / 3_600, "hour", "hours")
-        }
-        return Digits.count(count, "second", "seconds")
-    }
-
-    private static func milliseconds(_ count: UInt64) -> String {
-        count.isMultiple(of: 1_000) ? seconds(count / 1_000) : "\(Digits.grouped(count))\u{A0}ms"
+        let fields = GovernanceActions.parameters
+        return try await HTML.facts(
+            fields.type, fields.values(of: record.value), names: &names,
+            after: [("In force since", since), ("Others from", pending.joined(by: ", "))])
     }
 }

@@ -11,9 +11,10 @@ extension HTML {
 
     /// Names and values of a record; what it does not have is left out.
     static func facts(
-        _ type: RecordType, _ values: [FieldValue], names: inout AccountNames
+        _ type: RecordType, _ values: [FieldValue], names: inout AccountNames,
+        after first: [(name: HTML, value: HTML)] = []
     ) async throws -> HTML {
-        var pairs: [(name: HTML, value: HTML)] = []
+        var pairs = first
         for (field, value) in zip(type.fields, values) {
             var text = field.scale.flatMap { scaled(value, $0) }
             if text == nil { text = try await HTML.value(value, names: &names) }

@@ -1,0 +1,87 @@
+package import Wire
+
+/// One of the numbers that the network agrees on, for JSON, pages and verbs.
+package struct NetworkParameter: Sendable {
+    /// The name of its option, before the hyphens are put in.
+    package let option: String
+    package let help: String
+    package let value: any WritableKeyPath<ProtoParameters, UInt64> & Sendable
+    /// Whether it is left out where it is 0, and unknown to older nodes.
+    package let isLater: Bool
+    let field: Field<ProtoParameters>
+
+    /// In JSON.
+    package var name: String { field.description.name }
+
+    private init(
+        _ option: String, inJSON name: String? = nil, _ label: String,
+        _ value: any WritableKeyPath<ProtoParameters, UInt64> & Sendable, scale: Scale? = nil,
+        isLater: Bool = false, help: String
+    ) {
+        (self.option, self.help, self.value, self.isLater) = (option, help, value, isLater)
+        field = Field(name ?? option, label, isLater ? .laterNumber : .number, scale: scale) {
+            $0[keyPath: value]
+        }
+    }
+
+    package static let all: [NetworkParameter] = [
+        Self(
+            "minimumDelaySeconds", "Shortest notice of a change", \.minimumDelaySeconds,
+            scale: .seconds,
+            help: "Between a governance transaction and its effect."),
+        Self(
+            "historyLimitSeconds", "Oldest energy from before registration", \.historyLimitSeconds,
+            scale: .seconds,
+            help: "How long before registration a history read may start."),
+        Self(
+            "windowFactorPpm", inJSON: "windowFactorPPM", "Most energy of a reading, of full power",
+            \.windowFactorPpm, scale: .partsPerMillion,
+            help: "Of the nameplate, for any window; parts per million."),
+        Self(
+            "dayFactorPpm", inJSON: "dayFactorPPM", "Most energy of a day, of its yield",
+            \.dayFactorPpm, scale: .partsPerMillion,
+            help: "Of the ceiling, for a UTC day; parts per million."),
+        Self(
+            "monthFactorPpm", inJSON: "monthFactorPPM", "Most energy of a month, of its yield",
+            \.monthFactorPpm, scale: .partsPerMillion,
+            help: "Of the ceiling, for a UTC month; parts per million."),
+        Self(
+            "degradationPpb", inJSON: "degradationPPB", "Devices weaken a year by",
+            \.degradationPpb, scale: .partsPerBillion,
+            help: "Loss of the panels in a year; parts per 10⁹."),
+        Self(
+            "scalerPpm", inJSON: "scalerPPM", "Allowance for sunny sites", \.scalerPpm,
+            scale: .partsPerMillion,
+            help: "β of the ceiling; parts per million."),
+        Self(
+            "defaultYieldKwhPerKwp", inJSON: "defaultYieldKilowattHoursPerKilowattPeak",
+            "Default yield, kWh/kWp a year", \.defaultYieldKwhPerKwp,
+            help: "A year's kWh per kWp where a country has no yield of its own."),
+        Self(
+            "blockSignatures", "Signatures in a block", \.blockSignatures,
+            help: "Signatures that a block may hold."),
+        Self(
+            "blockLeaves", "Leaves in a block", \.blockLeaves,
+            help: "State leaves that a block may write."),
+        Self("blockLots", "Lots in a block", \.blockLots, help: "Lots that a block may touch."),
+        Self("blockReads", "Reads in a block", \.blockReads, help: "Reads that a block may hold."),
+        Self(
+            "minimumBlockIntervalMilliseconds", "Shortest time between blocks",
+            \.minimumBlockIntervalMilliseconds, scale: .milliseconds,
+            help: "Least time between two blocks."),
+        Self(
+            "heartbeatMilliseconds", "Longest time between blocks (0: no limit)",
+            \.heartbeatMilliseconds, scale: .milliseconds,
+            help: "Most time between two blocks without work; 0: no block without work."),
+        Self(
+            "rules", "Rules up to number", \.rules, isLater: true,
+            help: "Enable ledger rules up to this number; cannot be undone."),
+        Self(
+            "expectationSigmasPpm", inJSON: "expectationSigmasPPM", "Review threshold",
+            \.expectationSigmasPpm, scale: .deviations, isLater: true,
+            help: """
+                Standard deviations above the expected energy from which readings wait for \
+                a review, parts per million, such as 2000000; 0: none do.
+                """),
+    ]
+}
