@@ -81,8 +81,8 @@ extension SeriesRecord: Described {
         Field("vintage", "Vintage", .small) { $0.id.vintage }
         Field("owner", "Owner", .account) { $0.value.owner }
         Field("issuedWattHours", "Issued", .wattHours) { $0.value.issuedWattHours }
-        Field("openWattHours", "Open", .wattHours) { $0.openWattHours }
         statuses.of { (series: Self) in series.value }
+        Field("openWattHours", "Open", .wattHours) { $0.openWattHours }
     }
 
     /// A field for the kWh in each status.

@@ -66,21 +66,20 @@ struct ProjectPage: Sendable {
             })
     }
 
+    /// The fields of its series that are numbers.
     private func file(_ record: ProjectRecord) -> CSVFile {
-        CSVFile(
+        let fields = SeriesRecord.fields
+        return CSVFile(
             name: "\(record.id)-series",
-            columns: [
-                "vintage", "issuedWattHours", "activeKilowattHours", "listedKilowattHours",
-                "registryLockedKilowattHours", "redeemedKilowattHours", "retiredKilowattHours",
-                "openWattHours",
-            ],
+            columns: fields.type.fields.map(\.name).filter { $0 != "id" && $0 != "owner" },
             rows: record.series.map { series in
-                let value = series.value
-                return [
-                    String(series.id.vintage), String(value.issuedWattHours), String(value.active),
-                    String(value.listed), String(value.registryLocked), String(value.redeemed),
-                    String(value.retired), String(series.openWattHours),
-                ]
+                fields.values(of: series).compactMap { value in
+                    switch value {
+                    case .small(let number): String(number)
+                    case .wattHours(let number), .kilowattHours(let number): String(number)
+                    default: nil
+                    }
+                }
             })
     }
 

@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Ledger
 import Markup
@@ -18,17 +19,17 @@ extension EntrySentences {
             let verb: HTML = action["declined"] == true ? "Declined" : "Promised"
             return "\(verb) the energy of \(count: count, "device", "devices")"
         case .submitEvidence:
-            let energy = EntrySentences.event("readsAccepted", of: entry)?.number("wattHours") ?? 0
+            let energy = EntrySentences.event(.readsAccepted, of: entry)?.number("wattHours") ?? 0
             return "Sent readings of \(decimal: energy.thousandth) kWh to be vouched for"
         case .revokeAttestation: return "Revoked an attestation"
         case .issue:
-            let issues = EntrySentences.event("energyIssued", of: entry)?["issues"]?.array ?? []
+            let issues = EntrySentences.event(.energyIssued, of: entry)?["issues"]?.array ?? []
             let energy = issues.reduce(0) { $0 + $1.wattHours }
             return "Issued \(decimal: energy.thousandth) kWh of verified energy"
         case .offer:
             return "Offered \(action.text("range")) for \(decimal: action.text("price")) EDM each"
         case .buy:
-            let sold = EntrySentences.event("sold", of: entry)
+            let sold = EntrySentences.event(.sold, of: entry)
             let price = sold?.text("gross") ?? ""
             let what: HTML = "\(sold?.text("range") ?? "") for \(decimal: price) EDM"
             return isOwn

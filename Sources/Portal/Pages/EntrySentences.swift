@@ -26,7 +26,7 @@ struct EntrySentences {
         case .redeem: return "Used \(energy) for \(user: action.text("beneficiary"))"
         case .retire: return "Took \(energy) out of circulation"
         case .submitReads:
-            let accepted = EntrySentences.event("readsAccepted", of: entry)
+            let accepted = EntrySentences.event(.readsAccepted, of: entry)
             let sum = accepted?.number("wattHours") ?? 0
             return """
                 Recorded \(count: accepted?.number("count") ?? 0, "reading", "readings"), \
@@ -36,14 +36,14 @@ struct EntrySentences {
             let isReleased = action.text("verdict") == "release"
             return "Reviewed readings: \(isReleased ? "released" : "taken back")"
         case .withdrawReads:
-            let withdrawn = EntrySentences.event("readsWithdrawn", of: entry)
+            let withdrawn = EntrySentences.event(.readsWithdrawn, of: entry)
             return "Took back \(count: withdrawn?.number("count") ?? 0, "reading", "readings")"
         case .registerDevices:
-            let registered = EntrySentences.event("devicesRegistered", of: entry)
+            let registered = EntrySentences.event(.devicesRegistered, of: entry)
             let count = registered?.number("count") ?? 0
             return "Registered \(count: count, "device", "devices")"
         case .registerAccount:
-            let id = EntrySentences.event("accountRegistered", of: entry)?.text("account") ?? ""
+            let id = EntrySentences.event(.accountRegistered, of: entry)?.text("account") ?? ""
             return id == "\(account)"
                 ? "Opened the account" : "Registered \(try await name(id))"
         case .setAttestor:
@@ -58,8 +58,8 @@ struct EntrySentences {
         }
     }
 
-    static func event(_ name: String, of entry: CanonicalJSON) -> CanonicalJSON? {
-        entry["events"]?.array?.first { $0.text("name") == name }
+    static func event(_ name: EventName, of entry: CanonicalJSON) -> CanonicalJSON? {
+        entry["events"]?.array?.first { $0.text("name") == name.rawValue }
     }
 
     private static func kilowattHours(_ ranges: CanonicalJSON?) -> UInt64 {

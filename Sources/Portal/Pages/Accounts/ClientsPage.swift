@@ -113,7 +113,7 @@ struct ClientsPage: VisitorPage {
         try await routes.client.all(
             "/v1/transactions?account=\(visitor.own)&action=registerAccount", limit: 200
         ).filter { $0.text("account") == "\(visitor.own)" }.compactMap { entry in
-            EntrySentences.event("accountRegistered", of: entry)?.text("account")
+            EntrySentences.event(.accountRegistered, of: entry)?.text("account")
         }
     }
 
