@@ -49,6 +49,8 @@ class AttestationTests(PortalNetwork):
         job, page = compare(auditor, june("BARN"))
         self.assertIn("another plant’s", page)
         self.assertIn("nothing was signed", auditor.ask("POST", job, {})[2])
+        for far in (2**63, 2**64 - 1):
+            self.assertEqual(auditor.ask("GET", auditor.upload(june(), evidence=far)[1])[0], 409)
         self.assertIn("Choose another file", compare(auditor, "neither a table nor a reading")[1])
         self.assertIn("Choose a file first", auditor.ask("POST", "/my/upload", body=(
             f'--b\r\nContent-Disposition: form-data; name="evidence"\r\n\r\n{entry}\r\n--b--\r\n').encode(),

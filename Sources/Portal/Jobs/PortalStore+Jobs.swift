@@ -64,7 +64,7 @@ extension PortalStore {
                 literal: """
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
                         \(name), \(try choices.text()), 0, 0, \(size), 0, 0, 0, '', \(now), NULL, 0,
-                        \(evidence?.rawValue))
+                        \(evidence.map { Int64(bitPattern: $0.rawValue) }))
                     """)
             return db.lastInsertedRowID
         }
@@ -107,7 +107,7 @@ extension PortalStore {
                 counts: Job.Counts(
                     recorded: row["recorded"], known: row["known"], refused: row["refused"]),
                 reason: row["reason"], made: row.unsigned("made"), replaces: row["replaces"],
-                evidence: (row["evidence"] as UInt64?).map { LogIndex($0) })
+                evidence: (row["evidence"] as Int64?).map { LogIndex(UInt64(bitPattern: $0)) })
         }
     }
 
