@@ -50,6 +50,7 @@ class AttestationTests(PortalNetwork):
         self.assertIn("another plant’s", page)
         self.assertIn("nothing was signed", auditor.ask("POST", job, {})[2])
         for far in (2**63, 2**64 - 1):
+            self.assertIn("30 of 30 readings", compare(auditor, june().replace("400000", str(far)))[1])
             self.assertEqual(auditor.ask("GET", auditor.upload(june(), evidence=far)[1])[0], 409)
         self.assertIn("Choose another file", compare(auditor, "neither a table nor a reading")[1])
         self.assertIn("Choose a file first", auditor.ask("POST", "/my/upload", body=(

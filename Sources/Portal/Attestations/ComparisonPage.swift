@@ -69,16 +69,16 @@ struct ComparisonPage: Sendable {
         let devices = Dictionary(grouping: compared.rows, by: \.recorded.device)
         for (device, found) in devices.sorted(by: { $0.key < $1.key }).prefix(ComparisonPage.shown)
         {
-            var (sent, own, agreeing): (UInt64, UInt64, UInt64) = (0, 0, 0)
+            var (sent, own, agreeing): (UInt64, UInt128, UInt64) = (0, 0, 0)
             for row in found {
                 sent += row.recorded.energy.rawValue
-                own += row.own?.rawValue ?? 0
+                own += UInt128(row.own?.rawValue ?? 0)
                 if row.agrees { agreeing += 1 }
             }
             rows.append([
                 HTML.link("/devices/\(device)", HTML(device.description)),
                 "\(decimal: sent.thousandth)",
-                "\(decimal: own.thousandth)",
+                "\(decimal: UInt64(clamping: own).thousandth)",
                 "\(grouped: agreeing) of \(grouped: UInt64(found.count))",
             ])
         }
