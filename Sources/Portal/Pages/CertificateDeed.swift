@@ -59,7 +59,9 @@ struct CertificateDeed {
 
     private mutating func choose() async throws {
         let reviewed = values["drecs"].split(separator: " ").map { DRECRange(String($0)) }
-        if !reviewed.isEmpty {
+        if reviewed.count > LedgerLimits.rangesPerAction {
+            problems["drecs"] = "At most \(LedgerLimits.rangesPerAction) runs go at once."
+        } else if !reviewed.isEmpty {
             ranges = reviewed.compactMap { $0 }
             if reviewed.contains(nil) {
                 problems["drecs"] = "Certificates such as EAC104-2026-1..2, please."
