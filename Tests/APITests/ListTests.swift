@@ -1,5 +1,6 @@
 import API
 import Catalogue
+import Foundation
 import HTTPTypes
 import Ledger
 import Primitives
@@ -71,5 +72,13 @@ import Testing
         let cursor = try #require(next)
         #expect(try await ask("/v1/accounts?limit=1&cursor=\(cursor)").status == 200)
         #expect(try await ask("/v1/devices?limit=1&cursor=\(cursor)").status == 400)
+    }
+
+    @Test(arguments: [UInt64(UInt32.max), UInt64(Int64.max), UInt64(Int64.max) + 1, UInt64.max])
+    func `an entry has no reads behind a row that is far away`(row: UInt64) async throws {
+        let cursor = Data("entry-reads:\(row)".utf8).base64EncodedString().filter { $0 != "=" }
+        let seen = try await ask("/v1/entries/0/reads?cursor=\(cursor)")
+        #expect(seen.status == 200)
+        #expect(try seen.members()["items"]?.array?.isEmpty == true)
     }
 }
