@@ -156,6 +156,11 @@ class PortalGuardTests(PortalNetwork):
         self.assertIn("This file is a PDF", text)
         self.assertNotIn(self.folder, text)
         self.assertIn("This file is empty", ann.upload("", kind="reads")[2])
+        # More parts are no way round the limits: there is one file, and one limit for all fields.
+        for name in ("more.csv", ""):
+            more = f'x\r\n--b\r\nContent-Disposition: form-data; name="file"; filename="{name}"\r\n\r\nx'
+            self.assertEqual(ann.upload(more, kind="reads")[0], 413, name)
+        self.assertEqual(ann.upload("x", kind="reads", one="x" * 33_000, two="x" * 33_000)[0], 413)
         _, job, _ = ann.upload("Date,nobody\n2024-01-01,5\n2024-01-02,6\n", kind="reads")
         self.assertNotIn("Record these readings", ann.ask("GET", job)[2])
         # Swapped, which a place outside of its country shows.

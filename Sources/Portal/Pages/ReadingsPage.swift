@@ -107,7 +107,7 @@ struct Upload: VisitorPage {
         var size = 0
     }
 
-    /// Takes a form with a file; `answer` gets nil where none was chosen.
+    /// Takes a form with one file; `answer` gets nil where none was chosen.
     ///
     /// - Throws: ``MultipartReader/Problem`` where it did not arrive whole.
     static func receive(
@@ -124,28 +124,34 @@ struct Upload: VisitorPage {
             atPath: path, contents: nil, attributes: [.posixPermissions: 0o600])
         let handle = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
         defer { try? handle.close() }
-        var field: (name: String, isFile: Bool, text: [UInt8]) = ("", false, [])
+        var field: (name: String, file: String?, text: [UInt8]) = ("", nil, [])
         var file: File?
+        // Of all parts together, counted as in a form without a file.
+        var textBytes = 0
         for try await buffer in request.body {
             for piece in try reader.take(buffer.readableBytesView) {
                 switch piece {
                 case .part(let name, let chosen):
-                    field = (name, chosen != nil, [])
-                    if let chosen, !chosen.isEmpty { file = File(path: path, name: chosen) }
-                case .bytes(let bytes) where field.isFile:
-                    let size = (file?.size ?? 0) + bytes.count
-                    guard size <= Upload.byteLimit else { throw MultipartReader.Problem.tooLarge }
-                    file?.size = size
+                    field = (name, chosen, [])
+                    textBytes += name.utf8.count + 1
+                    guard let chosen, !chosen.isEmpty else { break }
+                    guard file == nil else { throw MultipartReader.Problem.malformed }
+                    file = File(path: path, name: chosen)
+                case .bytes(let bytes) where field.file != nil:
+                    // Where no file was chosen, a browser sends no name and no bytes.
+                    guard field.file != "" else { throw MultipartReader.Problem.malformed }
+                    file?.size += bytes.count
                     try handle.write(contentsOf: bytes)
                 case .bytes(let bytes):
                     field.text += bytes
-                    guard field.text.count <= FormValues.byteLimit else {
-                        throw MultipartReader.Problem.tooLarge
-                    }
+                    textBytes += bytes.count
                 case .end:
-                    if !field.isFile {
+                    if field.file == nil {
                         values.add(String(decoding: field.text, as: UTF8.self), as: field.name)
                     }
+                }
+                guard file?.size ?? 0 <= Upload.byteLimit, textBytes <= FormValues.byteLimit else {
+                    throw MultipartReader.Problem.tooLarge
                 }
             }
         }
