@@ -277,12 +277,15 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual(
             lea.ask("POST", "/my/you", {**values, "code": code(secret, now)})[:2], (303, "/my/you"))
         thief = Client(self.port)
-        self.assertIn("The code of your app", thief.ask("POST", "/my/login", login)[2])
+        onward = {"to": "/my/devices"}
+        page = thief.ask("POST", "/my/login", {**login, **onward})[2]
+        self.assertIn("The code of your app", page)
+        self.assertIn('name="to" value="/my/devices"', page)
         for path in ("/my", "/my/you", "/my/people"):
             self.assertEqual(thief.ask("GET", path)[0], 303, path)
         # The code that lea has typed is spent.
         self.assertEqual(thief.ask("POST", "/my/code", {"code": code(secret, now)})[0], 401)
-        self.assertEqual(thief.ask("POST", "/my/code", {"code": code(secret, now + 1)})[1], "/my")
+        self.assertEqual(thief.ask("POST", "/my/code", {"code": code(secret, now + 1), **onward})[1], "/my/devices")
         self.assertEqual(thief.ask("GET", "/my")[0], 200)
 
         change = {"do": "password", "old": PASSWORD, "new": "another " + PASSWORD}

@@ -25,7 +25,7 @@ struct EntrancePages: Sendable {
                 \(notice ?? .empty)\
                 \(HTML.form(
                     "/my/login", "Log in",
-                    (KeptForm(in: values)?.hidden ?? HTML.hidden("to", values["to"]))
+                    onward(values)
                         + HTML.field(
                             .init(
                                 "login", "Name or mail address", value: values["login"],
@@ -46,12 +46,7 @@ struct EntrancePages: Sendable {
         let result = try await entrance.logIn(login, values.exact("password"), seen: seen)
         switch result {
         case .in(let cookie):
-            let mark = entrance.mark(of: login)
-            if let form = KeptForm(in: values) {
-                return .page(form.page, cookie: cookie, seen: mark)
-            }
-            let target = values["to"]
-            return .redirect(KeptForm.isOwn(target) ? target : "/my", cookie: cookie, seen: mark)
+            return goOn(values, cookie: cookie, seen: entrance.mark(of: login))
         case .code(let cookie):
             return .page(code(values), cookie: cookie, seen: entrance.mark(of: login))
         case .wrong:
@@ -73,7 +68,7 @@ struct EntrancePages: Sendable {
                 <section class="narrow">
                 \(HTML.form(
                     "/my/code", "Log in",
-                    (KeptForm(in: values)?.hidden ?? .empty)
+                    onward(values)
                         + HTML.field(
                             .init("code", "Code", problem: problem, completion: "one-time-code"))))
                 <p class="note">Is your phone lost? A colleague can invite you again, below
@@ -85,7 +80,7 @@ struct EntrancePages: Sendable {
     func confirm(_ values: FormValues, _ cookie: String?) async throws -> PortalAnswer {
         guard let cookie else { return .redirect("/my/login") }
         switch try await entrance.confirm(cookie, code: values["code"]) {
-        case .right: return KeptForm(in: values).map { .page($0.page) } ?? .redirect("/my")
+        case .right: return goOn(values)
         case .wrong:
             return .page(
                 code(values, problem: "That code is wrong or expired. Try the next one."))
@@ -93,6 +88,20 @@ struct EntrancePages: Sendable {
             return .page(
                 code(values, problem: "Too many attempts. Wait \(seconds) s, and try again."))
         }
+    }
+
+    /// Carries along what somebody was about to do.
+    private func onward(_ values: FormValues) -> HTML {
+        KeptForm(in: values)?.hidden ?? HTML.hidden("to", values["to"])
+    }
+
+    /// Leads who is logged in now to what ``onward(_:)`` has carried.
+    private func goOn(
+        _ values: FormValues, cookie: String? = nil, seen: String? = nil
+    ) -> PortalAnswer {
+        if let form = KeptForm(in: values) { return .page(form.page, cookie: cookie, seen: seen) }
+        let target = values["to"]
+        return .redirect(KeptForm.isOwn(target) ? target : "/my", cookie: cookie, seen: seen)
     }
 
     // MARK: Invitations
