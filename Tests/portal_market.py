@@ -37,6 +37,7 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn(f"EAC{project}-2023-1..12", seller.ask("GET", "/my/official")[2])
         self.assertIn("asked for, no answer yet", seller.ask(
             "POST", "/my/official", {"range": eacs, "programme": "3"})[2])
+        self.assertNotIn("null", self.drec("provenance", eacs, says="at the registry: requested").stdout)
         codes = ("--device-code", "F-1", "--recipient-account", "R-1")
         self.drec("eac", "export", eacs, self.path("request"), *codes)
         with open(self.path("request/meter-reads.csv"), encoding="utf-8-sig") as file:

@@ -1,3 +1,4 @@
+import Foundation
 package import Ledger
 package import Primitives
 
@@ -37,12 +38,12 @@ extension KeyRoles {
 }
 
 extension [String: Any] {
-    /// A member as text; empty where it is missing.
+    /// A member as text; empty where it is missing or null.
     package func text(_ name: String) -> String {
         switch self[name] {
         case let value as String: value.hasPrefix("#") ? String(value.dropFirst()) : value
+        case nil, is NSNull: ""
         case let value?: "\(value)"
-        case nil: ""
         }
     }
 }
