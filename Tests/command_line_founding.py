@@ -217,6 +217,9 @@ class FoundingTests(unittest.TestCase):
         self.assertEqual(node["peers"], self.path("peers.json"))
         self.drec("node", "init", "seen", "--genesis", "genesis.json", "--observer", "--peers",
                   "peers.json")
+        told = self.json("node", "init", "a\u202eb", "--genesis", "genesis.json", "--observer", "--peers",
+                         "peers.json")
+        self.assertEqual(told, {"configuration": "a\u202eb/node.json"})
         # Of an authority that came after the founding, or misspelt.
         self.drec("node", "init", "later", "--genesis", "genesis.json", "--observer", "--peers",
                   "misspelt.json", says="no authority named frist")

@@ -42,7 +42,7 @@ struct GenesisCommand: AsyncParsableCommand {
             let answer: CanonicalJSON = [
                 "network": .string(name), "hash": .string(document.hash.hex),
             ]
-            Output.line(json ? answer.canonicalText : document.hash.hex)
+            Output.line(json ? Output.escaped(answer) : document.hash.hex)
         }
     }
 

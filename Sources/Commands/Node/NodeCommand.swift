@@ -67,7 +67,7 @@ struct NodeCommand: AsyncParsableCommand {
                     logKey: logKey, peers: peers, publicPort: publicPort,
                     memberPort: memberPort, peerPort: peerPort))
             let answer: CanonicalJSON = ["configuration": .string("\(directory)/node.json")]
-            Output.line(json ? answer.canonicalText : "created \(directory)/node.json")
+            Output.line(json ? Output.escaped(answer) : "created \(directory)/node.json")
         }
     }
 

@@ -25,7 +25,7 @@ extension NodeCommand.Webhook {
                 let secret = try known ?? WebhookSecret.random()
                 if known == nil { try files.add(secret, to: id) }
                 let answer: CanonicalJSON = ["id": .string(id), "secret": .string(secret.text)]
-                return isJSON ? answer.canonicalText : secret.text
+                return isJSON ? Output.escaped(answer) : secret.text
             }
         }
     }

@@ -112,7 +112,7 @@ extension NodeCommand.Webhook {
                     "secret": .string(secret.text),
                 ]
                 return isJSON
-                    ? answer.canonicalText
+                    ? Output.escaped(answer)
                     : """
                     \(target.id)
                     messages are signed by \(publicKey)
