@@ -39,6 +39,9 @@ class FindingTests(RunningNetwork):
         self.drec(*ask, "--off-taker", "school", code=1, says="3 for other users")
         self.drec(*ask, "--from-kw", "50", code=1, says="3 of other sizes")
         self.drec(*ask, "--since", "2022-01-01", code=1, says="3 that are older")
+        for other in (("--from-kw", "5"), ("--to-kw", "5"), ("--since", "2022-01-01")):
+            self.drec("reservation", "ask", "--devices", "D1", *other, *buyer, *PERIOD, code=64,
+                      says="leave the others out")
         entry = self.json(*ask, "--from-kw", "20")["events"][0]["reservation"]
         self.assertEqual(self.json("reservation", "show", str(entry))["askedDevices"], 2)
         self.drec("reservation", "give", str(entry), *owner)

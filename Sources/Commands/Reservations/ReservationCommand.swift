@@ -75,7 +75,9 @@ struct ReservationCommand: AsyncParsableCommand {
             free period: (start: Timestamp, end: Timestamp)
         ) async throws -> (DeviceRanges, yearKilowattHours: UInt64?) {
             if let devices {
-                guard country == nil, kind == nil, offTaker == nil else {
+                guard country == nil, kind == nil, offTaker == nil, fromKw == nil, toKw == nil,
+                    since == nil
+                else {
                     throw ValidationError("--devices says which they are: leave the others out")
                 }
                 return (try DeviceRanges.argument(devices, "--devices"), nil)
