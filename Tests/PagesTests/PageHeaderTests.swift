@@ -53,15 +53,17 @@ struct PageHeaderTests {
         let gateway = try MemoryGateway.sample()
         let first = try await fetch("/devices/D1", from: gateway)
         let tag = try #require(first.headers[.eTag])
-        for header in [tag, "W/" + tag, "\"other\", " + tag, "*"] {
+        for header in [tag, "W/" + tag, "\"other\", " + tag, "\"other\",\t" + tag, "*"] {
             let again = try await fetch(
                 "/devices/D1", from: gateway, headers: [.ifNoneMatch: header])
             #expect(again.status == .notModified)
             #expect(again.body.isEmpty)
         }
-        let other = try await fetch(
-            "/devices/D1", from: gateway, headers: [.ifNoneMatch: "\"other\""])
-        #expect(other.status == .ok)
+        for header in ["\"other\"", "\"a,*,b\"", "\"other\", *"] {
+            let other = try await fetch(
+                "/devices/D1", from: gateway, headers: [.ifNoneMatch: header])
+            #expect(other.status == .ok)
+        }
     }
 
     @Test("The stylesheet asks for nothing from anybody else")

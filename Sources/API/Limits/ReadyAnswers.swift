@@ -1,3 +1,4 @@
+import Gateway
 import HTTPTypes
 import Hummingbird
 import NIOCore
@@ -37,7 +38,7 @@ final class ReadyAnswers: Sendable {
             return ready
         }
         guard let found else { return nil }
-        guard !Answer.matches(request.headers[.ifNoneMatch], found.tag) else {
+        guard !EntityTag.matches(request.headers[.ifNoneMatch], found.tag) else {
             var headers = found.headers
             headers[.contentType] = nil
             var response = Response(status: .notModified, headers: headers)

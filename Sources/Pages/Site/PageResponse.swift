@@ -1,3 +1,4 @@
+import Gateway
 import HTTPTypes
 import Hummingbird
 import Markup
@@ -94,20 +95,11 @@ enum PageResponse {
         headers[.cacheControl] = lifetime
         if status == .ok {
             headers[.eTag] = content.tag
-            if matches(request.headers[.ifNoneMatch], content.tag) {
+            if EntityTag.matches(request.headers[.ifNoneMatch], content.tag) {
                 headers[.contentType] = nil
                 return Response(status: .notModified, headers: headers)
             }
         }
         return Response(status: status, headers: headers, body: .init(byteBuffer: content.buffer))
-    }
-
-    /// Weak comparison of a list of tags (RFC 9110 §13.1.2).
-    private static func matches(_ header: String?, _ tag: String) -> Bool {
-        guard let header else { return false }
-        return header.split(separator: ",").contains { candidate in
-            let text = candidate.filter { $0 != " " }
-            return text == "*" || text == tag || text == "W/" + tag
-        }
     }
 }
