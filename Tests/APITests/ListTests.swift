@@ -76,7 +76,9 @@ import Testing
 
     @Test(arguments: [UInt64(UInt32.max), UInt64(Int64.max), UInt64(Int64.max) + 1, UInt64.max])
     func `an entry has no reads behind a row that is far away`(row: UInt64) async throws {
-        let cursor = Data("entry-reads:\(row)".utf8).base64EncodedString().filter { $0 != "=" }
+        let scope = Digest.sha256(Array(#"{"filters":{},"id":"0"}"#.utf8)).hex.prefix(12)
+        let cursor = Data("entry-reads~\(scope):\(row)".utf8).base64EncodedString()
+            .replacing("+", with: "-").replacing("/", with: "_").filter { $0 != "=" }
         let seen = try await ask("/v1/entries/0/reads?cursor=\(cursor)")
         #expect(seen.status == 200)
         #expect(try seen.members()["items"]?.array?.isEmpty == true)
