@@ -119,6 +119,18 @@ class PortalMarketTests(PortalNetwork):
         self.drec("trade", f"DREC{project}-2023-11401", "--to", buyer, *school, code=1, says="lacks standing")
         self.assertConserved()
 
+        # A registry's numbers may be the last ones that there are.
+        eacs, last = f"EAC{project}-2023-3..4", 2**64 - 1
+        seller.ask("POST", "/my/official", {"range": eacs, "programme": "3"})
+        self.assertIn("It is on the ledger", registrar.upload(
+            "issue", f"/my/registry/{eacs}", **{**answer, "which": eacs, "first": last - 1})[2])
+        self.assertIn(str(last - 1), seller.ask("GET", "/my/official")[2])
+        for path in ("/eacs", f"/drecs/{eacs}"):
+            self.assertIn(f"numbers {last - 1} to {last}", client.ask("GET", path)[2])
+        self.drec("redeem", eacs, "--beneficiary", "School", "--location", "USA", "--purpose", "Light",
+                  "--year", "2023", "--yes", *school)
+        self.assertIn(f"{last - 1}..{last}", registrar.ask("GET", "/my/registry")[2])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -90,8 +90,8 @@ package struct RegistryWork {
         while start < open.endIndex {
             var end = start
             while end + 1 < open.endIndex, open[end + 1] == open[end] + 1 { end += 1 }
-            let first = run.number + open[start] - run.eacs.lowerBound
-            let last = run.number + open[end] - run.eacs.lowerBound
+            let first = run.number + (open[start] - run.eacs.lowerBound)
+            let last = run.number + (open[end] - run.eacs.lowerBound)
             if let range = DRECRange(series.name(of: open[start]...open[end])) {
                 used.append(
                     Used(range: range, numbers: first == last ? "\(first)" : "\(first)..\(last)"))

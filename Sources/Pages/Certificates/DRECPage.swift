@@ -133,7 +133,7 @@ struct DRECPage: Sendable {
             guard value.issued > 0 else { return "requested" }
             let first = max(certificate.first, range.touchedEACs.lowerBound)
             let last = min(value.last, range.touchedEACs.upperBound)
-            let number = value.number + first - certificate.first
+            let number = value.number + (first - certificate.first)
             let retired: HTML =
                 certificate.retired.map { retirement in
                     let isWhole = certificate.retiredFirst <= first && retirement.last >= last
@@ -142,7 +142,7 @@ struct DRECPage: Sendable {
                 } ?? .empty
             return first == last
                 ? "number \(number)\(retired)"
-                : "numbers \(number) to \(number + last - first)\(retired)"
+                : "numbers \(number) to \(number + (last - first))\(retired)"
         }
         return Array(parts).joined(by: "; ")
     }

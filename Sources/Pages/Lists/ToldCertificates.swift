@@ -68,7 +68,7 @@ extension CertificateRecord: Told {
         let count = value.last - first + 1
         let numbers =
             count == 1
-            ? "number \(value.number)" : "numbers \(value.number) to \(value.number + count - 1)"
+            ? "number \(value.number)" : "numbers \(value.number) to \(value.number + (count - 1))"
         let isRetired = retired != nil
         let isWhole = retiredFirst <= first && retired?.last ?? 0 >= value.last
         return HTML.item(

@@ -69,7 +69,7 @@ struct OfficialPage: VisitorPage {
                     let first = whole.eacs?.lowerBound, let own = range.eacs?.lowerBound
                 else { continue }
                 let number = record["issued"] == .null ? nil : record.number("number")
-                held.append(Held(range: range, number: number.map { $0 + own - first }))
+                held.append(Held(range: range, number: number.map { $0 + (own - first) }))
             }
         }
         return held
