@@ -7,6 +7,7 @@ import datetime
 import re
 import unittest
 
+import far_numbers
 import processes
 from portal_client import PortalNetwork
 
@@ -130,6 +131,15 @@ class PortalMarketTests(PortalNetwork):
         self.drec("redeem", eacs, "--beneficiary", "School", "--location", "USA", "--purpose", "Light",
                   "--year", "2023", "--yes", *school)
         self.assertIn(f"{last - 1}..{last}", registrar.ask("GET", "/my/registry")[2])
+
+        # No number in an address stops the node, which has something of most kinds by now.
+        ids = (owner, "D1", eacs, f"DREC{project}-2023-1..2", project, evidence, "1")
+        for path in (*far_numbers.routes(seller, ids), *far_numbers.pages(seller, "/"),
+                     *far_numbers.pages(seller, "/my")):
+            try:
+                self.assertNotEqual(seller.ask("GET", path)[0], 500, path)
+            except OSError as error:
+                self.fail(f"{path}: {error}")
 
 
 if __name__ == "__main__":
