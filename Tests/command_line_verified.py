@@ -99,10 +99,18 @@ class VerifiedFileTests(ProofNetwork):
         self.assertTrue(self.agree(page, True)["inPage"])
         self.agree(page.replace(b"proof.v4", b"proof.v1", 1), False)
         self.agree(page.replace(b"proof.v4", b"proof.v5"), False)
+        self.agree(page.replace(b"proof.v4", b"proof.v9"), False)
         # The registry retires one that is on offer, and one that was not.
         offer = sell(eacs + "3..4")
         self.drec("eac", "retired", eacs + "2..3", "--id", "R-2", *on_a_day)
         self.assertIn("as R-2", self.holds("1001", "2001", "3001", "1..12000"))
+
+        offer = sell(f"DREC{self.project[1:]}-2023-6001..6100")
+        self.drec("market", "reduce", offer, "--units", "101", *self.school, code=1, says="100 are left")
+        self.drec("market", "reduce", offer, "--units", "40", *self.school, says="40 taken back")
+        self.drec("market", "buy", offer, "--units", "10", "--at-most", "900", *self.buyer, says="6041..6050")
+        self.drec("market", "withdraw", offer, *self.school)
+        self.holds("6001", "6041", "6001..6101")
 
         self.drec("verification", "revoke", june, "--reason", "clerical", "--yes", *auditor)
         self.assertIn("Frozen since", self.holds("1", "12000", "1..12000", f"#{redeemed}"))

@@ -15,7 +15,7 @@ from forged_histories import MOST, with_events
 from forged_proofs import BEGIN, DAY, H, body, both, drecs, edit, entry, event, key_leaf, lot, lot_leaf, u64
 from verified_histories import (
     AUDITOR, BUYER, DEVELOPER, MONTH, OPERATOR, PRICE, PROJECT, REGISTRAR, moves, of_filled, of_frozen, of_meter,
-    of_plain, of_redeemed, of_refused, of_registry_first, of_sold, of_traded, series_leaf, wh)
+    of_plain, of_redeemed, of_reduced, of_refused, of_registry_first, of_sold, of_traded, series_leaf, wh)
 
 NEW_YEAR = 1_609_459_200  # 2021-01-01
 HOLE, PROGRAMME, ATTESTOR, VERIFICATION, CERTIFICATE, RETIREMENT = 16, 36, 37, 38, 39, 41
@@ -158,11 +158,14 @@ def given(base, step, forgeries):
     return [(step, name, edit(base, change)) for name, change in forgeries.items()]
 
 
-HISTORIES = [of_sold, of_registry_first, of_refused, of_traded, of_filled, of_frozen, of_plain, of_redeemed, of_meter]
+HISTORIES = [of_sold, of_registry_first, of_refused, of_traded, of_filled, of_frozen, of_plain, of_redeemed, of_meter,
+             of_reduced]
 
 NAMED = [
     *((None, make.__doc__.split(".")[0], make) for make in HISTORIES),
     # Versions.
+    *given(of_reduced, "log", {"a reduced offer in the fourth version": lambda model: model.update(version=4)}),
+    *given(of_sold, "log", {"a sale in the fifth version": lambda model: model.update(version=5)}),
     *given(of_meter, "log", {"a new meter in the third version": lambda model: model.update(version=3)}),
     *given(forged_proofs.of_drecs, "log", {
         "the fourth version without a reason": lambda model: model.update(version=4),
@@ -256,6 +259,13 @@ NAMED = [
                 [lot_leaf(300, 300, 5, 2, 8), lot_leaf(301, 500, 5, 1, 10)])),
         "an offer withdrawn as locked": both(lots(10, "created", 0, status=3), leaf(15, 1, status=3)),
         "a hundred D-RECs for the price of one": both(action(9, "buy", units=1), told(9, "sold", gross=85_000))}),
+    *given(of_reduced, "lineage", {
+        "an offer reduced by another": by(9, BUYER, "buyer"),
+        "another offer reduced": action(9, "reduce_offer", offer=6),
+        "an offer reduced by less than was signed": action(9, "reduce_offer", units=2),
+        "an offer reduced by D-RECs for EACs": action(9, "reduce_offer", units=1000),
+        "an offer reduced by nothing": action(9, "reduce_offer", units=0),
+        "a reduction that unlocks": both(lots(9, "created", 0, status=1), leaf(15, status=1))}),
     *given(of_traded, "lineage", {
         "an EAC that is active by a trade": both(
             lots(8, "created", 0, status=1), lots(9, "consumed", 0, status=1)),

@@ -71,6 +71,9 @@ class PortalMarketTests(PortalNetwork):
         extend["until"] = str(datetime.date.today() + datetime.timedelta(120))
         self.assertIn("The offer now ends on", seller.ask("POST", place, extend)[2])
         self.assertIn(extend["until"], client.ask("GET", place)[2])
+        reduce = {"do": "reduce", "offer": extend["offer"], "units": "some"}
+        self.assertEqual(seller.ask("POST", place, reduce)[0], 422)
+        self.assertIn("2 are left", seller.ask("POST", place, {**reduce, "units": "3"})[2])
         page = client.ask("GET", place)[2]
         self.assertIn("cost 173.4 EDM", page)
         self.assertIn("Your verified readings", seller.ask("GET", "/my/market")[2])

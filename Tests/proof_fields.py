@@ -27,6 +27,7 @@ MESSAGES = {
         97: ("anchor_certificates", "AnchorCertificates"), 98: ("anchor_retirement", "AnchorRetirement"),
         110: ("offer", "Offer"), 111: ("withdraw_offer", "WithdrawOffer"), 112: ("buy", "Buy"),
         113: ("transfer_units", "TransferUnits"), 114: ("extend_offer", "ExtendOffer"),
+        115: ("reduce_offer", "ReduceOffer"),
     },
     "Receipt": {
         1: ("log_index", "u64"), 2: ("height", "u64"), 3: ("time", "u64"), 4: ("events", ["Event"]),
@@ -237,6 +238,9 @@ MESSAGES = {
     },
     "ExtendOffer": {
         1: ("offer", "u64"), 2: ("until", "u64"),
+    },
+    "ReduceOffer": {
+        1: ("offer", "u64"), 2: ("units", "u64"),
     },
     "Event": {
         1: ("account_registered", "AccountRegistered"), 2: ("account_status_changed", "AccountStatusChanged"),

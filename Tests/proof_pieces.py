@@ -123,14 +123,16 @@ def hashes(value):
 # ---- Protobuf: field number to (name, kind); a kind in a list is repeated
 
 # What each version of proof files knows besides what those before it do, by number; all has been known of other
-# messages. The second one tells what was withdrawn, the third one what was reserved, the fourth one who verified.
+# messages. The second one tells what was withdrawn, the third one what was reserved, the fourth one who verified,
+# the fifth one what was taken back of an offer.
 VERSIONS = [
     {"TransactionBody": [*range(1, 9), *range(16, 26), *range(40, 49), 70, *range(90, 94)],
      "Parameters": range(1, 15), "Event": range(1, 16)},
     {"TransactionBody": [75], "Parameters": [15], "Event": [32]},
     {"TransactionBody": [49, 50, 94, 95], "Parameters": [16], "Event": [16, 17]},
     {"TransactionBody": [*range(26, 29), *range(52, 55), *range(71, 75), *range(96, 99), *range(110, 114)],
-     "Event": range(24, 32)}]
+     "Event": range(24, 32)},
+    {"TransactionBody": [115]}]
 # By message and name of a field, the version that knows it first.
 SINCE = {message: {proof_fields.MESSAGES[message][number][0]: place + 1
                    for place, known in enumerate(VERSIONS) for number in known.get(message, ())}

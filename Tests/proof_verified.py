@@ -11,8 +11,8 @@ from proof_pieces import ACCOUNT, MESSAGES, decode, need, numbers, u64
 
 ATTESTING = 16
 # As in `verify_proofs.ROLES`. Who takes another's attestation back does so as an admin.
-ROLES = {"submit_evidence": 4, "offer": 8, "withdraw_offer": 8, "buy": 8, "request_certificates": 8, "replace_meter": 2,
-         "attest": ATTESTING, "anchor_certificates": ATTESTING, "anchor_retirement": ATTESTING}
+ROLES = {"submit_evidence": 4, "offer": 8, "withdraw_offer": 8, "reduce_offer": 8, "buy": 8, "request_certificates": 8,
+         "replace_meter": 2, "attest": ATTESTING, "anchor_certificates": ATTESTING, "anchor_retirement": ATTESTING}
 # The state's leaves that other versions have not: number to name, size of the id and message.
 PROJECT, FROZEN, PROGRAMME, ATTESTOR, VERIFICATION, CERTIFICATE, RETIREMENT = 10, 16, 36, 37, 38, 39, 41
 LEAVES = {PROJECT: ("project", 8, "ProjectValue"), FROZEN: ("frozen", 24, "FrozenValue"),
@@ -129,7 +129,7 @@ class VerifiedEnergy:
             run, parts = eacs(body), created_as(change, RETIRED, index)
             need(all(common(run, part) == part for part in parts), "more than the registry retired")
             return Movement(3, parts, None, {LOCKED}, RETIRED)
-        if name in ("withdraw_offer", "buy", "anchor_retirement"):
+        if name in ("withdraw_offer", "reduce_offer", "buy", "anchor_retirement"):
             return self.of_offer(entry, change)
         return movement(entry, {ACTIVE, LOCKED} if self.version >= 4 else {ACTIVE})
 
@@ -147,6 +147,7 @@ class VerifiedEnergy:
         before = {lot["status"] for lot in listed["consumed"]}
         need(len(before) == 1, "an offer of several kinds")
         seller, after = offer["body"]["account"], before.pop()
+        unit = 1000 if after == LOCKED else 1
         if name == "buy":
             asked, sold = entry["body"]["buy"], event(entry, "sold")
             need(sold and sold["range"] and asked["offer"] == sold["offer"] == offer["index"]
@@ -154,12 +155,14 @@ class VerifiedEnergy:
             need(sold["gross"] == asked["units"] * terms["price"]
                  and sold["gross"] + sold["buyer_fee"] <= asked["at_most"], "another price")
             place = ranges([sold["range"]])
-            need(place[0][3] - place[0][2] + 1 == asked["units"] * (1000 if after == LOCKED else 1), "another number")
+            need(place[0][3] - place[0][2] + 1 == asked["units"] * unit, "another number")
             return Movement(6, place, seller, {LISTED}, after, account)
-        need(name != "withdraw_offer" or (entry["body"][name]["offer"], account) == (offer["index"], seller),
+        need(name == "anchor_retirement" or (entry["body"][name]["offer"], account) == (offer["index"], seller),
              "another's offer")
         left = joined(ranges([lot["range"] for lot in change["created"] if lot["range"] and lot["entry"] == index]))
         need(len(left) == 1, "more than one range")
+        need(name != "reduce_offer" or left[0][3] - left[0][2] + 1 == entry["body"][name]["units"] * unit,
+             "another number")
         return Movement(5, left, seller, {LISTED}, after)
 
     def issued(self, entry):

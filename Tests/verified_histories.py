@@ -178,6 +178,20 @@ def of_refused():
     return history(3000, entries, leaves, reads)
 
 
+def of_reduced():
+    """The seller takes one of two EACs back. The other one stays for sale."""
+    entries, leaves, reads = first_issue()
+    asked, certificates = certified()
+    entries += [
+        *asked,
+        entry(8, DEVELOPER, ["developer"], "offer", {"range": drecs(1, 2000), "price": PRICE}, [
+            moves(4, [lot(1, 2000, 5, 3, 6)], [lot(1, 2000, 5, 2, 8)])]),
+        entry(9, DEVELOPER, ["developer"], "reduce_offer", {"offer": 8, "units": 1}, [
+            moves(5, [lot(1, 2000, 5, 2, 8)], [lot(1, 1000, 5, 3, 9), lot(1001, 2000, 5, 2, 8)])])]
+    leaves += [*certificates, lot_leaf(1, 1000, 5, 3, 9), lot_leaf(1001, 2000, 5, 2, 8), lot_leaf(2001, 3000, 5, 1, 5)]
+    return {**history(3000, entries, leaves, reads), "version": 5}
+
+
 def mended():
     """Three MWh were issued; 150 kWh less are right. The correction froze them, and its issue thawed the rest."""
     entries = [issue(5, 2, 1, 1, [], 0, 3_000_000), evidence(6, corrects=2, corrected={

@@ -56,6 +56,7 @@ extension AnyAction {
         case .buy(let action): MarketActions.buy.of(action)
         case .transferUnits(let action): MarketActions.transfer.of(action)
         case .extendOffer(let action): MarketActions.extend.of(action)
+        case .reduceOffer(let action): MarketActions.reduce.of(action)
         }
     }
 }

@@ -34,7 +34,13 @@ struct OfferedLots {
         SignedMovement.Terms(from: seller, takes: [.listed], becomes: status, offer: entry)
     }
 
-    /// What was left of it when an entry ended it.
+    /// Whether a range has so many units: EACs where a registry issued them, else D-RECs.
+    func isOf(_ units: UInt64, _ range: DRECRange) -> Bool {
+        let unit = status == .registryLocked ? WattHours.drecsPerEAC : 1
+        return range.count.quotientAndRemainder(dividingBy: unit) == (units, 0)
+    }
+
+    /// What an entry gave back to the seller.
     func rest(
         _ event: ProtoLotsMoved, _ entry: ProvenEntry
     ) throws(ProofFailure) -> DRECRange {
@@ -50,13 +56,11 @@ struct OfferedLots {
     /// What an entry bought of it, at the price that both signed for.
     func sold(_ purchase: ProtoBuy, _ entry: ProvenEntry) throws(ProofFailure) -> DRECRange {
         let event: ProtoSold? = entry.only { if case .sold(let event) = $0 { event } else { nil } }
-        let unit = status == .registryLocked ? WattHours.drecsPerEAC : 1
-        let count = purchase.units.multipliedReportingOverflow(by: unit)
         let gross = purchase.units.multipliedReportingOverflow(by: price)
         guard let event, event.offer == self.entry, event.seller == seller,
             event.buyer == entry.body.account, let sold = DRECRange(proven: event.range),
-            range.covers(sold), !count.overflow, sold.count == count.partialValue,
-            !gross.overflow, event.gross == gross.partialValue
+            range.covers(sold), isOf(purchase.units, sold), !gross.overflow,
+            event.gross == gross.partialValue
         else {
             throw ProofFailure(
                 .lineage, "entry #\(entry.index) bought something else than was signed for")

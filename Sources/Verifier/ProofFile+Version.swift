@@ -14,6 +14,8 @@ extension ProofFile {
         case third
         /// Verified energy, registries' certificates and sales, too.
         case fourth
+        /// Offers of which a part was taken back, too.
+        case fifth
 
         package static func < (left: Version, right: Version) -> Bool {
             left.rawValue < right.rawValue
@@ -43,6 +45,7 @@ extension ProtoTransactionBody {
             .requestCertificates, .anchorCertificates, .anchorRetirement, .offer, .withdrawOffer,
             .buy, .transferUnits:
             .fourth
+        case .reduceOffer: .fifth
         case .extendOffer: nil
         }
     }
@@ -51,7 +54,7 @@ extension ProtoTransactionBody {
     var right: KeyRight? {
         switch action {
         case .submitReads, .withdrawReads, .mint, .submitEvidence: .role(.metering)
-        case .trade, .redeem, .retire, .reserve, .offer, .withdrawOffer, .buy,
+        case .trade, .redeem, .retire, .reserve, .offer, .withdrawOffer, .reduceOffer, .buy,
             .requestCertificates:
             .role(.trading)
         case .registerAccount, .changeDelegation: .role(.admin)

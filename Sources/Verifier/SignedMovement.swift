@@ -89,18 +89,28 @@ struct SignedMovement {
         _ entry: ProvenEntry, _ event: ProtoLotsMoved, among entries: [UInt64: ProvenEntry]
     ) throws(ProofFailure) -> SignedMovement? {
         let owner = entry.body.account
+        func takenBack(from index: UInt64, units: UInt64?) throws(ProofFailure) -> SignedMovement {
+            let offer = try OfferedLots(index, before: entry, among: entries)
+            guard offer.seller == owner else {
+                throw ProofFailure(
+                    .lineage, "entry #\(entry.index) withdrew another account's offer")
+            }
+            let range = try offer.rest(event, entry)
+            guard units.map({ offer.isOf($0, range) }) ?? true else {
+                throw ProofFailure(
+                    .lineage, "entry #\(entry.index) took back another number than was signed for")
+            }
+            return SignedMovement("withdrawOffer", [range], offer.terms)
+        }
         switch (entry.body.action, event.action) {
         case (.offer(let offer), .offer):
             return SignedMovement(
                 "offer", [DRECRange(proven: offer.range)],
                 Terms(from: owner, becomes: .listed, isUniform: true))
         case (.withdrawOffer(let withdrawal), .withdrawOffer):
-            let offer = try OfferedLots(withdrawal.offer, before: entry, among: entries)
-            guard offer.seller == owner else {
-                throw ProofFailure(
-                    .lineage, "entry #\(entry.index) withdrew another account's offer")
-            }
-            return SignedMovement("withdrawOffer", [try offer.rest(event, entry)], offer.terms)
+            return try takenBack(from: withdrawal.offer, units: nil)
+        case (.reduceOffer(let reduction), .withdrawOffer):
+            return try takenBack(from: reduction.offer, units: reduction.units)
         case (.anchorRetirement, .withdrawOffer):
             let offer = try OfferedLots(
                 event.consumed.first?.entry ?? .max, before: entry, among: entries)

@@ -1173,6 +1173,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .extendOffer(newValue)}
   }
 
+  package var reduceOffer: ProtoReduceOffer {
+    get {
+      if case .reduceOffer(let v)? = _storage._action {return v}
+      return ProtoReduceOffer()
+    }
+    set {_uniqueStorage()._action = .reduceOffer(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Action: Equatable, Sendable {
@@ -1228,6 +1236,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case buy(ProtoBuy)
     case transferUnits(ProtoTransferUnits)
     case extendOffer(ProtoExtendOffer)
+    case reduceOffer(ProtoReduceOffer)
 
   }
 
@@ -2542,6 +2551,20 @@ package nonisolated struct ProtoExtendOffer: Sendable {
   package init() {}
 }
 
+package nonisolated struct ProtoReduceOffer: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var offer: UInt64 = 0
+
+  package var units: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 /// On their way from a client to its node, or from there to the authorities.
 package nonisolated struct ProtoTransactions: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -2658,7 +2681,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{4}\u{c}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{4}\u{10}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{2}\u{c}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{4}\u{c}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{4}\u{10}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{2}\u{c}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -3326,6 +3349,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
             _storage._action = .extendOffer(v)
           }
         }()
+        case 115: try {
+          var v: ProtoReduceOffer?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .reduceOffer(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .reduceOffer(v)
+          }
+        }()
         default: break
         }
       }
@@ -3550,6 +3586,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .extendOffer?: try {
         guard case .extendOffer(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 114)
+      }()
+      case .reduceOffer?: try {
+        guard case .reduceOffer(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 115)
       }()
       case nil: break
       }
@@ -6348,6 +6388,41 @@ nonisolated extension ProtoExtendOffer: SwiftProtobuf.Message, SwiftProtobuf._Me
   package static func ==(lhs: ProtoExtendOffer, rhs: ProtoExtendOffer) -> Bool {
     if lhs.offer != rhs.offer {return false}
     if lhs.until != rhs.until {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReduceOffer: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReduceOffer"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}offer\0\u{1}units\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.offer) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.units) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.offer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.offer, fieldNumber: 1)
+    }
+    if self.units != 0 {
+      try visitor.visitSingularUInt64Field(value: self.units, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReduceOffer, rhs: ProtoReduceOffer) -> Bool {
+    if lhs.offer != rhs.offer {return false}
+    if lhs.units != rhs.units {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

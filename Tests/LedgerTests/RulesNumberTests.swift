@@ -18,6 +18,7 @@ struct RulesNumberTests {
         2: [49, 50, 94, 95],
         3: [26, 27, 28, 52, 53, 54, 71, 72, 73, 74, 96, 97, 98, 110, 111, 112, 113],
         5: [114],
+        6: [115],
     ]
 
     @Test("An action is refused until its rules are in force", arguments: ActionName.allCases)

@@ -82,6 +82,13 @@ package enum MarketActions {
         Field("until", "Until", .time, at: \.until, help: "Its new end, within a year from now.")
     }
 
+    package static let reduce = Action(
+        AnyAction.reduceOffer, "Reduce an offer", past: "took part of an offer back"
+    ) {
+        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
+        Field("units", "Units", .number, at: \.units, help: "How many to take back.")
+    }
+
     package static let buy = Action(AnyAction.buy, "Buy", past: "bought certificates") {
         Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
         Field("units", "Units", .number, at: \.units, help: "How many.")

@@ -13,7 +13,7 @@ struct MarketCommand: AsyncParsableCommand {
             account, EDM; buyer and seller pay a fee of 2 % each unless the initiative has set \
             another one.
             """,
-        subcommands: [List.self, Sell.self, Extend.self, Withdraw.self, Buy.self])
+        subcommands: [List.self, Sell.self, Extend.self, Reduce.self, Withdraw.self, Buy.self])
 
     struct List: ListVerb {
         typealias Item = OfferRecord
@@ -57,6 +57,21 @@ struct MarketCommand: AsyncParsableCommand {
 
         func sentence(_ action: ProtoExtendOffer, _ receipt: FinalReceipt) -> String {
             "offer #\(action.offer) ends \(Timestamp(action.until))"
+        }
+    }
+
+    struct Reduce: ActionVerb {
+        static let action = MarketActions.reduce
+        static let configuration = CommandConfiguration(
+            abstract: "Take units of your offer back; the rest stays for sale.",
+            discussion: """
+                Example: drec market reduce 123 --units 2 --key developer.key --account A2
+                """)
+        @OptionGroup var signing: SigningOptions
+        @OptionGroup var given: DescribedOptions<Self>
+
+        func sentence(_ action: ProtoReduceOffer, _ receipt: FinalReceipt) -> String {
+            "\(action.units) taken back from offer #\(action.offer)"
         }
     }
 

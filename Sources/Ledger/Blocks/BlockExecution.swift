@@ -165,6 +165,7 @@ package struct BlockExecution {
         case .buy(let action): try buy(action, by: account)
         case .transferUnits(let action): try transferUnits(action, of: account)
         case .extendOffer(let action): try extendOffer(action, of: account)
+        case .reduceOffer(let action): try reduceOffer(action, of: account)
         default: throw Refusal(.actionMissing, "action")
         }
     }

@@ -36,20 +36,15 @@ extension BlockExecution {
     }
 
     mutating func withdrawOffer(_ action: ProtoWithdrawOffer, of id: AccountID) throws {
-        try authorise(.trading, for: id)
         let entry = LogIndex(action.offer)
-        guard try requireOffer(entry).seller == id.rawValue else {
-            throw Refusal(.offerUnknown, "offer")
-        }
+        _ = try requireOffer(entry, of: id)
         try end(entry)
     }
 
     /// The price stays: proofs hold a sale against the entry that made the offer.
     mutating func extendOffer(_ action: ProtoExtendOffer, of id: AccountID) throws {
-        try authorise(.trading, for: id)
         let entry = LogIndex(action.offer)
-        var value = try requireOffer(entry)
-        guard value.seller == id.rawValue else { throw Refusal(.offerUnknown, "offer") }
+        var value = try requireOffer(entry, of: id)
         let earliest = max(value.terms.until, context.time.rawValue)
         let latest = context.time.rawValue + LedgerLimits.offerSeconds
         guard earliest < action.until, action.until <= latest else {
@@ -61,16 +56,56 @@ extension BlockExecution {
         set(value, for: .offer(entry))
     }
 
-    /// What is left of an offer is its seller's to use again, with evidence or without.
+    /// Its first units go, as they would to a buyer, so that the rest stays one lot.
+    mutating func reduceOffer(_ action: ProtoReduceOffer, of id: AccountID) throws {
+        let entry = LogIndex(action.offer)
+        let value = try requireOffer(entry, of: id)
+        guard (1...value.units).contains(action.units) else {
+            throw Refusal(.quantityInvalid, "units", "\(value.units) are left.", limit: value.units)
+        }
+        try giveBack(action.units, of: value, entry)
+    }
+
     mutating func end(_ entry: LogIndex) throws {
         let value = try requireOffer(entry)
-        guard let range = DRECRange(value.terms.range) else { return }
+        try giveBack(value.units, of: value, entry)
+    }
+
+    /// What leaves an offer unsold is its seller's to use again, with evidence or without.
+    private mutating func giveBack(
+        _ units: UInt64, of value: ProtoOfferValue, _ entry: LogIndex
+    ) throws {
         try move(
-            [range],
+            [try take(units, of: value, entry)],
             LotMovement(
                 .withdrawOffer, from: AccountID(value.seller), outOf: .listed,
                 into: value.statusOfUnits, takesFrozen: true))
-        state.set(nil, for: .offer(entry))
+    }
+
+    /// Takes the first units out of an offer, which ends with its last one.
+    private mutating func take(
+        _ units: UInt64, of value: ProtoOfferValue, _ entry: LogIndex
+    ) throws -> DRECRange {
+        var (taken, rest) = (value.terms.range, value)
+        taken.last = taken.first + units * value.unitSize - 1
+        guard let range = DRECRange(taken) else { throw Refusal(.rangeInvalid, "units") }
+        rest.terms.range.first = taken.last + 1
+        if units == value.units {
+            state.set(nil, for: .offer(entry))
+        } else {
+            set(rest, for: .offer(entry))
+        }
+        return range
+    }
+
+    /// An offer that the account may change.
+    private mutating func requireOffer(
+        _ entry: LogIndex, of id: AccountID
+    ) throws -> ProtoOfferValue {
+        try authorise(.trading, for: id)
+        let value = try requireOffer(entry)
+        guard value.seller == id.rawValue else { throw Refusal(.offerUnknown, "offer") }
+        return value
     }
 
     private func requireOffer(_ entry: LogIndex) throws -> ProtoOfferValue {
@@ -83,7 +118,7 @@ extension BlockExecution {
     mutating func buy(_ action: ProtoBuy, by id: AccountID) throws {
         try authorise(.trading, for: id)
         let entry = LogIndex(action.offer)
-        var value = try requireOffer(entry)
+        let value = try requireOffer(entry)
         guard value.terms.until >= context.time.rawValue else { throw Refusal(.offerOver, "offer") }
         guard value.seller != id.rawValue else { throw Refusal(.ownOffer, "offer") }
         let units = value.units
@@ -95,10 +130,7 @@ extension BlockExecution {
                 "\(units) are left, \(min(units, value.terms.least)) at least go at once.",
                 limit: units)
         }
-        let last = value.terms.range.first + action.units * value.unitSize - 1
-        var sold = value.terms.range
-        sold.last = last
-        guard let range = DRECRange(sold) else { throw Refusal(.rangeInvalid, "units") }
+        let range = try take(action.units, of: value, entry)
         let (gross, overflow) = value.terms.price.multipliedReportingOverflow(by: action.units)
         guard !overflow else { throw Refusal(.overflow, "units") }
         let seller = AccountID(value.seller)
@@ -106,17 +138,11 @@ extension BlockExecution {
             [range],
             LotMovement(.sell, from: seller, to: id, outOf: .listed, into: value.statusOfUnits))
         let settlement = try settle(gross, from: id, to: seller, atMost: action.atMost)
-        if last == value.terms.range.last {
-            state.set(nil, for: .offer(entry))
-        } else {
-            value.terms.range.first = last + 1
-            set(value, for: .offer(entry))
-        }
         var event = ProtoSold()
         event.offer = entry.rawValue
         event.seller = seller.rawValue
         event.buyer = id.rawValue
-        event.range = sold
+        event.range = ProtoRange(range)
         event.gross = settlement.gross
         event.buyerFee = settlement.buyerFee
         event.sellerFee = settlement.sellerFee

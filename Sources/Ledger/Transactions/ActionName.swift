@@ -49,6 +49,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case buy = 112
     case transferUnits = 113
     case extendOffer = 114
+    case reduceOffer = 115
 
     package init(_ action: ProtoTransactionBody.OneOf_Action) {
         self =
@@ -100,6 +101,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .buy: .buy
             case .transferUnits: .transferUnits
             case .extendOffer: .extendOffer
+            case .reduceOffer: .reduceOffer
             }
     }
 
@@ -120,6 +122,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             .buy, .transferUnits:
             3
         case .extendOffer: 5
+        case .reduceOffer: 6
         }
     }
 }

@@ -31,6 +31,7 @@ export const MESSAGES = {
     98: ["anchor_retirement", "AnchorRetirement"], 110: ["offer", "Offer"],
     111: ["withdraw_offer", "WithdrawOffer"], 112: ["buy", "Buy"],
     113: ["transfer_units", "TransferUnits"], 114: ["extend_offer", "ExtendOffer"],
+    115: ["reduce_offer", "ReduceOffer"],
   },
   Receipt: {
     1: ["logIndex", "u64"], 2: ["height", "u64"], 3: ["time", "u64"], 4: ["events", ["Event"]],
@@ -251,6 +252,9 @@ export const MESSAGES = {
   },
   ExtendOffer: {
     1: ["offer", "u64"], 2: ["until", "u64"],
+  },
+  ReduceOffer: {
+    1: ["offer", "u64"], 2: ["units", "u64"],
   },
   Event: {
     1: ["accountRegistered", "AccountRegistered"],

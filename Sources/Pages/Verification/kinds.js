@@ -19,6 +19,7 @@ export const FORMATS = [
     ],
     Parameters: [], Event: [24, 25, 26, 27, 28, 29, 30, 31],
   },
+  { TransactionBody: [115], Parameters: [], Event: [] },
 ];
 
 const [ADMIN, DEVICES, METERING, TRADING] = [1, 2, 4, 8];
@@ -27,7 +28,7 @@ export const [NO_ROLE, ATTESTING] = [0, 16];
 export const ROLES = {
   submit_reads: METERING, withdraw_reads: METERING, mint: METERING, submit_evidence: METERING,
   trade: TRADING, redeem: TRADING, retire: TRADING, reserve: TRADING, offer: TRADING,
-  withdraw_offer: TRADING, buy: TRADING, request_certificates: TRADING,
+  withdraw_offer: TRADING, reduce_offer: TRADING, buy: TRADING, request_certificates: TRADING,
   register_account: ADMIN, change_delegation: ADMIN, revoke_attestation: ADMIN,
   register_devices: DEVICES, update_device: DEVICES, close_device: DEVICES,
   hand_over_meter: DEVICES, replace_meter: DEVICES, commit_profile: DEVICES,

@@ -121,10 +121,13 @@ function ruleOf(replay, entry, event, consumed, created) {
       const before = FREE.filter((status) => status === consumed[0].status);
       return { ranges: ascending([value.range]), from, before, status: LISTED };
     }
-    case "withdraw_offer 5": {
+    case "withdraw_offer 5":
+    case "reduce_offer 5": {
       const offer = offerBehind(replay, entry, consumed);
       if (offer.index !== value.offer || offer.seller !== from) return null;
-      return { ...offer.rule, ranges: theOne(left) };
+      const ranges = theOne(left);
+      if (action === "reduce_offer" && !isOfUnits(ranges[0], value.units, offer.rule)) return null;
+      return { ...offer.rule, ranges };
     }
     case "buy 6": {
       const offer = offerBehind(replay, entry, consumed);
@@ -146,7 +149,7 @@ function ruleOf(replay, entry, event, consumed, created) {
   }
 }
 
-/** What is left of an offer is one range. */
+/** What a seller gets back of an offer is one range. */
 function theOne(lots) {
   const ranges = joinedRanges(ascending(lots.map((lot) => lot.range)));
   need(ranges.length === 1, "an offer of several ranges");
@@ -177,6 +180,11 @@ function soldRange(entry, { index, seller, terms, rule }) {
   fails(sold !== null && sold.offer === index && sold.seller === seller && sold.buyer === account
     && sold.gross === buy.units * terms.price && sold.gross + sold.buyerFee <= buy.atMost);
   const [range] = ascending([sold.range]);
-  fails(count(range) === buy.units * (rule.status === LOCKED ? 1000n : 1n));
+  fails(isOfUnits(range, buy.units, rule));
   return range;
+}
+
+/** Whether a range of an offer has so many units: EACs where a registry issued them. */
+function isOfUnits(range, units, { status }) {
+  return count(range) === units * (status === LOCKED ? 1000n : 1n);
 }

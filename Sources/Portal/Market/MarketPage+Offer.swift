@@ -83,9 +83,13 @@ extension MarketPage {
     ) -> HTML {
         guard isTrader else { return .empty }
         let place = "\(MarketPage.place)/\(entry)"
-        let fields = values.filling(Array(MarketActions.extend.formFields.dropFirst()), problems)
-        let hidden = HTML.hidden("do", "extend") + HTML.hidden("offer", "\(entry)")
-        return HTML.form(place, "Extend it", PortalRoutes.number + hidden + HTML.fields(fields))
+        func form(_ deed: String, _ button: HTML, _ fields: [HTML.FormField]) -> HTML {
+            let hidden = HTML.hidden("do", deed) + HTML.hidden("offer", "\(entry)")
+            let shown = values.html(Array(fields.dropFirst()), problems)
+            return HTML.form(place, button, PortalRoutes.number + hidden + shown)
+        }
+        return form("extend", "Extend it", MarketActions.extend.formFields)
+            + form("reduce", "Take these back", MarketActions.reduce.formFields)
             + HTML.button("End this offer", place, ["do": "withdraw"])
     }
 
@@ -98,9 +102,19 @@ extension MarketPage {
         }
     }
 
+    private func reduce(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
+        let (action, problems) = try await MarketActions.reduce.read(values, routes.client)
+        guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
+        return try await tried(values) {
+            try await signed(.reduceOffer(action))
+            return "You took \(grouped: action.units) back from the offer."
+        }
+    }
+
     func change(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id) else { return .redirect(MarketPage.place) }
         if values["do"] == "extend" { return try await extend(id, values) }
+        if values["do"] == "reduce" { return try await reduce(id, values) }
         return try await tried(values) {
             guard values["do"] == "buy" else {
                 try await signed(.withdrawOffer(.with { $0.offer = entry }))

@@ -3,7 +3,7 @@ enum RecordedAddresses {
     /// What stands in the place of a path's `{id}`.
     static let ids: [String: [String]] = [
         "/v1/blocks/{id}": ["1", "31", "99"],
-        "/v1/entries/{id}": (0...71).map { "\($0)" },
+        "/v1/entries/{id}": (0...72).map { "\($0)" },
         "/v1/entries/{id}/reads": ["13", "33"],
         "/v1/accounts/{id}": ["A1", "A2", "A3", "A5", "A9"],
         "/v1/accounts/{id}/devices": ["A2", "A3"], "/v1/accounts/{id}/lots": ["A2", "A3"],

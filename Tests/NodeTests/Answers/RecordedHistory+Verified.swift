@@ -44,13 +44,16 @@ extension RecordedHistory {
                     $0.verifications = [evidence]
                     $0.reason = .clerical
                 }), as: Self.auditor, by: "second auditor")
-        parameters.rules = 5
+        parameters.rules = 6
         try apply(
             .setParameters(.with { $0.parameters = parameters }), as: Self.initiative,
             by: "initiative")
         let until = now + 60 * 86_400
         try apply(
             .extendOffer(.with { ($0.offer, $0.until) = (offer, until) }), as: Self.developer,
+            by: Self.owner)
+        try apply(
+            .reduceOffer(.with { ($0.offer, $0.units) = (offer, 5) }), as: Self.developer,
             by: Self.owner)
     }
 

@@ -162,7 +162,7 @@ struct RecordedHistory {
         let later = now + 40 * 86_400
         var parameters = Self.parameters
         parameters.scalerPpm += 1
-        parameters.rules = 5
+        parameters.rules = 6
         try apply(
             .setParameters(
                 .with {

@@ -6,7 +6,7 @@ import Testing
 import Wire
 
 /// L28, by an offer that ends on 2023-12-31.
-struct OfferExtensionTests {
+struct OfferChangeTests {
     private var ledger: LedgerHarness
     private let offer: AppliedTransaction
 
@@ -53,5 +53,41 @@ struct OfferExtensionTests {
         let withdrawal = Action.withdrawOffer(.with { $0.offer = offer.index.rawValue })
         try ledger.apply(withdrawal, as: 3, by: "developer")
         expectRefused(.offerUnknown) { try ledger.apply(action, as: 3, by: "developer") }
+    }
+
+    private func reduce(by units: UInt64) -> Action {
+        .reduceOffer(.with { ($0.offer, $0.units) = (offer.index.rawValue, units) })
+    }
+
+    @Test("What is taken back is the seller's to use, and the rest is still for sale")
+    mutating func reduced() throws {
+        let (first, second) = (School.eacs(1, 1), School.eacs(2, 2))
+        func use(_ range: ProtoRange) throws {
+            try ledger.apply(SampleNetwork.redeem([range]), as: 3, by: "developer")
+        }
+        #expect(throws: Refusal.self) { try use(first) }
+        try ledger.apply(reduce(by: 1_000), as: 3, by: "developer")
+        try use(first)
+        #expect(throws: Refusal.self) { try use(second) }
+        expectRefused(.quantityInvalid) {
+            try ledger.apply(School.buy(offer, 1_001), as: Inhabited.buyer, by: "buyer")
+        }
+        try ledger.apply(School.buy(offer, 1), as: Inhabited.buyer, by: "buyer")
+        try ledger.apply(reduce(by: 999), as: 3, by: "developer")
+        expectRefused(.offerUnknown) { try ledger.apply(reduce(by: 1), as: 3, by: "developer") }
+    }
+
+    @Test("Between one unit and all are taken back", arguments: [0, 2_001, UInt64.max])
+    mutating func reducedBy(units: UInt64) {
+        expectRefused(.quantityInvalid) {
+            try ledger.apply(reduce(by: units), as: 3, by: "developer")
+        }
+    }
+
+    @Test("Only its seller reduces an offer")
+    mutating func reducedByAnother() {
+        expectRefused(.offerUnknown) {
+            try ledger.apply(reduce(by: 1), as: Inhabited.buyer, by: "buyer")
+        }
     }
 }
