@@ -138,11 +138,14 @@ struct ActivityFeed {
             return (
                 .document, "\(who) used \(grouped: count) kWh\(try await whom(record))"
             )
-        default:
-            return (
-                action == .retire ? .cross : .transfer,
-                "\(who) \(action.label.lowercased()) \(grouped: count) kWh"
-            )
+        case .retire: return (.cross, "\(who) retired \(grouped: count) kWh")
+        case .offer: return (.transfer, "\(who) offered \(grouped: count) kWh for sale")
+        case .withdrawOffer: return (.transfer, "\(who) took \(grouped: count) kWh off the market")
+        case .request:
+            return (.transfer, "\(who) requested official certificates for \(grouped: count) kWh")
+        case .release:
+            return (.transfer, "\(who) refused official certificates for \(grouped: count) kWh")
+        case .unspecified, .UNRECOGNIZED: return (.transfer, "\(who) moved \(grouped: count) kWh")
         }
     }
 
