@@ -16,7 +16,7 @@ tell_school_month() {
     local auditor=(--account "$3" --key "$4") initiative=(--account A1 --key "$net/keys/initiative.key")
     local registrar project evidence offer eacs
 
-    step "A school in New Jersey wants official certificates: an auditor and an operator of meters will vouch for its energy"
+    step "A school in New Jersey wants official certificates: an auditor and a metering operator will vouch for its energy"
     register --kind developer --name "Lincoln School" --country USA --new-key "$net/keys/school.key" "${initiative[@]}"
     school=(--account "$registered" --key "$net/keys/school.key")
     register --kind metering-operator --name "Garden State Meters" --country USA \
