@@ -34,7 +34,7 @@ class GovernanceTests(RunningNetwork):
         self.drec("parameters", "show", says=("in force", "--block-lots  777", "pending"))
         self.assertEqual(len(self.json("parameters", "show", "--all")["items"]), 4)
         result = self.drec("parameters", "set", "--scaler-ppm", "1200000", *self.initiative)
-        self.assertIn("a change that waits", result.stderr)
+        self.assertIn("a pending change", result.stderr)
         self.drec("pending", "list", says="parameters  from 2031-01-01T00:00:00Z")
         for time in ("2031-01-01", "2032-01-01T00:00:00Z"):
             self.drec("pending", "cancel", "parameters", "--effective", time, *self.initiative)
@@ -190,7 +190,7 @@ class AccountTests(RunningNetwork):
         self.assertEqual(self.json("device", "show", device)["owner"], account)
         self.drec("account", "delegation", "end", "A2", *acting, code=REFUSED, says="202")
         self.drec("account", "delegation", "end", "A2", *owner,
-                  says=f"A2 acts for {account} no more")
+                  says=f"A2 no longer acts for {account}")
         self.drec("device", "close", device, *acting, code=REFUSED, says="202")
         items = self.json("account", "delegation", "list", account)["items"]
         self.assertEqual([item["delegate"] for item in items], ["A2"])
@@ -265,7 +265,7 @@ class AccountTests(RunningNetwork):
         self.assertIsNone(self.json("account", "show", account)["profileRoot"])
         for field in ("contact", "=x", ""):
             self.drec(*profile, "commit", field, *owner, code=USAGE, says="FIELDS")
-        self.drec(*profile, "commit", "a=1", "a=2", *owner, code=USAGE, says="twice")
+        self.drec(*profile, "commit", "a=1", "a=2", *owner, code=USAGE, says="is repeated")
         self.drec(*profile, "commit", "a=1", "--save", self.path("left.json"), *self.buyer[:2],
                   "--account", account, code=REFUSED, says="202")
         self.assertFalse(os.path.exists(self.path("left.json")), "refused, so nothing is kept")

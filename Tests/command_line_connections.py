@@ -192,7 +192,7 @@ class CertificateTests(unittest.TestCase):
                  "was valid until 2021-01-01T00:00:00Z"),
                 ("young", "IP:127.0.0.1", ("480101000000Z", "491231000000Z"),
                  "is valid from 2048-01-01T00:00:00Z on"),
-                ("other", "DNS:other.example,IP:127.0.0.2", (), "is for other names than 127.0.0.1")):
+                ("other", "DNS:other.example,IP:127.0.0.2", (), "is not valid for 127.0.0.1")):
             server = Server(self, self.authority.certificate(name, names, *times))
             with self.subTest(name):
                 url = f"https://127.0.0.1:{server.port}"
@@ -256,7 +256,7 @@ class AnswerTests(RunningNetwork):
             address = f"http://127.0.0.1:{server.port}"
             told = self.drec(
                 "account", "suspend", "A3", "--member", address, *self.initiative, code=FAILED,
-                says=(f"{address} sends on to {real}, ", "nothing was handed in", "--member"))
+                says=(f"{address} redirects to {real}, ", "nothing was submitted", "--member"))
             self.assertNotIn("is not a transaction", told.stderr)
             self.assertEqual([method for method, *_ in server.seen], ["POST"])
         self.assertEqual(self.json("account", "show", "A3")["status"], "active")

@@ -326,9 +326,9 @@ class ExportTests(ProofNetwork):
                 ("export.json", before["export.json"][0].replace(b'"height":', b'"height":9'),
                  "behind"),
                 ("log/checkpoint", note.replace(b"\n" + size, b"\n9" + size, 1), "behind"),
-                ("log/checkpoint", note.replace(b"drec/", b"drek/"), "none of the log"),
+                ("log/checkpoint", note.replace(b"drec/", b"drek/"), "not a checkpoint of the log"),
                 ("log/checkpoint", note.replace(note.split(b"\n")[2], b"A" * 43 + b"="),
-                 "go on")]:
+                 "does not extend")]:
             with self.subTest(name=name, says=says):
                 refused(name, content, says)
         self.export()
@@ -353,11 +353,11 @@ class ExportTests(ProofNetwork):
         self.assertFalse(os.path.islink(os.path.join(self.directory, "export.json")))
         for name, make, says in [
                 # A pipe would be waited for, for ever.
-                ("v1/genesis", os.mkfifo, "is no file"), ("log/checkpoint", os.mkfifo, "is no file"),
-                ("export.json", os.mkfifo, "is no file"), ("export.json", os.mkdir, "is no file"),
-                ("v1/accounts/A1/proof", os.mkfifo, "is no file"),
-                ("log", lambda place: open(place, "x").close(), "is no directory"),
-                ("v1/accounts", lambda place: open(place, "x").close(), "is no directory")]:
+                ("v1/genesis", os.mkfifo, "is not a file"), ("log/checkpoint", os.mkfifo, "is not a file"),
+                ("export.json", os.mkfifo, "is not a file"), ("export.json", os.mkdir, "is not a file"),
+                ("v1/accounts/A1/proof", os.mkfifo, "is not a file"),
+                ("log", lambda place: open(place, "x").close(), "is not a directory"),
+                ("v1/accounts", lambda place: open(place, "x").close(), "is not a directory")]:
             place = os.path.join(self.directory, name)
             with self.subTest(name=name, says=says):
                 shutil.rmtree(self.directory)
@@ -382,7 +382,7 @@ class ExportTests(ProofNetwork):
         self.drec("export", self.directory, "--public", "http://127.0.0.1:1", code=FAILED,
                   says="no node answers")
         self.drec("export", self.write("file", ""), code=FAILED,
-                  says="file is no directory")
+                  says="file is not a directory")
         self.drec("export", self.directory, "--genesis", self.path("none.json"), code=FAILED,
                   says="none.json")
 

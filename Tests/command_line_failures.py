@@ -12,11 +12,11 @@ from node_processes import DREC
 
 #: What no node is reached by, and a word of why.
 ADDRESSES = {
-    "": "no address", "x": "“x” is no address", "ftp://a": "“ftp://a” is no address",
-    "http://": "no address", "http://127.0.0.1:99999": "no address",
-    "http://127.0.0.1:65536": "no address", "http://127.0.0.1:0": "no address",
-    "http://127.0.0.1:99999999999999999999": "no address",
-    "http://127.0.0.1:1": "connection refused", "http://nowhere.invalid:8080": "name is not known",
+    "": "not a node address", "x": "“x” is not a node address", "ftp://a": "“ftp://a” is not a node address",
+    "http://": "not a node address", "http://127.0.0.1:99999": "not a node address",
+    "http://127.0.0.1:65536": "not a node address", "http://127.0.0.1:0": "not a node address",
+    "http://127.0.0.1:99999999999999999999": "not a node address",
+    "http://127.0.0.1:1": "connection refused", "http://nowhere.invalid:8080": "name cannot be resolved",
 }
 
 

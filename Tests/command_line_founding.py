@@ -69,7 +69,7 @@ class FoundingTests(unittest.TestCase):
             parts = json.loads(self.read("south", "keys", key))
             self.assertIn(parts["publicKey"], request)
             self.assertNotIn(parts["seed"], request)
-        self.join("south", code=FAILED, says="south exists already")
+        self.join("south", code=FAILED, says="south already exists")
         self.join("Bad", network="Not A Name", code=FAILED, says="network")
         self.assertFalse(os.path.exists(self.path("Bad")))
         self.drec("network", "join", "x", code=USAGE)
@@ -90,7 +90,7 @@ class FoundingTests(unittest.TestCase):
         self.assertEqual(again, told)
         self.assertEqual(self.read("one.json"), self.read("two.json"))
         # A document that is there stays.
-        self.drec("genesis", "compose", "one.json", *requests, code=FAILED, says="exists already")
+        self.drec("genesis", "compose", "one.json", *requests, code=FAILED, says="already exists")
         for request in requests:
             checked = self.json(
                 "genesis", "verify", "one.json", "--request", request, "--hash", told["hash"])
@@ -169,7 +169,7 @@ class FoundingTests(unittest.TestCase):
             for name in files:
                 mode = stat.S_IMODE(os.stat(os.path.join(folder, name)).st_mode)
                 self.assertEqual(mode, 0o600, name)
-        self.drec("network", "up", "net", "--node", "4", code=FAILED, says="--node: 4 is none of")
+        self.drec("network", "up", "net", "--node", "4", code=FAILED, says="--node: 4 must be one of")
         self.drec("network", "up", "nowhere", code=FAILED, says="there is no network in nowhere")
         self.drec("network", "status", "nowhere", code=FAILED, says="there is no network in")
 
@@ -183,7 +183,7 @@ class FoundingTests(unittest.TestCase):
         # Its owner changed an address: it stays, and nothing else is written.
         self.write("peers.json", json.dumps({**addresses, "south": "other.example:1"}))
         self.drec("genesis", "compose", "again.json", *requests, code=FAILED,
-                  says="peers.json exists already and has other addresses")
+                  says="peers.json already exists and has other addresses")
         self.assertFalse(os.path.exists(self.path("again.json")))
         self.drec("genesis", "compose", "again.json", *requests, "--peers", "again-peers.json")
         self.assertEqual(json.loads(self.read("again-peers.json")), addresses)

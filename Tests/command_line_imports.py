@@ -113,7 +113,7 @@ class ReadsAgainTests(RunningNetwork):
                 code=REFUSED)
             self.assertNotIn("known", rows)
             self.assertEqual(rows["refused"][0]["recordedWattHours"], 501)
-            self.assertIn("Recorded are 501 Wh in entry #", rows["refused"][0]["reason"])
+            self.assertIn("Already recorded: 501 Wh in entry #", rows["refused"][0]["reason"])
         again = self.submit("w.csv", whole)
         self.assertEqual(len(again["known"]), 3)
         self.assertEqual({row["entry"] for row in again["known"]},

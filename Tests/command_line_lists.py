@@ -225,7 +225,7 @@ class ListTests(RunningNetwork):
         try:
             told = self.drec("device", "list", "--csv", "--public",
                              f"http://127.0.0.1:{server.server_port}", code=FAILED,
-                             says="not all of")
+                             says="incomplete response")
             self.assertEqual(told.stdout, "id,owner\n")
         finally:
             server.shutdown()

@@ -154,7 +154,7 @@ class ProofFileTests(ProofNetwork):
                          ("A4", 20000, "rooftop", "active"))
         self.assertEqual(told["laterRevisions"], "not looked for")
         self.drec("verify", self.proof("D1"), "--genesis", self.genesis,
-                  says=("D1 of A4, rooftop, KEN, 20000 W", "later ones were not looked for",
+                  says=("D1 of A4, rooftop, KEN, 20000 W", "later revisions were not searched for",
                         "whether a later one took its place is not shown"))
         raw = self.raw("A4")
         for old, new in ((b'"A4"', b'"A3"'), (b'"account"', b'"device"'),
@@ -182,7 +182,7 @@ class ProofFileTests(ProofNetwork):
                          [{"name": "address", "value": "1 <b>Sun\x1b[2J</b> Street"}])
         self.assertNotIn(b"ours", raw)
         self.drec("verify", path, "--genesis", self.genesis, says=(
-            "as it is registered", "address: 1 <b>Sun[U+001B][2J</b> Street", "The proof holds."))
+            "Disclosed profile fields", "address: 1 <b>Sun[U+001B][2J</b> Street", "The proof holds."))
         result = subprocess.run(
             ["python3", verify_proofs.__file__, path, "--genesis", self.genesis],
             capture_output=True, text=True, timeout=PATIENCE)
@@ -190,7 +190,7 @@ class ProofFileTests(ProofNetwork):
         self.assertIn("address: 1 <b>Sun\ufffd[2J</b> Street", result.stdout)
         changed = self.write("changed.json", raw.decode().replace("Sun", "Moon"))
         self.drec("verify", changed, "--genesis", self.genesis, code=REFUSED,
-                  says=("not the registered ones", "The proof does not hold."))
+                  says=("do not match the registered ones", "The proof does not hold."))
         # What is planned has a profile of its own; the proof is about what is in force.
         coming = str(datetime.date.today() + datetime.timedelta(30))
         self.drec("device", "update", device, "--capacity-kw", "30", "--effective", coming, *self.developer)
@@ -351,7 +351,7 @@ class ProofFileTests(ProofNetwork):
         self.drec("verify", path, "--genesis", self.genesis, "--min-checkpoint", note,
                   says="The proof holds.")
         self.drec("verify", path, "--genesis", self.genesis, "--require-witness", "2",
-                  code=REFUSED, says="2 are demanded")
+                  code=REFUSED, says="2 are required")
         with open(path, "rb") as file:
             self.agree(file.read(), True)
         result = subprocess.run(

@@ -108,7 +108,7 @@ class MonthTests(RunningNetwork):
             f"{name},2025-06-{day:02},{20_000 + 700 * (day * 7 % 11)},Wh\n"
             for name in ("left", "right") for day in range(1, 15))
         self.drec("reads", "preview", self.write("twice.csv", text), "--account",
-                  self.developer[-1], says="the very values of left")
+                  self.developer[-1], says="the same values as left")
 
     def test_a_new_meter_begins_anew(self):
         device = self.device(self.developer, "swap")
@@ -270,7 +270,7 @@ class DeviceFileTests(RunningNetwork):
             self.drec("device", "template", file)
             rows = self.rows("device", "import", file, *self.developer)
             self.assertEqual(rows["summary"][0]["refused"], 0)
-        self.drec("device", "template", file, code=2, says="exists already")
+        self.drec("device", "template", file, code=2, says="already exists")
         self.drec("device", "template", self.path("t.pdf"), code=USAGE)
 
 

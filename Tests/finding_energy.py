@@ -41,14 +41,14 @@ class FindingTests(RunningNetwork):
         self.drec(*ask, "--since", "2022-01-01", code=1, says="3 that are older")
         for other in (("--from-kw", "5"), ("--to-kw", "5"), ("--since", "2022-01-01")):
             self.drec("reservation", "ask", "--devices", "D1", *other, *buyer, *PERIOD, code=64,
-                      says="leave the others out")
+                      says="remove the other filters")
         entry = self.json(*ask, "--from-kw", "20")["events"][0]["reservation"]
         self.assertEqual(self.json("reservation", "show", str(entry))["askedDevices"], 2)
         self.drec("reservation", "give", str(entry), *owner)
-        # What is promised already is not asked for again.
+        # What is already reserved is not asked for again.
         second = self.json(*ask)["events"][0]["reservation"]
         self.assertEqual(self.json("reservation", "show", str(second))["askedDevices"], 1)
-        self.drec(*ask, "--from-kw", "20", code=1, says="2 whose energy is promised already")
+        self.drec(*ask, "--from-kw", "20", code=1, says="2 whose energy is already reserved")
 
 
 if __name__ == "__main__":

@@ -248,7 +248,7 @@ class ListPageTests(ListTests):
     def test_a_form_filters_and_pages_go_on_without_a_script(self):
         page = self.open("/devices", java_script_enabled=False)
         self.assertIn("62 devices.", page.inner_text("main"))
-        page.get_by_text("Narrow this list down").click()
+        page.get_by_text("Filter this list").click()
         page.get_by_label("Kind").select_option(label="Rooftop")
         page.get_by_label("Country").fill("ken")
         with page.expect_navigation():
@@ -268,7 +268,7 @@ class ListPageTests(ListTests):
 
     def test_a_name_is_found_letter_by_letter_and_downloaded(self):
         page = self.open("/redemptions", accept_downloads=True)
-        page.get_by_text("Narrow this list down").click()
+        page.get_by_text("Filter this list").click()
         page.get_by_label("Beneficiary").fill(BENEFICIARY)
         # With the keyboard alone.
         with page.expect_navigation(url="**beneficiary**"):
@@ -298,7 +298,7 @@ class ListPageTests(ListTests):
                      "/transactions?action=submitReads", "/blocks", "/devices/D1/reads",
                      "/devices/D1/reads?month=2022-03", *nothing_yet]:
             found = re.findall(
-                "on a command line: <code>(.*?)</code>", self.get(path)[1].decode())
+                "On the command line: <code>(.*?)</code>", self.get(path)[1].decode())
             self.assertEqual(len(found), 1, path)
             words = shlex.split(html.unescape(found[0]))
             self.assertEqual(words[0], "drec")

@@ -108,7 +108,7 @@ class Changes(NetworkTestCase):
         told = self.network.drec(
             "authority", "approve", number, "--key", self.seats["authority-1"][0], "--account",
             self.seats["authority-1"][1], node=self.voting[0], code=1)
-        self.assertIn("inForce: it waits for nobody", told.stderr)
+        self.assertIn("inForce: it needs no approval", told.stderr)
         return [seat["name"] for seat in present["authorities"]]
 
     def assert_all_are_needed(self, writers, lost):

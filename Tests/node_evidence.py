@@ -145,7 +145,7 @@ class EvidenceTests(unittest.TestCase):
         self.assertRegex(listed, r"authority-3  nullifyFinalize  epoch 0, view \d+ .*not on record")
         self.assertIn("authority-3", self.network.drec("node", "status", node=witness).stdout)
         page = witness.get("/operation", port=witness.member)[1].decode()
-        self.assertIn("Gave a view up and finalized its block", page)
+        self.assertIn("Voted both to skip a view and to finalize its block", page)
         self.assertEqual(list(other.pages("/v1/double-votes")), [])
 
         self.assertIn("on record: authority-3 signed twice", self.submit(witness).stdout)

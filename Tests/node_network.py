@@ -817,7 +817,7 @@ class UpTests(unittest.TestCase):
         self.up.terminate()
         _, err = self.up.communicate(timeout=PATIENCE)
         self.assertEqual(self.up.returncode, 2)
-        self.assertIn(f"not stopped in good order: {victim.name}", err)
+        self.assertIn(f"did not stop cleanly: {victim.name}", err)
 
 
 if __name__ == "__main__":

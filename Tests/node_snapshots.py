@@ -62,7 +62,7 @@ class Snapshots(RunningNetwork):
             self.assertEqual(one.read(), other.read())
 
         self.restored("restored", says=made["snapshot"])
-        self.restored("restored", code=FAILED, says="exists already")
+        self.restored("restored", code=FAILED, says="already exists")
         self.assertEqual(
             sorted(name for name in os.listdir(self.path("restored"))
                    if not name.endswith("-journal")),
@@ -97,7 +97,7 @@ class Snapshots(RunningNetwork):
         os.makedirs(self.path("empty"))
         self.restored("empty", says="height")
         os.makedirs(self.path("full/of"))
-        self.restored("full", code=FAILED, says="exists already")
+        self.restored("full", code=FAILED, says="already exists")
         self.assertEqual(os.listdir(self.path("full")), ["of"])
 
     def goes_on(self, made, before):
@@ -127,14 +127,14 @@ class Snapshots(RunningNetwork):
                 self.drec("provenance", "DREC101-2021-7", "--json", environment=where).stdout)
             self.assertEqual(lineage["truncated"], ["history"])
             self.drec("provenance", "DREC101-2021-7", environment=where,
-                      says="lies before the blocks that this node holds")
+                      says="predates the blocks that this node holds")
             self.assertEqual([step["kind"] for step in lineage["steps"]], ["trade"])
             self.assertEqual(lineage["owners"][0]["account"], "A3")
             status, body = self.network.get("/v1/blocks/1", public)
             self.assertEqual((status, json.loads(body)["code"]), (404, "notHeld"))
             status, body = self.network.get("/v1/entries/0", public)
             self.assertEqual((status, json.loads(body)["code"]), (404, "notHeld"))
-            self.assertIn(b"is not held by this node", self.network.get("/blocks/1", public)[1])
+            self.assertIn(b"is not stored on this node", self.network.get("/blocks/1", public)[1])
             self.assertGreater(self.status(public)["height"], made["height"])
         finally:
             node.send_signal(signal.SIGTERM)

@@ -63,7 +63,7 @@ class StatusTests(unittest.TestCase):
             poll(node.account, lambda: self.told(node)[0] == "all is well")
             lines = self.told(node)
             self.assertLessEqual(len(lines), 6)
-            self.assertRegex(lines[1], r"^last block +\d+, \d+ \w+ old; 0 transactions wait$")
+            self.assertRegex(lines[1], r"^last block +\d+, \d+ \w+ old; 0 transactions pending$")
             self.assertIn("of 4 connected, 3 needed", lines[2])
             self.assertIn(part, lines[3])
             whole = self.network.drec("node", "status", "--all", node=node).stdout
@@ -177,21 +177,21 @@ class StatusTests(unittest.TestCase):
         self.network.start(lost)
         poll(lost.account, lambda: self.metrics(lost).get("drec_signs_nothing") == 1)
         line = self.told(lost, code=2)[0]
-        self.assertTrue(line.startswith("THIS AUTHORITY SIGNS NOTHING: "), line)
+        self.assertTrue(line.startswith("THIS AUTHORITY IS NOT SIGNING: "), line)
         self.assertIn("--resume-signing", line)
         # Its readers are answered rightly.
         status, body = lost.get("/readyz")
         self.assertEqual((status, body.decode().splitlines()), (
-            200, ["ok", "warning: this authority signs nothing at the moment"]))
-        self.assertIn("signs nothing", self.page(lost, "/"))
+            200, ["ok", "warning: this authority is not signing at the moment"]))
+        self.assertIn("not signing", self.page(lost, "/"))
 
     def test_a_stall_is_told_to_everybody(self):
         rest, away = self.network.authorities[:2], self.network.authorities[2:]
         away[1].kill()
         # A node says so once it has had ten seconds to find the others.
         poll(rest[0].account, lambda: self.told(rest[0])[0] == (
-            "ATTENTION: authority-3 is not connected; if one more goes, nothing becomes final. "
-            "Start those that are down; where they run, look at firewalls and at the addresses in "
+            "ATTENTION: authority-3 is not connected; if one more goes offline, no blocks can be finalized. "
+            "Start those that are down; if they are running, check the firewalls and the addresses in "
             "peers.json."))
         away[0].kill()
         waiting = processes.start(
@@ -202,23 +202,23 @@ class StatusTests(unittest.TestCase):
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
         # Said while it waits, not when it has given up.
         line = waiting.stderr.readline()
-        self.assertIn("not final yet, since nothing becomes final: 3 of 4 authorities are needed",
+        self.assertIn("not final yet, since no blocks are being finalized: 3 of 4 authorities are needed",
                       line)
         self.assertIsNone(waiting.poll())
         line = self.told(rest[0], code=2)[0]
-        self.assertRegex(line, r"^NOTHING BECOMES FINAL: .*away: authority-2, authority-3\. Start")
+        self.assertRegex(line, r"^NO BLOCKS ARE BEING FINALIZED: .*offline: authority-2, authority-3\. Start")
         found = self.metrics(rest[0])
         self.assertEqual((found["drec_stalled"], found["drec_ready"]), (1, 1))
         self.assertEqual(
             (found["drec_authorities_connected"], found["drec_authorities_needed"]), (2, 3))
         status, body = rest[0].get("/readyz")
         self.assertEqual((status, body.decode()), (
-            200, "ok\nwarning: nothing becomes final at the moment\n"))
-        self.assertIn("nothing becomes final at the moment", self.page(rest[0], "/"))
+            200, "ok\nwarning: no blocks are being finalized at the moment\n"))
+        self.assertIn("no blocks are being finalized at the moment", self.page(rest[0], "/"))
         self.network.start(*away)
         waiting.communicate(timeout=PATIENCE)
         poll(rest[0].account, lambda: self.metrics(rest[0])["drec_stalled"] == 0)
-        self.assertNotIn("nothing becomes final", self.page(rest[0], "/"))
+        self.assertNotIn("no blocks are being finalized", self.page(rest[0], "/"))
 
     @unittest.skipUnless(shutil.which("promtool"), "there is no promtool")
     def test_the_metrics_are_as_prometheus_wants_them(self):

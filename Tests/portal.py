@@ -103,7 +103,7 @@ class PortalGuardTests(PortalNetwork):
         processes.poll("the job is done", lambda: "<h2>Done" in ann.ask("GET", job)[2])
         text = ann.ask("GET", job)[2]
         recorded, known = map(int, re.search(
-            r"(\d+) recorded, (\d+) known before, 0 refused", text).groups())
+            r"(\d+) recorded, (\d+) already known, 0 refused", text).groups())
         self.assertEqual(recorded + known, 8_064)
         self.assertEqual(self.json("show", device)["readCount"], 8_064)
 
@@ -130,13 +130,13 @@ class PortalGuardTests(PortalNetwork):
         # Back at the question, with the next certificates in it.
         place = buyer.ask("POST", "/my/certificates/sign",
                           {**values, "number": number, "drecs": "DREC102-2023-5..8"})[1]
-        self.assertIn("not again", buyer.ask("GET", place)[2])
+        self.assertIn("not signed again", buyer.ask("GET", place)[2])
         self.assertIn("See and print the statement", buyer.ask("GET", signed[0][1])[2])
         self.assertIn("holds 6 kWh", self.drec("account", "show", "A3").stdout)
         for name, value, says in (
                 ("amount", "7", "holds 6 kWh"), ("amount", "1.5", "whole number"),
-                ("location", "Atlantis", "No country"), ("purpose", "", "say it"),
-                ("period", "2999", "still to come"), ("beneficiary", "x" * 201, "too long")):
+                ("location", "Atlantis", "No country"), ("purpose", "", "fill this in"),
+                ("period", "2999", "in the future"), ("beneficiary", "x" * 201, "too long")):
             answer = ask(**{name: value})
             self.assertEqual(answer[0], 422, name)
             self.assertIn(says, answer[2])
@@ -196,7 +196,7 @@ class PortalGuardTests(PortalNetwork):
         _, job, _ = ann.upload(refused, kind="devices")
         ann.ask("POST", job, {})
         processes.poll("the rest is read", lambda: "<h2>Done" in ann.ask("GET", job)[2])
-        self.assertIn("2 recorded, 0 known before, 0 refused", ann.ask("GET", job)[2])
+        self.assertIn("2 recorded, 0 already known, 0 refused", ann.ask("GET", job)[2])
         # They are found by what they are called here, and what they are.
         for wanted, found in (("BAD-2", 1), ("ok", 1), ("Norway", 1), ("lantern", 1), ("nothing", 0)):
             page = ann.ask("GET", f"/my/devices?q={wanted}")[2]
@@ -233,10 +233,10 @@ class PortalWalkTests(PortalWalk):
             f"{day:02}/06/202{2 + number};{40 + day % 5},5\n" for day in range(1, 13)))
         page.set_input_files("[name=file]", path)
         self.fill(page.locator("form:has([name=file])"), device=device)
-        page.click("text=Look at it")
+        page.click("main button:has-text('Preview')")
         # The file leaves things open, and is asked about them one after the other.
         answers = {"unit": "kWh", "dates": "dmy", "decimal": "comma"}
-        while "How is it meant?" in page.inner_text("main"):
+        while "How should it be read?" in page.inner_text("main"):
             self.assertTrue(answers, page.inner_text("main"))
             for name in list(answers):
                 if page.locator(f"select[name={name}]").is_visible():
@@ -314,8 +314,8 @@ class PortalWalkTests(PortalWalk):
         self.look(page)
         self.fill(page, kind="developer", legalName=f"Hill School {login}", country="Kenya",
                   name="Amina", login=login, password=PASSWORD)
-        page.click("text=Ask for it")
-        page.wait_for_selector("text=Your account is on its way")
+        page.click("main button:has-text('Apply')")
+        page.wait_for_selector("text=Your account is awaiting approval")
         self.look(page)
         staff = Client(self.port)
         staff.join(self.invite("Staff", self.initiative), f"staff-{login}")
@@ -353,13 +353,13 @@ class PortalWalkTests(PortalWalk):
         page.click("text=Register your solar devices")
         self.upload(page, self.write("homes.csv", columns + "".join(rows)), "Register these devices")
         page.wait_for_selector("h2:text('Done')")
-        self.assertIn("297 recorded, 0 known before, 3 refused", page.inner_text("main"))
+        self.assertIn("297 recorded, 0 already known, 3 refused", page.inner_text("main"))
         self.look(page)
         right = "".join(row.replace("0,2", "0.2") for row in rows)
         page.click("nav >> text=Devices")
         self.upload(page, self.write("right.csv", columns + right), "Register these devices")
         page.wait_for_selector("h2:text('Done')")
-        self.assertIn("3 recorded, 297 known before, 0 refused", page.inner_text("main"))
+        self.assertIn("3 recorded, 297 already known, 0 refused", page.inner_text("main"))
         # A year of readings; the browser is closed, and the node is killed.
         start = datetime.date(2024, 1, 1)
         reads = "".join(
@@ -380,7 +380,7 @@ class PortalWalkTests(PortalWalk):
         page.goto(job)
         page.wait_for_selector("h2:text('Done')")
         recorded, known = map(int, re.search(
-            r"(\d+) recorded, (\d+) known before, 0 refused", page.inner_text("main")).groups())
+            r"(\d+) recorded, (\d+) already known, 0 refused", page.inner_text("main")).groups())
         self.assertEqual(recorded + known, 365 * 20)
         page.click("text=what you hold")
         self.assertIn("2024", page.inner_text("table"))

@@ -55,10 +55,10 @@ class PortalAccountTests(PortalNetwork):
                 self.assertIn(says, answer[2])
         amina, answer = self.apply("amina", legalName="Hill <b> School")
         self.assertEqual(answer[:2], (303, "/my"))
-        self.assertIn("Somebody has this name already", self.apply("amina")[1][2])
+        self.assertIn("This name is already taken", self.apply("amina")[1][2])
         # There is nothing to do before the member has answered.
         for path in ("/my", "/my/devices", "/my/people"):
-            self.assertIn("on its way", amina.ask("GET", path)[2])
+            self.assertIn("awaiting approval", amina.ask("GET", path)[2])
         staff = self.member("staff", self.initiative)
         self.assertIn("for an account", staff.ask("GET", "/my")[2])
         page = staff.ask("GET", "/my/clients")[2]
@@ -69,7 +69,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertNotIn("Hill", other.ask("GET", "/my/clients")[2])
         answer = {"application": number, "answer": "accept"}
         self.assertEqual(other.ask("POST", "/my/clients", answer)[0], 409)
-        self.assertIn("can work now", staff.ask("POST", "/my/clients", answer)[2])
+        self.assertIn("can now start working", staff.ask("POST", "/my/clients", answer)[2])
         self.assertEqual(staff.ask("POST", "/my/clients", answer)[0], 409)
         self.assertIn("How to begin", amina.ask("GET", "/my")[2])
 
@@ -106,7 +106,7 @@ class PortalAccountTests(PortalNetwork):
             self.assertEqual(answer[0], 422, changes)
         # Somebody of another account keeps the name.
         answer = lost.ask("POST", "/my/recover", {**values, "login": "staff2"})
-        self.assertIn("Somebody has this name", answer[2])
+        self.assertIn("already taken", answer[2])
         self.assertEqual(lost.ask("POST", "/my/recover", values)[:2], (303, "/my/sheet"))
         self.assertIn("Recovery sheet of " + account, lost.ask("GET", "/my/sheet")[2])
         self.assertIn("The recovery sheet", lost.ask("GET", "/my/activity")[2])
@@ -142,7 +142,7 @@ class PortalAccountTests(PortalNetwork):
         home = self.member("home", self.developer)
         order = {"deed": "use", "share": "50", "beneficiary": "The Otieno family", "location": "KEN",
                  "purpose": "Our own electricity", "number": "1f" * 16}
-        for changes, says in (({"beneficiary": ""}, "Please say it"), ({"location": "Atlantis"}, "No country"),
+        for changes, says in (({"beneficiary": ""}, "Please fill this in"), ({"location": "Atlantis"}, "No country"),
                               ({"deed": "transfer", "to": "Nobody"}, "No account has")):
             answer = home.ask("POST", "/my/orders", {**order, **changes})
             self.assertEqual(answer[0], 422)
@@ -151,7 +151,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("to <bdi>Aggregator</bdi> (<bdi>A2</bdi>)", seen[2])
         self.assertIn("Today that would be", seen[2])
         self.assertIn("account itself", home.ask("POST", "/my/orders", {**order, "deed": "transfer", "to": "A4"})[2])
-        for says in ("each month from now on", "done already"):
+        for says in ("each month from now on", "already done"):
             self.assertIn(says, home.ask("POST", "/my/orders", order)[2])
         self.device(self.developer, "roof-of-home")
         path = self.write("home.csv", "device,start,end,wh\nroof-of-home,2023-06-01,2023-06-02,9000\n")
@@ -175,7 +175,7 @@ class PortalAccountTests(PortalNetwork):
                   "lent": "site", "number": number}
         page = agent.ask("POST", "/my/clients", client)[2]
         # The page is loaded again.
-        self.assertIn("done already", agent.ask("POST", "/my/clients", client)[2])
+        self.assertIn("already done", agent.ask("POST", "/my/clients", client)[2])
         account = re.search(r"(A\d+) is registered", page).group(1)
         # The first link is lost.
         lost = re.search(r"/my/join\?code=[0-9a-f]{64}", page).group(0)
@@ -185,7 +185,7 @@ class PortalAccountTests(PortalNetwork):
         fay = Client(self.port)
         self.assertEqual(fay.join(lost, "fay")[0], 404)
         self.assertEqual(fay.join(link, "fay")[:2], (303, "/my"))
-        self.assertIn("joined already", agent.ask("POST", "/my/clients", {"link": key})[2])
+        self.assertIn("already joined", agent.ask("POST", "/my/clients", {"link": key})[2])
         self.assertIn("Recovery sheet of " + account, fay.ask("GET", "/my/sheet")[2])
 
         self.assertIn("Lake Farm", agent.ask("GET", "/my/clients")[2])
@@ -305,7 +305,7 @@ class PortalAccountTests(PortalNetwork):
         max_.cookies["drec"] = cookie
         status, _, text = max_.ask("POST", "/my/people", {"name": "<Nora>", "role": "metering"})
         self.assertEqual(status, 401)
-        self.assertIn("go on", text)
+        self.assertIn("Log in to continue", text)
         login = dict(re.findall(r'type="hidden" name="([^"]+)" value="([^"]*)"', text))
         login = {name: html.unescape(value) for name, value in login.items()}
         login.update(login="max", password=PASSWORD)
@@ -396,12 +396,12 @@ class PortalAccountTests(PortalNetwork):
             self.drec("redeem", "2kWh", "--beneficiary", name, "--location", "DEU", "--purpose",
                       "Scope 2", "--from", "2021-01-01", "--until", "2022-01-01", *self.buyer)
         una = self.member("una", self.buyer)
-        self.assertNotIn("Since you were here", una.ask("GET", "/my")[2])
+        self.assertNotIn("Since your last visit", una.ask("GET", "/my")[2])
         una.ask("POST", "/my/leave", {})
         processes.poll("a second has passed", lambda: self.drec(
             "trade", "1kWh", "--to", "A3", *self.developer) and una.ask(
                 "POST", "/my/login", {"login": "una", "password": PASSWORD}) and
-            "Since you were here" in una.ask("GET", "/my")[2])
+            "Since your last visit" in una.ask("GET", "/my")[2])
         page = una.ask("GET", "/my/statements")[2]
         entries = re.findall(r'name="of" value="(\d+)"', page)
         self.assertEqual(len(entries), 3)

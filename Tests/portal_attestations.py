@@ -32,7 +32,7 @@ class AttestationTests(PortalNetwork):
         entry = str(rows["held"][0]["entry"])
         auditor = self.member("auditor", people["auditor"][1])
         place = f"/my/attestations/{entry}"
-        self.assertIn("wait for your attestation", auditor.ask("GET", "/my")[2])
+        self.assertIn("awaiting your attestation", auditor.ask("GET", "/my")[2])
         page = auditor.ask("GET", "/my/attestations")[2]
         for words in (place, "F-1", "2023-06-01", "2023-07-01", "12\u202f000", "nobody yet"):
             self.assertIn(words, page)
@@ -47,7 +47,7 @@ class AttestationTests(PortalNetwork):
         self.assertNotIn("Vouch for them", page)
         self.assertIn("nothing was signed", auditor.ask("POST", job, {})[2])
         job, page = compare(auditor, june("BARN"))
-        self.assertIn("another plant’s", page)
+        self.assertIn("another plant", page)
         self.assertIn("nothing was signed", auditor.ask("POST", job, {})[2])
         for far in (2**63, 2**64 - 1):
             self.assertIn("30 of 30 readings", compare(auditor, june().replace("400000", str(far)))[1])
@@ -63,7 +63,7 @@ class AttestationTests(PortalNetwork):
         self.assertIn("You vouch for these readings now", auditor.ask("POST", job, {})[2])
         self.assertEqual(auditor.ask("POST", job, {})[:2], (303, place))
         self.assertIn("You vouch for these", auditor.ask("GET", "/my/attestations")[2])
-        self.assertNotIn("wait for your attestation", auditor.ask("GET", "/my")[2])
+        self.assertNotIn("awaiting your attestation", auditor.ask("GET", "/my")[2])
 
         # An operator reads a counter at the same times.
         operator = self.member("operator", people["metering-operator"][1])
@@ -81,7 +81,7 @@ class AttestationTests(PortalNetwork):
             "verification", "list", "--status", "issued")["items"]], [int(entry)])
 
         self.assertIn("are frozen until", auditor.ask("POST", place, {"reason": "clerical"})[2])
-        self.assertIn("wait for your attestation", auditor.ask("GET", "/my")[2])
+        self.assertIn("awaiting your attestation", auditor.ask("GET", "/my")[2])
         # Who has sent them has no say, whatever is posted.
         owner = self.member("school", school)
         self.assertNotIn("Compare", owner.ask("GET", place)[2])

@@ -36,7 +36,7 @@ class PortalMarketTests(PortalNetwork):
         self.assertEqual([(item["eacs"], item["programme"]) for item in self.json("eac", "due")["items"]],
                          [(f"EAC{project}-2023-1..12", 3)])
         self.assertIn(f"EAC{project}-2023-1..12", seller.ask("GET", "/my/official")[2])
-        self.assertIn("asked for, no answer yet", seller.ask(
+        self.assertIn("requested, no answer yet", seller.ask(
             "POST", "/my/official", {"range": eacs, "programme": "3"})[2])
         self.assertNotIn("null", self.drec("provenance", eacs, says="at the registry: requested").stdout)
         codes = ("--device-code", "F-1", "--recipient-account", "R-1")
@@ -44,18 +44,18 @@ class PortalMarketTests(PortalNetwork):
         with open(self.path("request/meter-reads.csv"), encoding="utf-8-sig") as file:
             self.assertEqual([int(line.split(",")[4]) for line in list(file)[1:]], [2_000_000])
         registrar = self.member("registrar", people["registry"][1])
-        self.assertIn("The registry is asked", registrar.ask("GET", "/my")[2])
+        self.assertIn("The registry has requests", registrar.ask("GET", "/my")[2])
         self.assertEqual(seller.ask("GET", "/my/registry")[0], 403)
         place = f"/my/registry/{eacs}"
         self.assertIn(place, registrar.ask("GET", "/my/registry")[2])
-        self.assertIn("The registry says no", registrar.ask("GET", place)[2])
+        self.assertIn("The registry refused", registrar.ask("GET", place)[2])
         answer = {"do": "issued", "which": eacs, "day": "2023-07-31", "first": "five"}
         page = registrar.upload("", place, **answer)[2]
         self.assertIn("A number, such as 501", page)
         self.assertIn("Choose the file", page)
         self.assertEqual(seller.upload("issue", place, **{**answer, "first": "501"})[0], 403)
         self.assertIn("It is on the ledger", registrar.upload("issue", place, **{**answer, "first": "501"})[2])
-        self.assertIn("Nothing waits", registrar.ask("GET", "/my/registry")[2])
+        self.assertIn("Nothing is pending", registrar.ask("GET", "/my/registry")[2])
         self.drec("eac", "export", eacs, self.path("again"), *codes, code=1, says="from number 501 on")
         page = seller.ask("POST", "/my/market", {"do": "sell", "range": eacs, "price": "x", "until": "2099"})[2]
         self.assertIn("A number, such as 85", page)
@@ -78,7 +78,7 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("cost 173.4 EDM", page)
         self.assertIn("Your verified readings", seller.ask("GET", "/my/market")[2])
         bought = client.ask("POST", place, {"do": "buy", "units": "2", "total": "173.399999"})[2]
-        self.assertIn("costs more than the buyer would pay", bought)
+        self.assertIn("price exceeds the buyer", bought)
         bought = client.ask("POST", place, {"do": "buy", "units": "2", "total": "173.4"})[2]
         self.assertIn("They are yours", bought)
         self.assertIn("You have 26.6 EDM", bought)
@@ -104,7 +104,7 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("Frozen", client.ask("GET", f"/drecs/EAC{project}-2023-1")[2])
         self.assertEqual(self.json("eac", "due")["items"], [])
         self.drec("eac", "export", f"EAC{project}-2023-5", self.path("again"), *codes, code=1, says="not 1000")
-        self.drec("trade", f"EAC{project}-2023-1", "--to", owner, *acme, code=1, says="lacks standing evidence")
+        self.drec("trade", f"EAC{project}-2023-1", "--to", owner, *acme, code=1, says="lacks valid evidence")
         right = self.write("right.csv", "device,start,end,wh\nROOF,2023-06-01,2023-07-01,11400000\n")
         tried = self.rows("reads", "submit", right, "--corrects", evidence, "--dry-run", *school)
         self.assertNotIn("held", tried)
@@ -112,7 +112,7 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("are frozen", seller.ask("GET", "/my")[2])
         with open(right, encoding="utf-8") as file:
             job = seller.upload(file.read(), evidence=evidence)[1]
-        self.assertIn("Send yours in their place", seller.ask("GET", job)[2])
+        self.assertIn("Replace them with yours", seller.ask("GET", job)[2])
         self.assertEqual(seller.ask("POST", job, {})[:2], (303, job))
         processes.poll("they are recorded", lambda: "1 recorded" in seller.ask("GET", job)[2])
         row = self.json("verification", "list", "--status", "open")["items"][0]
@@ -120,7 +120,7 @@ class PortalMarketTests(PortalNetwork):
             self.drec("verification", "attest", str(row["entry"]), "--from", right, *people[kind][1])
         self.drec("verification", "issue", str(row["entry"]), *school)
         self.drec("trade", f"EAC{project}-2023-1", "--to", owner, *acme)
-        self.drec("trade", f"DREC{project}-2023-11401", "--to", buyer, *school, code=1, says="lacks standing")
+        self.drec("trade", f"DREC{project}-2023-11401", "--to", buyer, *school, code=1, says="lacks valid")
         self.assertConserved()
 
         # A registry's numbers may be the last ones that there are.

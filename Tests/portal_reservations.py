@@ -106,12 +106,12 @@ class ReservationWalkTests(PortalWalk):
             self.enter(page, f"Bob{mark}", self.buyer)
             page.click("nav >> text=Reservations")
             page.click("tbody tr:first-child a")
-            self.assertIn("30 kWh have come, 2 devices were given", page.inner_text("main"))
-            self.assertEqual(self.column(page, "The latest first", 2), ["no", "yes, 1 device", "yes, 1 device"])
+            self.assertIn("30 kWh have been delivered, 2 devices were given", page.inner_text("main"))
+            self.assertEqual(self.column(page, "Newest first", 2), ["no", "yes, 1 device", "yes, 1 device"])
             # In July exactly what was wanted has come.
             self.generate(mark, f"{year - 1}-07", 30_400, owners[:2])
             page.reload()
-            for words in ("50 kWh have come", "The target is met"):
+            for words in ("50 kWh have been delivered", "The target is met"):
                 self.assertIn(words, page.inner_text("main"))
             self.assertEqual([self.column(page, "By the month", place) for place in (1, 2)],
                              [[f"{year - 1}-07", f"{year - 1}-06"], ["19.6", "30.4"]])

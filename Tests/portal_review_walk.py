@@ -44,9 +44,9 @@ class ReviewWalkTests(PortalWalk):
             page.click("text=Log out")
 
             self.enter(page, f"Rita{mark}", auditor)
-            page.click("text=wait for your review")
+            page.click("text=awaiting your review")
             page.click("tbody tr:first-child a")
-            for words in ("2023-09-07", "on 7 days of 2023-09", "is expected to give about"):
+            for words in ("2023-09-07", "on 7 days of 2023-09", "is expected to generate about"):
                 self.assertIn(words, page.inner_text("main"))
             # The band is a day's share of what the month is expected to give; the held day rises above it.
             month = next(month for month in json.loads(self.network.get(f"/v1/devices/{device}/months")[1])["items"]

@@ -37,15 +37,15 @@ class PortalReviewTests(PortalNetwork):
         self.assertEqual(owner.ask("POST", job, {})[0], 303)
         processes.poll("the file is recorded", lambda: self.active(account) == 62 * 30 + 6 * 45)
         processes.poll("its owner is told what waits",
-                       lambda: "more than the sun explains" in owner.ask("GET", "/my")[2])
+                       lambda: "exceeds the expected generation" in owner.ask("GET", "/my")[2])
         place = re.search(r'/my/reviews/\d+', owner.ask("GET", "/my/reviews")[2]).group(0)
         # Who has an interest in it has no say.
         self.assertIn("must be an auditor", owner.ask("POST", place, {"do": "release"})[2])
 
         self.assertIn("another reviewer decides", self.member("sponsor", self.initiative).ask("GET", place)[2])
-        self.assertIn("wait for your review", judge.ask("GET", "/my")[2])
+        self.assertIn("awaiting your review", judge.ask("GET", "/my")[2])
         page = judge.ask("GET", place)[2]
-        for words in ("expected to give", "2023-09-07", ">150<", "They are right"):
+        for words in ("expected to generate", "2023-09-07", ">150<", "They are right"):
             self.assertIn(words, page)
         self.assertIn("on the ledger", judge.ask("POST", place, {"do": "release"})[2])
         processes.poll("its certificates come by themselves",

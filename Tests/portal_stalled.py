@@ -66,7 +66,7 @@ class StalledPortalTests(unittest.TestCase):
         self.assertEqual([item["kilowattHours"] for item in used], [4])
 
     def test_what_the_ledger_does_not_know_is_not_promised(self):
-        self.assertIn("does not know it", self.person.ask("GET", "/my/sent/" + "0" * 64)[2])
+        self.assertIn("Not found on the ledger", self.person.ask("GET", "/my/sent/" + "0" * 64)[2])
         self.assertEqual(self.person.ask("GET", "/my/sent/%3Cb%3E")[1], "/my")
 
 

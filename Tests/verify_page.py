@@ -258,10 +258,10 @@ class VerificationPageTests(RunningNetwork):
             raw = file.read()
         self.judge(raw, True)
         told = self.page.inner_text("#state")
-        self.assertIn("as it is registered", told)
+        self.assertIn("Disclosed profile fields", told)
         self.assertIn(PURPOSE, told)
         self.judge(raw.replace(b"img", b"IMG"), False)
-        self.assertIn("not the registered ones", self.page.inner_text("#state"))
+        self.assertIn("do not match the registered ones", self.page.inner_text("#state"))
         self.assertEqual(self.page.locator("#result img, #state img").count(), 0)
         self.assertNotEqual(self.page.title(), "harm")
 
@@ -461,7 +461,7 @@ class VerificationPageTests(RunningNetwork):
     def test_a_statement_is_taken_like_the_file_in_it(self):
         page = self.statement()
         self.assertTrue(self.judge(page, True)["inPage"])
-        self.assertIn("part of a page", self.page.inner_text("#result"))
+        self.assertIn("embedded in a page", self.page.inner_text("#result"))
         begin = page.index(OPENING)
         end = page.index(b"</script>", begin) + len(b"</script>")
         element = page[begin:end]
@@ -474,7 +474,7 @@ class VerificationPageTests(RunningNetwork):
         self.forget()
         self.drop(("statement.html", page))
         self.assertTrue(self.outcome()["holds"])
-        self.assertIn("part of a page", self.page.inner_text("#result"))
+        self.assertIn("embedded in a page", self.page.inner_text("#result"))
 
     def drop(self, *files):
         """Drops files, each a name and its bytes, all at once."""
@@ -497,8 +497,8 @@ class VerificationPageTests(RunningNetwork):
         self.assertEqual(self.page.inner_text("#result"), "")
 
     def test_what_cannot_be_fetched_is_told(self):
-        for id, text in (("DREC101-2022-999", "nothing under that id"), ("x", "That is no id"),
-                         ("../genesis", "That is no id"), ("#0", "nothing under that id")):
+        for id, text in (("DREC101-2022-999", "nothing under that id"), ("x", "That is not the id"),
+                         ("../genesis", "That is not the id"), ("#0", "nothing under that id")):
             self.page.fill("#id", id)
             self.page.press("#id", "Enter")
             self.page.wait_for_selector(f"text={text}")

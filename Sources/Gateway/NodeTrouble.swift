@@ -80,7 +80,7 @@ extension NodeTrouble {
             troubles.append(
                 NodeTrouble(
                     .disk, "only \(free / 1_000_000) MB are free on the disk",
-                    advice: "Make room: when it is full, nothing more can be written."))
+                    advice: "Free up space: the node cannot write to a full disk."))
         }
         return troubles + webhooks(operation)
     }
@@ -90,7 +90,7 @@ extension NodeTrouble {
             webhook.givenUpBecause.map {
                 NodeTrouble(
                     .webhook, "\(webhook.host) gets no more events: \($0)",
-                    advice: "When it takes them again: drec node webhook resume \(webhook.id).")
+                    advice: "When it is working again: drec node webhook resume \(webhook.id).")
             }
         }
     }
@@ -103,7 +103,7 @@ extension NodeTrouble {
         }
         return names.map {
             NodeTrouble(
-                .signedTwice, "\($0) signed two things where it may sign one",
+                .signedTwice, "\($0) cast conflicting votes",
                 advice: "Put it on record: drec authority evidence submit.")
         }
     }
@@ -118,20 +118,20 @@ extension NodeTrouble {
         guard connected < (agreement.ownIndex == nil ? 1 : operation.quorum) else {
             guard agreement.ownIndex != nil, !away.isEmpty, !hasJustStarted else { return nil }
             let spare = connected - operation.quorum
-            let more = spare == 0 ? "if one more goes" : "if \(spare + 1) more go"
+            let more = spare == 0 ? "if one more goes offline" : "if \(spare + 1) more go offline"
             return NodeTrouble(
                 .authorityAway,
                 "\(away.joined(separator: ", ")) \(away.count == 1 ? "is" : "are") not connected; "
-                    + "\(more), nothing becomes final",
+                    + "\(more), no blocks can be finalized",
                 advice: OperationStatus.connectionAdvice)
         }
         return NodeTrouble(
             .fewAuthorities,
             "\(connected) of \(operation.authorities.count) authorities are connected, and "
-                + "\(operation.quorum) are needed for a block; away: "
+                + "\(operation.quorum) are needed for a block; offline: "
                 + away.joined(separator: ", "),
             advice: hasJustStarted
-                ? "This node has just started and is still looking for them."
+                ? "This node has just started and is still connecting to them."
                 : OperationStatus.connectionAdvice)
     }
 }
@@ -139,7 +139,7 @@ extension NodeTrouble {
 extension OperationStatus {
     /// What helps where authorities are away.
     package static let connectionAdvice =
-        "Start those that are down; where they run, look at firewalls and at the addresses in "
+        "Start those that are down; if they are running, check the firewalls and the addresses in "
         + "peers.json."
 
     /// Authorities that are connected, this node among them where it is one.

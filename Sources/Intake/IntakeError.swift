@@ -84,15 +84,15 @@ extension IntakeError: CustomStringConvertible {
         case .unknownLayout(let found):
             "There are no rows with a date and a value below "
                 + ValueProblem.shown(found.joined(separator: ","))
-                + ". A header that is always read: \(ReadColumns.ownHeaders[0])."
+                + ". A header that is always recognised: \(ReadColumns.ownHeaders[0])."
         case .dayNumbers(let example):
             "There are numbers like \(example) instead of dates: the spreadsheet counts days. Give "
                 + "that column the format of a date and save again, or send the .xlsx itself."
         case .missingColumns(let names, let layout):
             "The header lacks \(names.joined(separator: ", ")) of the layout \(layout)."
-        case .duplicateColumn(let name): "The column \(name) stands twice in the header."
+        case .duplicateColumn(let name): "The column \(name) appears twice in the header."
         case .noDevice:
-            "The file has no device column: say which device the reads are of."
+            "The file has no device column: say which device the reads belong to."
         case .invalidOption(let name, let reason): "\(name): \(reason)."
         }
     }

@@ -64,7 +64,7 @@ package struct ErasureFollower: Service {
     ) async throws -> [ProfileErasure] {
         let (new, forged) = try await exchange.take(orders)
         if forged {
-            peering.punish(peer, why: "handed on an order to erase that nobody has signed")
+            peering.punish(peer, why: "forwarded an unsigned erasure order")
         }
         if !new.isEmpty {
             Counter(label: "drec_profiles_erased").increment(by: Int64(new.count))
@@ -120,7 +120,7 @@ package struct ErasureFollower: Service {
             ) { peering.send(question, to: peer, lane: .bulk) }
             guard let answer else { return false }
             guard let (orders, isEnd) = try? ErasureMessage.orders(in: answer) else {
-                peering.punish(peer, why: "answered with what are no orders to erase")
+                peering.punish(peer, why: "answered with invalid erasure orders")
                 return false
             }
             _ = try await take(orders, of: peer)

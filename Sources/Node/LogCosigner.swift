@@ -177,7 +177,7 @@ package struct LogCosigner: Service {
         if round.told.count > LogCosigner.toldLimit { round.told.removeFirst() }
         Counter(label: "drec_log_contradictions").increment()
         logger.critical(
-            "an authority cosigned another log",
+            "an authority cosigned a different log",
             metadata: [
                 "authority": "\(cosignature.signer)", "size": "\(cosignature.size.rawValue)",
                 "root": "\(cosignature.root)",

@@ -60,7 +60,7 @@ extension DRECNode {
         guard let lost = try LostBlocks(from: store, voted: authority.safety) else { return }
         guard lost.areGone else {
             return logger.warning(
-                "the chain has lost its end; the other authorities have it",
+                "the chain has lost its latest blocks; the other authorities have it",
                 metadata: ["height": "\(lost.end)", "voted": "\(lost.voted)"])
         }
         guard authority.word?.givesUpLostBlocks == true else {
@@ -69,7 +69,7 @@ extension DRECNode {
         }
         try authority.safety.beginAnew()
         logger.warning(
-            "blocks are given up by the operator's word",
+            "blocks discarded on the operator's instruction",
             metadata: ["height": "\(lost.end)", "voted": "\(lost.voted)"])
     }
 }

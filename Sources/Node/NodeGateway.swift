@@ -100,7 +100,7 @@ package struct NodeGateway: LedgerGateway {
         }
         guard isPermitted else {
             throw GatewayError.notPermitted(
-                "the key is no admin or devices key of the profile's owner, of a delegate in "
+                "the key is not an admin or devices key of the profile's owner, of a delegate in "
                     + "those roles, or of the initiative")
         }
         return try await registry { try await profiles.profile(root: request.root) }
@@ -119,7 +119,7 @@ package struct NodeGateway: LedgerGateway {
         }
         guard isOwner else {
             throw GatewayError.profileRefused(
-                "the key is no admin or devices key of an account with this profile")
+                "the key is not an admin or devices key of an account with this profile")
         }
         let order = ProfileErasure(root: root, key: key, signature: signature)
         try await registry { try await profiles.erase([ProfileStore.Order(order)]) }

@@ -35,7 +35,8 @@ package final class NodeHealth: Sendable {
             if isStopping { return Unreadiness(reason: "the node is stopping") }
             guard let head else {
                 return Unreadiness(
-                    reason: "the chain is being loaded", advice: "Wait: it is so after a start.")
+                    reason: "the chain is being loaded",
+                    advice: "Wait: this is normal after a start.")
             }
             if let failure { return failure }
             if let refused {
@@ -123,8 +124,8 @@ package final class NodeHealth: Sendable {
             $0.damage = Unreadiness(
                 reason: "chain.sqlite was moved or deleted while the node runs",
                 advice: """
-                    What it takes in now is lost when it stops. Stop it, put the file back or read \
-                    "Restore" in the manual, and start it again.
+                    Anything it receives now will be lost when it stops. Stop it, put the file \
+                    back or read "Restore" in the manual, and start it again.
                     """)
         }
     }

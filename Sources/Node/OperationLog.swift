@@ -126,16 +126,16 @@ struct OperationLog: Sendable {
         return NodeHealth.Unreadiness(
             reason: "this node is behind the others: \(place)",
             advice: """
-                It fetches what it lacks: wait while its height grows. Where that stands still, \
-                look at the node's log and at its connections.
+                It is catching up: wait while its height grows. If it stalls, check the node's log \
+                and its connections.
                 """)
     }
 
     /// What readers of a node that is ready should know, without what is for operators alone.
     func warning(at uptime: UInt64) -> String? {
-        if isStalled(at: uptime) { return "nothing becomes final at the moment" }
+        if isStalled(at: uptime) { return "no blocks are being finalized at the moment" }
         return agreement?.ownIndex != nil && silence != nil
-            ? "this authority signs nothing at the moment" : nil
+            ? "this authority is not signing at the moment" : nil
     }
 
     mutating func lost(_ view: OperationStatus.LostView) {

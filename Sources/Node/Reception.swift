@@ -95,7 +95,7 @@ final class Reception: Sendable {
         } catch .unknownKind {
             // A later version's.
         } catch {
-            inbox.put(.misbehaved(key, "sent what is no message: \(error)"))
+            inbox.put(.misbehaved(key, "sent an invalid message: \(error)"))
         }
     }
 
@@ -117,7 +117,7 @@ final class Reception: Sendable {
             default: break
             }
         } catch {
-            inbox.put(.misbehaved(key, "sent what is no order to erase"))
+            inbox.put(.misbehaved(key, "sent an invalid erasure order"))
         }
     }
 
@@ -139,7 +139,7 @@ final class Reception: Sendable {
                 checked.remember(new)
                 passed.append(new)
             } catch {
-                inbox.put(.misbehaved(key, "passed a transaction on that is none: \(error)"))
+                inbox.put(.misbehaved(key, "forwarded an invalid transaction: \(error)"))
                 return
             }
         }

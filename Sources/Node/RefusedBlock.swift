@@ -8,7 +8,7 @@ import Replica
 package struct RefusedBlock: Equatable, Sendable {
     /// What to do, whatever the reason.
     static let advice =
-        "Install the version of drec that the others run. Where it is the same, start this node "
+        "Install the version of drec that the others run. If it is the same, start this node "
         + "again once; if it refuses the block again, its files are damaged: stop it, run drec "
         + "node inspect --replay, and restore it."
 
@@ -31,7 +31,7 @@ extension ReplicaError {
     /// Why a block is refused, after a colon.
     var reasonOfRefusal: String {
         switch self {
-        case .differs: "executing it gives another result here"
+        case .differs: "executing it gives a different result here"
         case .invalidTransaction(let index, let refusal):
             "its transaction \(index) is refused here, \(refusal.code)"
         case .stateWithoutParameters, .stateWithoutAuthorities: "the state here is damaged"

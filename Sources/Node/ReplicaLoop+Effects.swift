@@ -150,7 +150,7 @@ extension ReplicaLoop {
         case .signsNothing(let obstacle):
             let (reason, advice) = (obstacle.reason(authorityName), obstacle.advice)
             logger.warning(
-                "signs nothing: votes may have been lost",
+                "not signing: votes may have been lost",
                 metadata: ["because": "\(reason)", "advice": "\(advice)"])
             health.note { $0.signsNothing("votes may have been lost; \(reason)", advice: advice) }
         case .signsAbove: break

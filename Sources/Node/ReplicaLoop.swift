@@ -227,8 +227,12 @@ extension StoreError {
     /// What to do where it may work later.
     fileprivate var advice: String {
         switch self {
-        case .full: "Make room on the disk: the node goes on by itself."
-        case .locked: "End what holds chain.sqlite, such as a backup: the node goes on by itself."
+        case .full: "Free up disk space: the node resumes automatically."
+        case .locked:
+            """
+            Stop the process that is locking chain.sqlite, such as a backup: the node resumes \
+            automatically.
+            """
         default: ""
         }
     }

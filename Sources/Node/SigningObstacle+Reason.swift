@@ -10,8 +10,10 @@ extension SigningObstacle {
         case .unheard(let indices):
             "waiting to hear from \(indices.map(name).joined(separator: ", "))"
         case .quorumForgot(let remembering, let needed):
-            "so did those of other authorities: \(remembering) remember their votes, \(needed) are "
-                + "needed"
+            """
+            other authorities lost their votes too: \(remembering) remember their votes, \(needed) \
+            are needed
+            """
         case .alone:
             "it is the only authority, and blocks after this copy of the chain may have been final"
         case .isBehind: "newer blocks are being fetched first"
@@ -22,9 +24,11 @@ extension SigningObstacle {
     var advice: String {
         switch self {
         case .noWord:
-            "When no other copy of this node runs anywhere, start it once with --resume-signing."
+            "If no other copy of this node runs anywhere, start it once with --resume-signing."
         case .unheard:
-            "Connect them. One that will not come back can be left out with --without NAME."
+            """
+            Connect them. An authority that will not come back can be left out with --without NAME.
+            """
         case .quorumForgot:
             "Read \"Restore\" in the manual before you use --give-up-lost-blocks."
         case .alone:

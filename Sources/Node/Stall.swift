@@ -48,14 +48,14 @@ struct Stall: Equatable, Sendable {
             let away = status.authorities.filter { !$0.isConnected }.map(\.name)
             return Stall(
                 "\(quorum) of \(status.authorities.count) authorities are needed and "
-                    + "\(connected) are connected here; away: \(away.joined(separator: ", "))",
+                    + "\(connected) are connected here; offline: \(away.joined(separator: ", "))",
                 OperationStatus.connectionAdvice)
         }
         guard let silence = log.silence, state.ownIndex != nil, connected == quorum else {
             return nil
         }
         return Stall(
-            "this authority signs nothing, and its vote is needed: \(silence.reason)",
+            "this authority is not signing, and its vote is needed: \(silence.reason)",
             silence.advice)
     }
 
@@ -63,8 +63,8 @@ struct Stall: Equatable, Sendable {
         guard headTime > now &+ ReplicaLimits.clockToleranceMilliseconds else { return nil }
         return Stall(
             "the last block is \((headTime - now) / 1_000) s ahead of this node's clock, "
-                + "and none is voted for before its time",
-            "Set the clocks of all authorities (NTP). Where they are right, wait for that time.")
+                + "and no block is voted on before its timestamp",
+            "Set the clocks of all authorities (NTP). If they are right, wait for that time.")
     }
 
     /// Nothing is heard of any work, nor of the blocks that come without it.
@@ -75,8 +75,8 @@ struct Stall: Equatable, Sendable {
         let silence = Lapse.words(milliseconds: uptime - min(log.headMovedAt, uptime))
         let heartbeat = Lapse.words(milliseconds: state.heartbeatMilliseconds)
         return Stall(
-            "no block has come for \(silence), and the network makes one every \(heartbeat)",
-            "Ask who runs the authorities for their nodes' status.")
+            "no block has arrived for \(silence), and the network makes one every \(heartbeat)",
+            "Ask the authorities' operators for their nodes' status.")
     }
 
     /// What the others do not do, as far as this node sees it.
@@ -89,8 +89,8 @@ struct Stall: Equatable, Sendable {
             ? authorities[state.leader].name : "\(state.leader)"
         guard mute.isEmpty else {
             return Stall(
-                "nothing is heard of \(mute); view \(state.view) is \(leader)'s",
-                "Ask who runs \(mute) for its node's status.")
+                "no messages from \(mute); view \(state.view) is \(leader)'s",
+                "Ask the operator of \(mute) for its node's status.")
         }
         let here = Position(epoch: state.epoch, view: state.view)
         let absent = state.members.indices.filter { index in
@@ -99,6 +99,9 @@ struct Stall: Equatable, Sendable {
         return Stall(
             "view \(state.view) of \(leader) has no quorum yet"
                 + (absent.isEmpty ? "" : "; no vote came from \(absent)"),
-            "Ask who runs \(absent.isEmpty ? "the authorities" : absent) for the node's status.")
+            """
+            Ask the operator of \(absent.isEmpty ? "the authorities" : absent) for the node's \
+            status.
+            """)
     }
 }

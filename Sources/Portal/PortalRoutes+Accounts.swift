@@ -99,11 +99,11 @@ extension PortalRoutes {
         }
         return answer == nil
             ? """
-            <p class="notice" role="status">It was sent before, and nobody knows yet what came of
-            it. Look at the lists below before you do it again.</p>
+            <p class="notice" role="status">It was sent before, and the outcome is not known yet. \
+            Check the lists below before you do it again.</p>
 
             """
-            : .done("That was done already, and not again.")
+            : .done("That was already done and was not repeated.")
     }
 
     /// Says that a form is this one and no other.
@@ -124,8 +124,8 @@ extension PortalRoutes {
     static func late(_ granted: Entrance.Granted) -> HTML {
         granted.transaction.map {
             """
-            <p><strong>It does not work yet:</strong> too few members are there to confirm it. See
-            <a href="/my/sent/\($0)">what comes of it</a>.</p>
+            <p><strong>It does not work yet:</strong> too few members are online to confirm it. See
+            <a href="/my/sent/\($0)">its status</a>.</p>
 
             """
         } ?? .empty

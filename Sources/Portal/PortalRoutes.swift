@@ -69,7 +69,7 @@ package struct PortalRoutes: Sendable {
         addMarket(to: router)
         addAccounts(to: router)
         get("/my/**", router) { _ in
-            .problem("No such page", "<p>Go on from <a href=\"/my\">Today</a>.</p>", .notFound)
+            .problem("No such page", "<p>Continue from <a href=\"/my\">Today</a>.</p>", .notFound)
         }
     }
 
@@ -206,7 +206,8 @@ package struct PortalRoutes: Sendable {
                     let kept = KeptForm(form, to: request.uri.path)
                     for field in kept.fields { values.add(field.value, as: field.name) }
                     return .page(
-                        pages.login(values, problem: "Your session is over. Log in, and go on."))
+                        pages.login(
+                            values, problem: "Your session has expired. Log in to continue."))
                 }
                 try FormOwner.check(form, visitor, to: .form(request.uri.path))
                 let id = context.parameters.get("id") ?? ""
@@ -229,7 +230,8 @@ package struct PortalRoutes: Sendable {
         var values = FormValues()
         values.add(page, as: "to")
         return .page(
-            pages.login(values, problem: "Your session is over. Log in, and choose the file again.")
+            pages.login(
+                values, problem: "Your session has expired. Log in and choose the file again.")
         )
     }
 
@@ -272,12 +274,12 @@ package struct PortalRoutes: Sendable {
                 visitor.map { .page(other.page(for: $0, name: name ?? number)) }
                 ?? .redirect("/my")
         } catch ClientFailure.refused(let reason) {
-            answer = .problem("The ledger said no", "<p>\(user: reason)</p>", .conflict)
+            answer = .problem("Refused by the ledger", "<p>\(user: reason)</p>", .conflict)
         } catch ClientFailure.unsettled(let transaction, _) {
             answer = .redirect("/my/sent/\(transaction)")
         } catch ClientFailure.failed(let reason) {
             answer = .problem(
-                "That did not work now",
+                "That did not work",
                 "<p>\(user: reason)</p><p>Try again in a minute.</p>", .serviceUnavailable)
         }
         return answer.response(for: visitor, isSecure: isSecure)

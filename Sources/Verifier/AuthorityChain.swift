@@ -100,7 +100,7 @@ package struct AuthorityChain: Sendable {
         }
         guard header.version == 1, Digest(bytes: header.network) == network,
             header.epoch == epoch
-        else { throw failure("the header is of another network, epoch or version", step) }
+        else { throw failure("the header belongs to another network, epoch or version", step) }
         let hash = Digest.tagged(.header, Array(headerBytes))
         guard Digest(bytes: header.authoritiesHash) == setHash else {
             throw failure("the header names other authorities", step)
@@ -134,7 +134,7 @@ package struct AuthorityChain: Sendable {
         }
         guard votes.signers.last != 0, signers.allSatisfy({ $0 < authorities.count }),
             signers.count == votes.signatures.count
-        else { throw failure("the votes name signers that there are not", step) }
+        else { throw failure("the votes name signers that do not exist", step) }
         guard signers.count >= quorum else {
             throw failure("\(signers.count) votes, and \(quorum) decide", step)
         }

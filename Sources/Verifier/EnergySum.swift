@@ -44,7 +44,7 @@ struct EnergySum {
         var wanted: Set<Int> = []
         for range in statement.ranges { try fill(range, &wanted) }
         guard wanted.count == placed.count else {
-            throw ProofFailure(.energy, "a placement that no D-REC is of")
+            throw ProofFailure(.energy, "a placement that belongs to no D-REC")
         }
         try requireReasons()
         try requireOneClaim()
@@ -53,7 +53,7 @@ struct EnergySum {
         statement.verifications = evidence.verifications
         statement.frozen = evidence.frozen
         guard used.union(evidence.used).count == entries.count else {
-            throw ProofFailure(.energy, "an entry that nothing was explained by")
+            throw ProofFailure(.energy, "an entry that the proof does not need")
         }
         try evidence.leaves.requireAllUsed(.energy)
     }
@@ -144,7 +144,7 @@ struct EnergySum {
         guard placement.agreesWithRecord(isAttested ? .byPlace : mint.isShared ? .byTime : .none)
         else { throw failure("it is not what its read measured") }
         guard (attested[placement.series.project] != nil) == isAttested else {
-            throw failure("attestors vouch for a part of its project alone")
+            throw failure("attestors vouch for a part of its project only")
         }
         if let verification = mint.verification {
             try evidence.prove(placement, of: entry, verification)
@@ -190,7 +190,10 @@ struct EnergySum {
                 .addingReportingOverflow(read.length)
             guard !overflow, sum <= read.watthours else {
                 throw ProofFailure(
-                    .energy, "a read of entry #\(read.entry) is placed with more than it measured")
+                    .energy,
+                    """
+                    a read of entry #\(read.entry) is credited with more energy than it measured
+                    """)
             }
             sums[[read.entry, read.readIndex]] = sum
         }

@@ -15,11 +15,11 @@ extension LineageReplay {
             let isAnswer = leaf.issued > 0
             guard let entry = entries[leaf.entry],
                 isAnswer ? leaf.isAnchored(by: entry, run) : leaf.isRequested(by: entry, run)
-            else { throw failure("entry #\(leaf.entry) is not the word for \(run)") }
+            else { throw failure("entry #\(leaf.entry) does not match the record of \(run)") }
             use(entry.index)
             let programme = try programme(leaf.programme, at: entry, programmes)
             guard !isAnswer || programme.registrars.contains(entry.body.account) else {
-                throw failure("A\(entry.body.account) is no registrar of \(programme.code)")
+                throw failure("A\(entry.body.account) is not a registrar of \(programme.code)")
             }
             runs.append((run, leaf.programme))
             statement.certificates.append(
@@ -33,7 +33,7 @@ extension LineageReplay {
             else { continue }
             let run = try self.run(key, to: leaf.last)
             guard let entry = entries[leaf.entry], leaf.isAnchored(by: entry, run) else {
-                throw failure("entry #\(leaf.entry) is not the word for \(run)")
+                throw failure("entry #\(leaf.entry) does not match the record of \(run)")
             }
             use(entry.index)
             let retired = runs.filter { $0.run.range.common(with: run.range) != nil }
@@ -42,7 +42,7 @@ extension LineageReplay {
                 guard
                     try programme(number, at: entry, programmes).registrars.contains(
                         entry.body.account)
-                else { throw failure("A\(entry.body.account) is no registrar of \(run)") }
+                else { throw failure("A\(entry.body.account) is not a registrar of \(run)") }
             }
             statement.registryRetirements.append(
                 ProofStatement.RegistryRetirement(
@@ -68,7 +68,7 @@ extension LineageReplay {
         guard let vintage = UInt32(exactly: key.words[1]),
             let run = CertificateRun(key.words[0], vintage, key.words[2], last),
             statement.ranges.contains(where: { $0.common(with: run.range) != nil })
-        else { throw failure("a leaf (\(key.kind.name)) that nothing asks for") }
+        else { throw failure("a leaf (\(key.kind.name)) that the proof does not need") }
         return run
     }
 

@@ -43,7 +43,8 @@ extension LineageReplay {
             profileRoot: Digest(bytes: leaf.details.profileRoot))
         let entry = try origin(leaf.entry)
         guard entry.body.account == leaf.owner, made(leaf, id, entry) else {
-            throw ProofFailure(.lineage, "entry #\(entry.index) did not make device \(id) so")
+            throw ProofFailure(
+                .lineage, "entry #\(entry.index) does not match the state of device \(id)")
         }
     }
 

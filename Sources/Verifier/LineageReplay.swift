@@ -105,7 +105,7 @@ struct LineageReplay {
     /// The D-RECs that an entry redeemed.
     private func redeemed(by index: UInt64) throws(ProofFailure) -> [DRECRange] {
         guard let entry = entries[index], case .redeem(let action) = entry.body.action else {
-            throw ProofFailure(.lineage, "entry #\(index) is no redemption")
+            throw ProofFailure(.lineage, "entry #\(index) is not a redemption")
         }
         let ranges = action.ranges.compactMap { DRECRange(proven: $0) }
         guard ranges.count == action.ranges.count, !ranges.isEmpty else {
@@ -118,7 +118,7 @@ struct LineageReplay {
         let entry = LogIndex(index)
         guard !statement.redemptions.contains(where: { $0.entry == entry }) else { return }
         guard let body = entries[index]?.body, case .redeem(let action) = body.action else {
-            throw ProofFailure(.lineage, "entry #\(index) is no redemption")
+            throw ProofFailure(.lineage, "entry #\(index) is not a redemption")
         }
         statement.redemptions.append(
             ProofStatement.Redemption(
@@ -207,7 +207,7 @@ struct LineageReplay {
             lot.entry == entry.index
         else {
             throw ProofFailure(
-                .lineage, "entry #\(entry.index) left \(part.range) in other hands")
+                .lineage, "entry #\(entry.index) left \(part.range) with a different owner")
         }
         for before in movement.consumed {
             guard let common = before.range.common(with: part.range) else { continue }

@@ -58,7 +58,7 @@ struct LotMovement {
                 $0.owner == owner && terms.takes.contains($0.status)
                     && terms.offer ?? $0.entry == $0.entry
             })
-        else { throw failure("A\(owner) had not all of it, or it was spent") }
+        else { throw failure("A\(owner) did not own all of it, or it was spent") }
         guard !terms.isUniform || consumed.allSatisfy({ $0.status == consumed[0].status }) else {
             throw failure("it offered D-RECs together with a registry's certificates")
         }
@@ -80,7 +80,7 @@ struct LotMovement {
                 guard new.owner == terms.to ?? owner, new.status == terms.becomes ?? old.status,
                     new.entry == entry.index
                 else {
-                    throw failure("what was moved has another owner or status than was signed")
+                    throw failure("what was moved does not have the signed owner or status")
                 }
             }
             if moved < part.count {

@@ -61,7 +61,7 @@ struct MintedEnergy {
                 throw failure("it placed no energy")
             }
             guard event.verification == action.verification else {
-                throw failure("its receipt tells of another action than was signed")
+                throw failure("the receipt does not match the signed action")
             }
             issues = try MintedEnergy.issues(event.issues, by: entry) {
                 $0.reservation == 0 && $0.owner == owners[ProjectID($0.project)]
@@ -83,7 +83,7 @@ struct MintedEnergy {
             default: false
             }
         guard isSigned else {
-            throw failure("its receipt tells of another action than was signed")
+            throw failure("the receipt does not match the signed action")
         }
         issues = try MintedEnergy.issues(event.issues, by: entry)
         placementsRoot = event.placementsRoot
@@ -146,12 +146,12 @@ struct MintedEnergy {
             let after = end / WattHours.perDREC
             let (first, last) = after > before ? (before + 1, after) : (0, 0)
             guard issue.first == first, issue.last == last else {
-                throw failure("it minted other D-RECs than its energy completed")
+                throw failure("it minted D-RECs that do not match its energy")
             }
             guard
                 isOwned?(issue)
                     ?? (issue.reservation > 0 || issue.owner == entry.body.account)
-            else { throw failure("it minted for another account than it acted for") }
+            else { throw failure("it minted for an account that it did not act for") }
             issues.append(
                 Issue(
                     series: series, energy: issue.offset..<end,

@@ -63,12 +63,12 @@ struct OfferedLots {
             event.gross == gross.partialValue
         else {
             throw ProofFailure(
-                .lineage, "entry #\(entry.index) bought something else than was signed for")
+                .lineage, "entry #\(entry.index) bought something other than what was signed")
         }
         let paid = event.gross.addingReportingOverflow(event.buyerFee)
         guard !paid.overflow, paid.partialValue <= purchase.atMost else {
             throw ProofFailure(
-                .lineage, "entry #\(entry.index) cost more than its buyer was ready to pay")
+                .lineage, "entry #\(entry.index) cost more than its buyer's maximum")
         }
         return sold
     }

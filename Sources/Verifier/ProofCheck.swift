@@ -144,7 +144,7 @@ package struct ProofCheck {
                 let count = try check.count(file)
                 guard count >= demands.witnesses else {
                     throw ProofFailure(
-                        .witnesses, "\(count) cosigned, and \(demands.witnesses) are demanded")
+                        .witnesses, "\(count) cosigned, and \(demands.witnesses) are required")
                 }
                 try check.compare(file.earlier, with: demands.minimum)
                 return (count, "\(count) cosigned")

@@ -4,7 +4,7 @@ package enum ProofUnavailableError: String, Error, Sendable {
     /// a moment later there is.
     case headNotVoted = "the last block has no votes of its own yet"
     /// A part of the history lies before the blocks that the node holds.
-    case historyNotHeld = "a part of the history lies before the blocks that this node holds"
+    case historyNotHeld = "a part of the history predates the blocks that this node holds"
     /// The proof would be larger than a file may be; smaller ranges can be proved.
     case tooLarge = "its proof would be too large; smaller ranges can be proved"
 }

@@ -29,7 +29,7 @@ struct ProvenEntry {
             let entry = try ProvenEntry(part, under: head)
             guard let version = entry.version, version <= file.version else {
                 throw ProofFailure(
-                    .log, "entry #\(part.index) has what this format does not know")
+                    .log, "entry #\(part.index) has fields unknown to this format")
             }
             if let last = entries.last, last.receipt.height > entry.receipt.height {
                 throw ProofFailure(.log, "entry #\(part.index) is of an earlier block")
@@ -38,7 +38,7 @@ struct ProvenEntry {
         }
         // One file for one proof: the oldest programs that can know it shall.
         guard entries.compactMap(\.version).max() ?? .first == file.version else {
-            throw ProofFailure(.log, "an older version of the format can say all of this")
+            throw ProofFailure(.log, "an older version of the format can express all of this")
         }
         return entries
     }
@@ -64,7 +64,7 @@ struct ProvenEntry {
         else { throw ProofFailure(.log, "entry #\(index) is not in the head's log") }
         guard receipt.logIndex == index, receipt.height >= 1, receipt.height <= head.height,
             receipt.time <= head.time.rawValue
-        else { throw ProofFailure(.log, "entry #\(index) has the receipt of another one") }
+        else { throw ProofFailure(.log, "entry #\(index) has the receipt of another entry") }
     }
 
     /// The signatures are those of exactly the signers that the body names, over the body, for this
@@ -73,12 +73,14 @@ struct ProvenEntry {
     /// - Throws: ``ProofFailure`` of the step ``ProofStep/signatures``.
     func checkSignatures(network: Digest) throws(ProofFailure) {
         guard body.version == 1, Digest(bytes: body.network) == network else {
-            throw ProofFailure(.signatures, "entry #\(index) is of another network or version")
+            throw ProofFailure(.signatures, "entry #\(index) belongs to another network or version")
         }
         let keys = body.signers.compactMap { PublicKey(bytes: $0.publicKey) }
         guard (1...ProvenEntry.signerLimit).contains(keys.count), Set(keys).count == keys.count,
             keys.count == body.signers.count, keys.count == signatures.count
-        else { throw ProofFailure(.signatures, "entry #\(index) has other signers than named") }
+        else {
+            throw ProofFailure(.signatures, "entry #\(index) has signers other than those named")
+        }
         for (key, signature) in zip(keys, signatures) {
             guard key.verifies(signature, .transaction, bodyBytes) else {
                 throw ProofFailure(.signatures, "entry #\(index) is not signed by \(key)")

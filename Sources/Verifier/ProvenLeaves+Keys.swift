@@ -77,7 +77,8 @@ extension ProvenLeaves {
         _ entry: ProvenEntry, among entries: [ProvenEntry]
     ) throws(ProofFailure) {
         guard let right = entry.body.right else {
-            throw ProofFailure(.keys, "entry #\(entry.index) has an action of no use here")
+            throw ProofFailure(
+                .keys, "entry #\(entry.index) has an action that is irrelevant to this proof")
         }
         // Who is registered signs the registration too.
         let registers = if case .registerAccount = entry.body.action { true } else { false }

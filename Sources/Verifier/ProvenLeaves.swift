@@ -177,7 +177,7 @@ struct ProvenLeaves {
     /// - Throws: ``ProofFailure`` where a leaf was of no use.
     func requireAllUsed(_ step: ProofStep) throws(ProofFailure) {
         guard let key = unused.first else { return }
-        throw ProofFailure(step, "a leaf (\(key.kind.name)) that nothing asks for")
+        throw ProofFailure(step, "a leaf (\(key.kind.name)) that the proof does not need")
     }
 }
 

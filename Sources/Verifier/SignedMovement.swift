@@ -45,7 +45,7 @@ struct SignedMovement {
         } else {
             throw ProofFailure(
                 .lineage,
-                "entry #\(entry.index): its receipt tells of another action than was signed")
+                "entry #\(entry.index): the receipt does not match the signed action")
         }
     }
 
@@ -98,7 +98,8 @@ struct SignedMovement {
             let range = try offer.rest(event, entry)
             guard units.map({ offer.isOf($0, range) }) ?? true else {
                 throw ProofFailure(
-                    .lineage, "entry #\(entry.index) took back another number than was signed for")
+                    .lineage, "entry #\(entry.index) took back a quantity other than the one signed"
+                )
             }
             return SignedMovement("withdrawOffer", [range], offer.terms)
         }

@@ -42,7 +42,7 @@ struct StandingEvidence {
                     && interval.offset <= read.offset
                     && read.energy.upperBound <= end.partialValue
             })
-        else { throw failure("the evidence of entry #\(index) does not stand for a placement") }
+        else { throw failure("the evidence of entry #\(index) does not cover a placement") }
     }
 
     private mutating func verification(
@@ -114,10 +114,12 @@ struct StandingEvidence {
             used.insert(entry.index)
             let hole = key.words[2]..<end
             guard !StandingEvidence.covers(placed, hole, of: series) else {
-                throw failure("a reading stands for energy that is frozen")
+                throw failure("a reading covers energy that is frozen")
             }
             let reached = ranges.filter { $0.series == series && $0.energy.overlaps(hole) }
-            guard !reached.isEmpty else { throw failure("a frozen leaf that nothing asks for") }
+            guard !reached.isEmpty else {
+                throw failure("a frozen leaf that the proof does not need")
+            }
             for range in reached {
                 let energy = hole.clamped(to: range.energy)
                 let lacking = DRECRange(

@@ -20,11 +20,11 @@ struct WithdrawnEnergy {
         }
         guard case .withdrawReads(let action) = entry.body.action, let event = entry.withdrawn,
             event.entry == action.entry, action.entry < entry.index
-        else { throw failure("it withdrew other readings than was signed") }
+        else { throw failure("it withdrew readings other than those signed") }
         guard zip(action.rows, action.rows.dropFirst()).allSatisfy({ $0 < $1 }),
             action.rows.last ?? 0 < entry.body.readsCount,
             event.count == (action.rows.isEmpty ? entry.body.readsCount : UInt32(action.rows.count))
-        else { throw failure("it withdrew other rows than was signed") }
+        else { throw failure("it withdrew rows other than those signed") }
         source = action.entry
         rows = action.rows.isEmpty ? nil : action.rows
         filled = try MintedEnergy.issues(event.filled, by: entry)

@@ -62,17 +62,17 @@ struct WitnessCheck {
                 LogProof.verifyConsistency(
                     from: earlier.size, root: earlier.root, to: head.logSize,
                     root: head.logRoot, proof: earlier.consistency)
-            else { throw failure("the head's log does not go on from the earlier one") }
+            else { throw failure("the head's log does not extend the earlier one") }
         }
         guard let minimum else { return }
         guard minimum.size <= head.logSize else {
-            throw failure("the head's log is smaller than the demanded one of \(minimum.size)")
+            throw failure("the head's log is smaller than the required one of \(minimum.size)")
         }
         let isHead = minimum.size == head.logSize && minimum.root == head.logRoot
         let isEarlier = minimum.size == earlier?.size && minimum.root == earlier?.root
         guard isHead || isEarlier else {
             throw failure(
-                "the file does not show that its log goes on from the demanded one of "
+                "the file does not show that its log extends the required one of "
                     + "\(minimum.size)")
         }
     }

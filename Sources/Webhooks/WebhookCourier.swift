@@ -60,7 +60,7 @@ struct WebhookCourier: Sendable {
             case .moved: break
             }
             guard let block = try await feed.blockInTime(Height(told.rawValue + 1)) else {
-                throw GatewayError.unavailable("the block after \(told) is not held by this node")
+                throw GatewayError.unavailable("the block after \(told) is not stored on this node")
             }
             var isSilent = true
             for event in block.events
@@ -86,7 +86,7 @@ struct WebhookCourier: Sendable {
                 let post = WebhookPost(
                     event, network: network, key: key, secrets: try files.loadSecrets(target.id),
                     at: now / 1_000)
-            else { throw GatewayError.unavailable("an event is no text") }
+            else { throw GatewayError.unavailable("an event is not text") }
             let (failure, isGone) = await attempt(post)
             try Task.checkCancellation()
             guard let failure else {
@@ -102,7 +102,7 @@ struct WebhookCourier: Sendable {
                 state.failures >= limits.failures && now >= since
                 && now - since >= limits.failingMilliseconds
             if isGone || isOver {
-                state.givenUpBecause = isGone ? "it is gone for good (410)" : failure
+                state.givenUpBecause = isGone ? "it is permanently gone (410)" : failure
                 logger.error(
                     "webhook given up", metadata: ["id": "\(target.id)", "error": "\(failure)"])
             }

@@ -35,7 +35,7 @@ package struct WebhookFiles: Sendable {
         guard let json = try? CanonicalJSON(parsing: bytes, limit: WebhookFiles.byteLimit),
             let members = json.object, members.count == 1,
             let items = members["webhooks"]?.array
-        else { throw DamagedFile(description: "\(targets) is no file of webhooks") }
+        else { throw DamagedFile(description: "\(targets) is not a webhooks file") }
         let found = items.compactMap { WebhookTarget($0) }
         guard found.count == items.count, Set(found.map(\.id)).count == found.count,
             found.count <= WebhookFiles.targetLimit

@@ -39,7 +39,7 @@ import Wire
         #expect(members["history"] == Self.history)
         #expect(
             members["detail"]?.string?.contains(
-                "History up to block 9, which ends before entry #40, is not held by this node.")
+                "History up to block 9, which ends before entry #40, is not stored on this node.")
                 == true)
         // A node that holds all of it does not know them either, and says so.
         let whole = try await ask(path).members()

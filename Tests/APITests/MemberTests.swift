@@ -127,7 +127,7 @@ import Wire
     }
 
     @Test(arguments: [
-        (GatewayError.busy, "busy", "1", "Too much waits already; try again later."),
+        (GatewayError.busy, "busy", "1", "Too many requests are pending; try again later."),
         (.unavailable("the disk is full"), "unavailable", "5", "the disk is full"),
     ])
     func `a node that cannot take it in says why and when to come again`(

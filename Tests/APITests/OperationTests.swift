@@ -49,7 +49,7 @@ import Wire
                 milliseconds: 1_640_000_000_000)
         ]
         gateway.operations.finality.medianMilliseconds = 1.5
-        gateway.operations.stalledBecause = "nothing is heard of south"
+        gateway.operations.stalledBecause = "no messages from south"
         let seen = try await ask("/v1/operation", of: .members, gateway: gateway)
         #expect(seen.status == 200)
         let members = try seen.members()
@@ -72,9 +72,9 @@ import Wire
         #expect(members["lostViews"]?.array?.count == 1 && members["evidence"] == [])
         #expect(members["finality"]?.object?["medianMicroseconds"] == 1_500)
         #expect(members["finality"]?.object?["p99Microseconds"] == .null)
-        #expect(members["stalledBecause"] == "nothing is heard of south")
+        #expect(members["stalledBecause"] == "no messages from south")
         let trouble = try #require(members["troubles"]?.array?.first?.object)
-        #expect(trouble["kind"] == "stalled" && trouble["reason"] == "nothing is heard of south")
+        #expect(trouble["kind"] == "stalled" && trouble["reason"] == "no messages from south")
         #expect(members["clockOffsetMilliseconds"] == .null)
         #expect(try await ask("/v1/operation", gateway: gateway).status == 404)
     }

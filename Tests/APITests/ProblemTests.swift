@@ -150,9 +150,10 @@ import Testing
         gateway.notReadyBecause = nil
         #expect(try await ask("/readyz", gateway: gateway).text == "ok\n")
         // Whoever can answer rightly is ready, whatever else is wrong.
-        gateway.warning = "nothing becomes final"
+        gateway.warning = "no blocks are being finalized"
         let warned = try await ask("/readyz", gateway: gateway)
-        #expect(warned.status == 200 && warned.text == "ok\nwarning: nothing becomes final\n")
+        #expect(
+            warned.status == 200 && warned.text == "ok\nwarning: no blocks are being finalized\n")
         #expect(try await ask("/livez", gateway: gateway).status == 200)
         #expect(try await ask("/metrics").text == "drec_height 2\n")
     }

@@ -180,7 +180,7 @@ import Testing
         #expect(seen.status == 400)
         let members = try seen.members()
         #expect(members["code"] == "rangeTooWide")
-        let detail = "DREC101-2021-4..9: It lies in more than 2000 lots; ask for smaller ranges."
+        let detail = "DREC101-2021-4..9: It spans more than 2000 lots; ask for smaller ranges."
         #expect(members["detail"] == .string(detail))
     }
 

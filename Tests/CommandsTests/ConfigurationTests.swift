@@ -77,7 +77,7 @@ struct ConfigurationTests {
         for (name, value, says) in [
             ("portal.host", "0.0.0.0", "portal.address: is missing"),
             ("portal.address", "http://portal.example", "portal.address"),
-            ("portal.port", "8081", "already"), ("portal.sponsor", "me", "no account such as A1"),
+            ("portal.port", "8081", "already"), ("portal.sponsor", "me", "not an account number"),
         ] {
             var flags = bare
             flags[name] = value
@@ -145,42 +145,48 @@ struct ConfigurationTests {
             ("genesis", "", "is missing"), ("genesis", "/", "/ is a directory"),
             ("voteKey", "/nowhere.key", "there is nothing at /nowhere.key"),
             ("voteKey", "/", "/ is a directory"),
-            ("data", "/dev/null", "/dev/null is no directory"),
-            ("public.port", "", "'' is no port"), ("public.port", "http", "'http' is no port"),
-            ("public.port", "65536", "'65536' is no port"),
-            ("public.port", "-1", "'-1' is no port"), ("public.port", "+80", "'+80' is no port"),
-            ("public.port", " 80", "' 80' is no port"), ("public.port", "080", "'080' is no port"),
-            ("public.port", "80.0", "'80.0' is no port"),
-            ("public.port", "8e3", "'8e3' is no port"),
-            ("public.port", "٨٠", "'٨٠' is no port"), ("public.port", "0x50", "'0x50' is no port"),
-            ("member.port", "18446744073709551616", "is no port"),
-            ("member.port", "9223372036854775808", "is no port"),
+            ("data", "/dev/null", "/dev/null is not a directory"),
+            ("public.port", "", "'' is not a port"),
+            ("public.port", "http", "'http' is not a port"),
+            ("public.port", "65536", "'65536' is not a port"),
+            ("public.port", "-1", "'-1' is not a port"),
+            ("public.port", "+80", "'+80' is not a port"),
+            ("public.port", " 80", "' 80' is not a port"),
+            ("public.port", "080", "'080' is not a port"),
+            ("public.port", "80.0", "'80.0' is not a port"),
+            ("public.port", "8e3", "'8e3' is not a port"),
+            ("public.port", "٨٠", "'٨٠' is not a port"),
+            ("public.port", "0x50", "'0x50' is not a port"),
+            ("member.port", "18446744073709551616", "is not a port"),
+            ("member.port", "9223372036854775808", "is not a port"),
             ("member.port", "8080", "8080 is the public port already"),
-            ("member.port", "true", "'true' is no port"),
-            ("public.host", "", "'' is no host"), ("public.host", "a b", "'a b' is no host"),
-            ("public.host", "a\nb", "'a?b' is no host"),
-            ("member.host", "http://a", "'http://a' is no host"),
-            ("member.host", "\u{202E}a", "'?a' is no host"),
-            ("public.address", "", "'' is no address"),
-            ("public.address", "south.example", "'south.example' is no address"),
-            ("public.address", "https://south.example/", "is no address"),
-            ("public.address", "ftp://south.example", "is no address"),
-            ("public.address", "https://a\u{1B}b", "'https://a?b' is no address"),
+            ("member.port", "true", "'true' is not a port"),
+            ("public.host", "", "'' is not a host"), ("public.host", "a b", "'a b' is not a host"),
+            ("public.host", "a\nb", "'a?b' is not a host"),
+            ("member.host", "http://a", "'http://a' is not a host"),
+            ("member.host", "\u{202E}a", "'?a' is not a host"),
+            ("public.address", "", "'' is not an address"),
+            ("public.address", "south.example", "'south.example' is not an address"),
+            ("public.address", "https://south.example/", "is not an address"),
+            ("public.address", "ftp://south.example", "is not an address"),
+            ("public.address", "https://a\u{1B}b", "'https://a?b' is not an address"),
             ("public.members", "/nowhere", "public.members: there is nothing at /nowhere"),
-            ("log.level", "", "'' is none of trace"), ("log.level", "INFO", "'INFO' is none of"),
-            ("log.level", "verbose", "'verbose' is none of"), ("log.level", "info ", "is none of"),
-            ("log.level", "\u{1B}[31m", "'?[31m' is none of"),
-            ("limits.requestsPerSecond", "", "'' is no number from 0 to"),
-            ("limits.requestsPerSecond", "-1", "'-1' is no number"),
-            ("limits.requestsPerSecond", "1000001", "is no number"),
-            ("limits.burst", "0", "'0' is no number from 1 to"),
-            ("limits.burst", "many", "'many' is no number"),
-            ("limits.connections", "15", "'15' is no number from 16 to"),
-            ("limits.connections", "18446744073709551615", "is no number"),
-            ("limits.connectionsPerAddress", "1.5", "'1.5' is no number"),
+            ("log.level", "", "'' must be one of trace"),
+            ("log.level", "INFO", "'INFO' must be one of"),
+            ("log.level", "verbose", "'verbose' must be one of"),
+            ("log.level", "info ", "must be one of"),
+            ("log.level", "\u{1B}[31m", "'?[31m' must be one of"),
+            ("limits.requestsPerSecond", "", "'' is not a number from 0 to"),
+            ("limits.requestsPerSecond", "-1", "'-1' is not a number"),
+            ("limits.requestsPerSecond", "1000001", "is not a number"),
+            ("limits.burst", "0", "'0' is not a number from 1 to"),
+            ("limits.burst", "many", "'many' is not a number"),
+            ("limits.connections", "15", "'15' is not a number from 16 to"),
+            ("limits.connections", "18446744073709551615", "is not a number"),
+            ("limits.connectionsPerAddress", "1.5", "'1.5' is not a number"),
             ("limits.loopback", "", "is empty"), ("limits.loopback", "yes", "is neither exempt"),
             ("limits.clientHeader", "", "is empty"),
-            ("limits.clientHeader", "X Forwarded", "is no field's name"),
+            ("limits.clientHeader", "X Forwarded", "is not a header name"),
         ])
     func wrong(setting: String, value: String, problem: String) throws {
         let inFlag = failure { _ = try load([setting: value]) }
@@ -213,7 +219,7 @@ struct ConfigurationTests {
         arguments: [("peer.port", "7601"), ("peer.port", "0"), ("peers", "/dev/null")])
     func peersWithoutKey(setting: String, value: String) throws {
         let said = failure { _ = try load([setting: value]) }
-        #expect(said?.contains("tlsKey: is missing; peers are met with it") == true)
+        #expect(said?.contains("tlsKey: is missing; it is needed to connect to peers") == true)
         #expect(said?.contains(setting) == true)
         #expect(failure { _ = try load([setting: value, "tlsKey": key]) } == nil)
     }
@@ -229,8 +235,8 @@ struct ConfigurationTests {
             ("profileReaders", "everyone", "there is nothing at"),
             ("observers", "", "is empty"), ("observers", "everyone", "there is nothing at"),
             ("observers", "/", "/ is a directory"),
-            ("peer.host", "a b", "'a b' is no host"), ("peer.port", "x", "'x' is no port"),
-            ("peer.port", "65536", "'65536' is no port"),
+            ("peer.host", "a b", "'a b' is not a host"), ("peer.port", "x", "'x' is not a port"),
+            ("peer.port", "65536", "'65536' is not a port"),
             ("peer.port", "8080", "8080 is the public port already"),
             ("peer.port", "8081", "8081 is the member port already"),
         ])
@@ -261,28 +267,29 @@ struct ConfigurationTests {
     @Test(
         "A value of the wrong kind in the file is named, never replaced by the default",
         arguments: [
-            (#""public": {"port": true}"#, "public.port: 'true' is no port"),
-            (#""public": {"port": null}"#, "public.port: 'null' is no port"),
-            (#""public": {"port": -1}"#, "public.port: '-1' is no port"),
-            (#""public": {"port": 65536}"#, "public.port: '65536' is no port"),
-            (#""public": {"port": [80]}"#, "public.port: '[80]' is no port"),
-            (#""public": {"port": "x"}"#, "public.port: 'x' is no port"),
-            (#""public": {"port": {"a": 1}}"#, #"public.port: '{"a":1}' is no port"#),
-            (#""public": {"host": 1}"#, "public.host: must be a text"),
-            (#""public": {"hots": "a"}"#, "public.hots: is no setting"),
-            (#""public": 8080"#, "public: is no setting"),
-            (#""log": {"level": 3}"#, "log.level: must be a text"),
-            (#""log": "info""#, "log: is no setting"), (#""data": 5"#, "data: must be a text"),
-            (#""genesis": null"#, "genesis: must be a text"),
-            (#""voteKey": ["a"]"#, "voteKey: must be a text"),
+            (#""public": {"port": true}"#, "public.port: 'true' is not a port"),
+            (#""public": {"port": null}"#, "public.port: 'null' is not a port"),
+            (#""public": {"port": -1}"#, "public.port: '-1' is not a port"),
+            (#""public": {"port": 65536}"#, "public.port: '65536' is not a port"),
+            (#""public": {"port": [80]}"#, "public.port: '[80]' is not a port"),
+            (#""public": {"port": "x"}"#, "public.port: 'x' is not a port"),
+            (#""public": {"port": {"a": 1}}"#, #"public.port: '{"a":1}' is not a port"#),
+            (#""public": {"host": 1}"#, "public.host: must be a string"),
+            (#""public": {"hots": "a"}"#, "public.hots: is not a known setting"),
+            (#""public": 8080"#, "public: is not a known setting"),
+            (#""log": {"level": 3}"#, "log.level: must be a string"),
+            (#""log": "info""#, "log: is not a known setting"),
+            (#""data": 5"#, "data: must be a string"),
+            (#""genesis": null"#, "genesis: must be a string"),
+            (#""voteKey": ["a"]"#, "voteKey: must be a string"),
             (#""voteKey": "nowhere.key""#, "voteKey: there is nothing at"),
-            (#""seed": "00""#, "seed: is no setting"),
-            (#""tlsKey": 1"#, "tlsKey: must be a text"),
-            (#""logKey": {"a": "b"}"#, "logKey.a: is no setting"),
-            (#""peers": {"first": "a:1"}"#, "peers.first: is no setting"),
-            (#""observers": ["anyone"]"#, "observers: must be a text"),
-            (#""peer": {"port": "7600 "}"#, "peer.port: '7600 ' is no port"),
-            (#""data.x": "a""#, "data.x: is no setting"),
+            (#""seed": "00""#, "seed: is not a known setting"),
+            (#""tlsKey": 1"#, "tlsKey: must be a string"),
+            (#""logKey": {"a": "b"}"#, "logKey.a: is not a known setting"),
+            (#""peers": {"first": "a:1"}"#, "peers.first: is not a known setting"),
+            (#""observers": ["anyone"]"#, "observers: must be a string"),
+            (#""peer": {"port": "7600 "}"#, "peer.port: '7600 ' is not a port"),
+            (#""data.x": "a""#, "data.x: is not a known setting"),
         ])
     func wrongInFile(member: String, problem: String) throws {
         let file = try written("{\"node\": {\(member)}}")
@@ -329,7 +336,8 @@ struct ConfigurationTests {
             #expect(failure { _ = try load([:], [name: "1"]) }?.contains("\(name): is no") == true)
         }
         let file = try written(#"{"node": {}, "nodes": {}}"#)
-        #expect(failure { _ = try load(file: file) }?.contains("nodes: is no setting") == true)
+        #expect(
+            failure { _ = try load(file: file) }?.contains("nodes: is not a known setting") == true)
     }
 
     @Test("All problems are told at once, each on its line, wherever they come from")

@@ -18,7 +18,7 @@ struct GenesisFileTests {
         let path = directory.path + "/genesis.json"
         try GenesisFile.write(document, to: path)
         #expect(try GenesisFile.load(path) == document)
-        #expect(failure { try GenesisFile.write(document, to: path) } == "\(path) exists already")
+        #expect(failure { try GenesisFile.write(document, to: path) } == "\(path) already exists")
         var bad = document
         bad.name = "No Name"
         let other = directory.path + "/other.json"

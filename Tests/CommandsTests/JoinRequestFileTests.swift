@@ -41,7 +41,7 @@ struct JoinRequestFileTests {
     @Test("Keys are new each time, and a directory that is there is left as it is")
     func again() throws {
         let first = try create("south")
-        #expect(failure { _ = try create("south") } == "\(directory.path)/south exists already")
+        #expect(failure { _ = try create("south") } == "\(directory.path)/south already exists")
         #expect(try JoinRequestFile.load(directory.path + "/south/join.json") == first)
         #expect(Set(try create("other").keys.map(\.key)).isDisjoint(with: first.keys.map(\.key)))
     }

@@ -115,7 +115,7 @@ struct LocalNetworkTests {
     func again() throws {
         let plan = LocalNetwork.Plan(name: "test", authorities: 1)
         let genesis = try found(plan)
-        #expect(failure { _ = try found(plan) } == "\(directory.path)/net exists already")
+        #expect(failure { _ = try found(plan) } == "\(directory.path)/net already exists")
         #expect(try GenesisFile.load(directory.path + "/net/genesis.json") == genesis)
     }
 
@@ -130,7 +130,7 @@ struct LocalNetworkTests {
         let network = LocalNetwork(directory: directory.path + "/net")
         guard let name else {
             let said = failure { _ = try network.node(text) }
-            #expect(said?.contains("is none of node-0, node-1, observer-0") == true)
+            #expect(said?.contains("must be one of node-0, node-1, observer-0") == true)
             return
         }
         #expect(try network.node(text).name == name)

@@ -37,7 +37,7 @@ struct NodeReportTests {
         #expect(
             report.lines == [
                 "all is well",
-                "last block   1234, 12 s old; 1 transaction waits",
+                "last block   1234, 12 s old; 1 transaction pending",
                 "authorities  3 of 4 connected, 3 needed for a block",
                 "this node    votes as south",
                 "disk         98.7 GB free, the chain has 12.3 MB",
@@ -61,13 +61,13 @@ struct NodeReportTests {
                 NodeReport(
                     status: Self.status(),
                     operation: Self.operation([trouble("stalled")], stalledBecause: "why")),
-                "NOTHING BECOMES FINAL: why. Do it.", "nothing becomes final: why"
+                "NO BLOCKS ARE BEING FINALIZED: why. Do it.", "no blocks are being finalized: why"
             ),
             (
                 NodeReport(
                     status: Self.status(),
                     operation: Self.operation([trouble("signsNothing")], silentBecause: "why")),
-                "THIS AUTHORITY SIGNS NOTHING: why. Do it.", "this authority signs nothing: why"
+                "THIS AUTHORITY IS NOT SIGNING: why. Do it.", "this authority is not signing: why"
             ),
             (
                 NodeReport(status: Self.status(), operation: Self.operation([trouble("clock")])),
@@ -84,15 +84,16 @@ struct NodeReportTests {
         let alone = NodeReport(status: Self.status("the disk is full"))
         #expect(alone.lines.first == "NOT READY: the disk is full. Wait.")
         #expect(alone.lines.count == 3)
-        let warned = NodeReport(status: Self.status(warning: "nothing becomes final"))
-        #expect(warned.headlines.first?.hasPrefix("ATTENTION: nothing becomes final.") == true)
+        let warned = NodeReport(status: Self.status(warning: "no blocks are being finalized"))
+        #expect(
+            warned.headlines.first?.hasPrefix("ATTENTION: no blocks are being finalized.") == true)
         #expect(warned.failure == nil)
         let older = NodeReport(
             status: Self.status(),
             operation: ["stalledBecause": "why", "agreement": ["silentBecause": "lost"]])
         #expect(
             older.headlines == [
-                "NOTHING BECOMES FINAL: why.", "THIS AUTHORITY SIGNS NOTHING: lost.",
+                "NO BLOCKS ARE BEING FINALIZED: why.", "THIS AUTHORITY IS NOT SIGNING: lost.",
             ])
     }
 }

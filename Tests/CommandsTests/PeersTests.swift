@@ -140,7 +140,7 @@ struct PeersTests {
         let file = PeersFile(["first": address])
         try file.write(to: path)
         #expect(try PeersFile.load(path) == file)
-        #expect(failure { try file.write(to: path) } == "\(path) exists already")
+        #expect(failure { try file.write(to: path) } == "\(path) already exists")
     }
 
     @Test("Observers are anyone, nobody, or those of a list")

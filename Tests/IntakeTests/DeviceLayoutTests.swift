@@ -111,17 +111,18 @@ struct DeviceLayoutTests {
             ("externalId", String(repeating: "x", count: 65), "1 to 64"),
             ("latitude", "90.0001", "beyond 90"), ("longitude", "-180.01", "beyond 180"),
             ("latitude", "1°", "not a number"), ("latitude", "", "no value"),
-            ("countryCode", "KX", "is no country"), ("fuelCode", "100", "ES with three digits"),
+            ("countryCode", "KX", "is not a country"), ("fuelCode", "100", "ES with three digits"),
             ("fuelCode", "ES1", "ES with"), ("deviceTypeCode", "TC12", "TC with three digits"),
             ("deviceTypeCode", "TC+12", "TC with"), ("capacity", "12.3456", "finer than a watt"),
             ("capacity", "-1", "negative"), ("capacity", "250 kW", "not a number"),
             ("capacity", "18446744073709551.616", "beyond 2⁶⁴"),
             ("commissioningDate", "", "no time"),
-            ("commissioningDate", "2022-13-01", "no day"),
+            ("commissioningDate", "2022-13-01", "not a date in"),
             ("commissioningDate", "2022-11-03T25:00:00Z", "not a date or time"),
-            ("commissioningDate", "1969-12-31", "no day"),
+            ("commissioningDate", "1969-12-31", "not a date in"),
             ("gridInterconnection", "maybe", "neither true nor false"),
-            ("offTaker", "Nobody", "none of"), ("deviceDescription", "Windmill", "none of"),
+            ("offTaker", "Nobody", "must be one of"),
+            ("deviceDescription", "Windmill", "must be one of"),
         ])
     func refused(column: String, text: String, message: String) throws {
         let problem = try #require(try read([column: text]).problem)

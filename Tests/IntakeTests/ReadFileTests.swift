@@ -88,12 +88,12 @@ struct ReadFileTests {
             ),
             (
                 "d,,history,kVAh,1,2022-01-01,2022-01-02",
-                "unit: “kVAh” is none of Wh, kWh, MWh, GWh"
+                "unit: “kVAh” must be one of Wh, kWh, MWh, GWh"
             ),
             ("d,,history,,1,2022-01-01,2022-01-02", "unit: no unit"),
             (
                 "d,,weekly,Wh,1,2022-01-01,2022-01-02",
-                "type: “weekly” is none of history, delta, aggregate"
+                "type: “weekly” must be one of history, delta, aggregate"
             ),
             ("d,,history,Wh,1,,2022-01-02", "startDate: no time"),
             ("d,,delta,Wh,1,2022-01-01,", "endDate: no time"),
@@ -103,7 +103,7 @@ struct ReadFileTests {
             ),
             (
                 "d,,history,Wh,1,2022-02-29,2022-03-02",
-                "startDate: “2022-02-29” is no day of the years 1970 to 9999"
+                "startDate: “2022-02-29” is not a date in the years 1970 to 9999"
             ),
             (
                 "d,,history,Wh,1,1970-01-01T00:00:00+01:00,2022-01-02",
@@ -111,7 +111,7 @@ struct ReadFileTests {
             ),
             (
                 "d,IST,history,Wh,1,2022-01-01,2022-01-02",
-                "timezone: “IST” is no time zone, such as Africa/Lagos or +05:30"
+                "timezone: “IST” is not a time zone, such as Africa/Lagos or +05:30"
             ),
             (
                 "d,Europe/Berlin,history,Wh,1,2022-03-27T02:30,2022-03-28",

@@ -60,7 +60,7 @@ struct TableFileTests {
             (Array("\u{89}PNG".unicodeScalars.map { UInt8($0.value) }), "picture"),
             (Array("%PDF-1.7".utf8), "PDF"), ([0xD0, 0xCF, 0x11, 0xE0], "password"),
             (Array("\n<!DOCTYPE html><html>".utf8), "web page"), ([0x50, 0x4B, 3, 4], "damaged"),
-            ([0x61, 0, 0, 0x62, 1, 2, 3], "no text"), ([0x1F, 0x8B, 8, 0, 1], "damaged"),
+            ([0x61, 0, 0, 0x62, 1, 2, 3], "not a text file"), ([0x1F, 0x8B, 8, 0, 1], "damaged"),
         ] as [([UInt8], String)])
     func unsuitable(bytes: [UInt8], advice: String) throws {
         try withFile(bytes) { path in

@@ -194,7 +194,7 @@ extension NodeSuites {
             _ = try await network["east"].gateway.submit(accounts[1])
             #expect(try await network.agree(transactions: 2))
             #expect(try await eventually { !early.all.isEmpty })
-            #expect(early.all == ["an authority cosigned another log"])
+            #expect(early.all == ["an authority cosigned a different log"])
             try await copy.stop()
             try await network.stop("east")
             // From here on it remembers nothing of that size, and its log tells.
@@ -204,7 +204,7 @@ extension NodeSuites {
             copy.send(truth, to: "east")
             copy.send(try cosign(size: 1, root: Digest.sha256([1]), at: time), to: "east")
             #expect(try await eventually { !late.all.isEmpty })
-            #expect(late.all == ["an authority cosigned another log"])
+            #expect(late.all == ["an authority cosigned a different log"])
             try await copy.stop()
             try await network.stopAll()
         }

@@ -33,13 +33,13 @@ extension NodeSuites {
             #expect(
                 try await explains(
                     north,
-                    "the last block is 120 s ahead of this node's clock, and none is voted for "
-                        + "before its time"))
+                    "the last block is 120 s ahead of this node's clock, and no block is voted on "
+                        + "before its timestamp"))
             network.clock.set(SampleNetwork.beginning + 120_000)
             // Readers are told, and not sent away: what is final is right.
             let stalled = try await north.status()
             #expect(stalled.notReadyBecause == nil)
-            #expect(stalled.warning == "nothing becomes final at the moment")
+            #expect(stalled.warning == "no blocks are being finalized at the moment")
             _ = try await north.submit(Array(accounts[2]))
             #expect(try await network.agree(transactions: 3))
             #expect(try await north.operation().stalledBecause == nil)
@@ -63,7 +63,9 @@ extension NodeSuites {
                 try await observer.operation().stalledBecause != nil
             }
             #expect(isTold)
-            #expect(try await observer.status().warning == "nothing becomes final at the moment")
+            #expect(
+                try await observer.status().warning == "no blocks are being finalized at the moment"
+            )
             #expect(try await observer.status().notReadyBecause == nil)
             try await network.stopAll()
         }
@@ -90,7 +92,7 @@ extension NodeSuites {
             let south = try network["south"].gateway
             let isSilent = try await eventually {
                 let line = try await south.operation().stalledBecause ?? ""
-                return line.hasPrefix("this authority signs nothing, and its vote is needed: ")
+                return line.hasPrefix("this authority is not signing, and its vote is needed: ")
             }
             #expect(isSilent)
             let status = try await south.status()

@@ -60,11 +60,11 @@ struct AuthorityPageTests {
                     $0.quorum = 3
                 }))
         for fact in [
-            "Propose other authorities",
+            "Propose an authority change",
             "New: <bdi>&lt;fifth&gt;</bdi> of <a href=\"/accounts/A2\">",
             "<bdi>west &amp; co</bdi> leaves",
-            "In the place of <bdi>south</bdi>: <bdi>new</bdi> of", "Other keys: <bdi>east</bdi> of",
-            "minimum delay is over", "waits for approvals, 1 of 3 so far", "/entries/6",
+            "In the place of <bdi>south</bdi>: <bdi>new</bdi> of", "New keys: <bdi>east</bdi> of",
+            "minimum delay has passed", "waits for approvals, 1 of 3 so far", "/entries/6",
             "2021-12-20 11:33:20 UTC",
         ] { #expect(body.contains(fact), "\(fact)") }
         #expect(!body.contains("<fifth>"))
@@ -85,7 +85,7 @@ struct AuthorityPageTests {
                     $0.change = 6
                     $0.status = status
                 }))
-        #expect(body.contains("Approve other authorities") && body.contains(fact))
+        #expect(body.contains("Approve an authority change") && body.contains(fact))
     }
 
     @Test("Keys that were shown are told, with the block that was named")
@@ -113,7 +113,7 @@ struct AuthorityPageTests {
         let withdrawn = try await page(.withdrawAuthorityChange(.init()), nil)
         #expect(withdrawn.contains("Withdraw an authority change"))
         let empty = try await page(.proposeAuthorityChange(.init()), nil)
-        #expect(empty.contains("Propose other authorities"))
+        #expect(empty.contains("Propose an authority change"))
         let unknown = try await page(
             .joinAuthorities(.init()), .authorityChangeMoved(.with { $0.status = .UNRECOGNIZED(9) })
         )

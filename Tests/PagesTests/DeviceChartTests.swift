@@ -38,7 +38,7 @@ struct DeviceChartTests {
         for number in ["4\u{202F}692\u{202F}000", "2\u{202F}345\u{202F}678", ">89<"] {
             #expect(row.contains(number), "\(number)")
         }
-        #expect(!page.body.contains("issued long ago"))
+        #expect(!page.body.contains("Older issuance"))
     }
 
     @Test("A device whose old entries were not looked at says so")
@@ -46,7 +46,7 @@ struct DeviceChartTests {
         var gateway = try MemoryGateway.sample()
         gateway.issuances[DeviceID(1)] = IssuanceRecord(months: [], isComplete: false)
         let page = try await fetch("/devices/D1", from: gateway)
-        #expect(page.body.contains("What was issued long ago is not all counted here"))
+        #expect(page.body.contains("Older issuance is only partly counted here"))
     }
 
     @Test("A long history is drawn by month, and only its last months by day")

@@ -273,7 +273,7 @@ struct LineageTests {
     @Test("The table has every link of the picture, and the description every bar")
     func words() async throws {
         let page = try await fetch("/drecs/DREC101-2021-1..250", from: MemoryGateway.sample())
-        let parts = page.body.components(separatedBy: "From where to where the energy went")
+        let parts = page.body.components(separatedBy: "Energy flows")
         let table = try #require(parts.last?.components(separatedBy: "</table>").first)
         // Three devices, then one trade and two ways past it, then a redemption.
         #expect(try matches("<tr><th scope=\"row\"", in: table).count == 7)

@@ -37,12 +37,12 @@ struct ListPageTests {
     @Test("A search that was cut says what it looked at, and goes on")
     func cutSearch() async throws {
         let first = try await fetch("/find?leastKilowatts=5", from: MemoryGateway.sample()).body
-        #expect(first.contains("looked at the devices up to D1."))
+        #expect(first.contains("searched the devices up to D1."))
         #expect(first.contains("/find?leastKilowatts=5&amp;after=1"))
         #expect(!first.contains("No devices match") && !first.contains("0 devices"))
         let next = try await fetch("/find?leastKilowatts=5&after=1", from: MemoryGateway.sample())
         #expect(next.body.contains("At least <strong>1 device</strong>"))
-        #expect(next.body.contains("devices after D1.") && !next.body.contains("Look further"))
+        #expect(next.body.contains("devices after D1.") && !next.body.contains("Search further"))
     }
 
     @Test(

@@ -56,7 +56,7 @@ struct OperationPageTests {
             "Transactions are on their way.", "<dd>0, 12</dd>", "north &lt;b&gt;",
             "south.example:7600",
             "epoch 0, view 11", "2021-12-20 11:33:20 UTC", "badge bad\">Away", "unreachable",
-            "badge bad\">Passed over", "nothing came from it in time", "median 12 ms",
+            "badge bad\">Passed over", "nothing was received from it in time", "median 12 ms",
             "slowest 1 % 88 ms", "12\u{202F}345 MB", "98\u{202F}765 MB", "7 ms behind", "2 h",
             "/v1/operation",
         ] {
@@ -97,7 +97,7 @@ struct OperationPageTests {
                     "badge good\">Ready",
                 ]
             ),
-            (silent, ["Signs nothing", "votes may have been lost", "Some are being fetched"]),
+            (silent, ["Not signing", "votes may have been lost", "Some are being fetched"]),
             (
                 caught,
                 [
@@ -133,10 +133,10 @@ struct OperationPageTests {
             let page = try await fetch(path, from: gateway).body
             #expect(page.contains("badge bad\">Not ready"), "\(path)")
         }
-        gateway.heads = status(nil, "nothing becomes final at the moment")
+        gateway.heads = status(nil, "no blocks are being finalized at the moment")
         for path in ["/", "/network"] {
             let page = try await fetch(path, from: gateway).body
-            #expect(page.contains("nothing becomes final at the moment"), "\(path)")
+            #expect(page.contains("no blocks are being finalized at the moment"), "\(path)")
             #expect(!page.contains("badge good\">Ready"), "\(path)")
         }
     }

@@ -13,13 +13,13 @@ struct PageContentTests {
             [
                 "1250 <small>kWh</small>", "used by buyers", "solar devices in 1 country",
                 "used 100 kWh", "Latest activity", "generation by day",
-                "the most on 23\u{A0}November 2021: 150\u{A0}kWh",
+                "peak on 23\u{A0}November 2021: 150\u{A0}kWh",
                 "like <a href=\"/drecs/DREC101-2021-1\">",
             ]
         ),
         ("/numbers", ["1250 kWh", "kWh used", "Meter reads"]),
-        ("/network", ["Latest blocks", "All that happened"]),
-        ("/search?q=bank%20TEST", ["Found for", "/redemptions?beneficiary=Bank%20"]),
+        ("/network", ["Latest blocks", "All transactions"]),
+        ("/search?q=bank%20TEST", ["Results for", "/redemptions?beneficiary=Bank%20"]),
         ("/search?q=ind", ["/devices?country=IND"]),
         (
             "/search?q=%C3%ACNIT", ["/accounts/A1", "Initiative"]
@@ -136,7 +136,7 @@ struct PageContentTests {
             let page = try await fetch(path, from: gateway)
             #expect(page.status == .badRequest)
             #expect(
-                page.body.contains("DREC101-2021-1..250 exists and lies in more than 2000 lots"))
+                page.body.contains("DREC101-2021-1..250 exists and spans more than 2000 lots"))
         }
     }
 

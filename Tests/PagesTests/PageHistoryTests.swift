@@ -38,7 +38,7 @@ struct PageHistoryTests {
         for path in ["/blocks/900", "/blocks/1000", "/entries/300", "/entries/3999"] {
             let page = try await fetch(path, from: later())
             #expect(page.status == .notFound)
-            #expect(page.body.contains("This node does not hold it"), "\(path)")
+            #expect(page.body.contains("Not stored on this node"), "\(path)")
             #expect(page.body.contains(Self.note), "\(path)")
         }
         for path in ["/blocks/2001", "/entries/8000"] {
@@ -49,7 +49,7 @@ struct PageHistoryTests {
         for path in ["/blocks/\(hash)", "/transactions/\(hash)"] {
             #expect(try await fetch(path, from: later()).body.contains(Self.note), "\(path)")
             let whole = try await fetch(path, from: MemoryGateway.sample())
-            #expect(!whole.body.contains("is not held by this node"), "\(path)")
+            #expect(!whole.body.contains("is not stored on this node"), "\(path)")
         }
     }
 
@@ -58,7 +58,7 @@ struct PageHistoryTests {
         for path in ["/blocks", "/transactions", "/devices/D1"] {
             #expect(try await fetch(path, from: later()).body.contains(Self.note), "\(path)")
             let whole = try await fetch(path, from: MemoryGateway.sample())
-            #expect(!whole.body.contains("is not held by this node"), "\(path)")
+            #expect(!whole.body.contains("is not stored on this node"), "\(path)")
         }
         for (path, words) in [
             ("/network", "Blocks after 1000 are held here"), ("/numbers", "Meter reads held here"),

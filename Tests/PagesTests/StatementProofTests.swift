@@ -31,7 +31,7 @@ struct StatementProofTests {
         #expect(Array(content.utf8) == file("a\n").bytes)
         let type = ProofFile.Version.first.mediaType
         #expect(page.body.lowercased().components(separatedBy: type).count == 3)
-        #expect(page.body.contains("This page holds its proof"))
+        #expect(page.body.contains("This page contains its proof"))
         #expect(page.headers[.cacheControl] == "public, max-age=2")
     }
 
@@ -62,7 +62,8 @@ struct StatementProofTests {
             gateway.proofFailure = failure
             let page = try await fetch("/redemptions/6", from: gateway)
             #expect(page.status == .ok && page.body.contains("Statement of use"))
-            #expect(!page.body.contains("<script type") && !page.body.contains("holds its proof"))
+            #expect(
+                !page.body.contains("<script type") && !page.body.contains("contains its proof"))
             #expect(scripts(in: page.body) == scripts(in: other))
             #expect(page.headers[.cacheControl] == "public, no-cache")
         }

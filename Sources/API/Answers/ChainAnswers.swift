@@ -27,11 +27,11 @@ enum ChainAnswers {
         Field("pendingTransactions", .small) { $0.node.pendingTransactions }
         Field("ready", .flag) { $0.node.notReadyBecause == nil }
         Field("notReadyBecause", .optional(.text), "Why.") { $0.node.notReadyBecause }
-        Field("advice", .text, "What whoever runs the node can do about that.") { $0.node.advice }
-        Field("warning", .optional(.text), "What is wrong with a node that is ready.") {
+        Field("advice", .text, "What the node's operator can do about it.") { $0.node.advice }
+        Field("warning", .optional(.text), "Warnings from a node that is ready.") {
             $0.node.warning
         }
-        Field("version", .text, "Of the program.") { $0.node.version }
+        Field("version", .text, "The program's version.") { $0.node.version }
         Field("history", .optional(history)) { $0.node.base }
     }
 

@@ -14,9 +14,9 @@ struct JSONMembers {
         do {
             json = try CanonicalJSON(parsing: bytes, limit: MemberRoutes.jsonLimit)
         } catch {
-            throw Problem.badBody("#", "It is not JSON, or it has fractions or doubled names.")
+            throw Problem.badBody("#", "It is not JSON, or it has fractions or duplicate names.")
         }
-        guard let members = json.object else { throw Problem.badBody("#", "It is no object.") }
+        guard let members = json.object else { throw Problem.badBody("#", "It is not an object.") }
         for name in members.keys.sorted() where !names.contains(name) {
             throw Problem.badBody("#/\(name)", "The member is unknown.")
         }

@@ -54,7 +54,7 @@ struct OperationAnswer: Described {
         Field("lastVoteTime", .optional(.milliseconds)) { $0.lastVoteMilliseconds }
         Field("silent", .flag) { $0.isSilent }
         Field("lastFailure", .optional(.text), "Why.") { $0.lastFailure }
-        Field("version", .optional(.text), "Of the program that it says it runs.") {
+        Field("version", .optional(.text), "The program version that it reports.") {
             $0.program?.version
         }
         Field("rules", .optional(.number)) { $0.program?.rules }
@@ -91,11 +91,11 @@ struct OperationAnswer: Described {
     private static let webhook = Kind<OperationStatus.Webhook>.object {
         Field("id", .text, "16 hexadecimal digits.") { $0.id }
         Field("host", .text, "Of its address.") { $0.host }
-        Field("place", .optional(.text), "As Last-Event-ID has it.") { $0.place }
+        Field("place", .optional(.text), "In the format of Last-Event-ID.") { $0.place }
         Field("failures", .number) { $0.failures }
         Field("lastFailure", .optional(.text), "Why.") { $0.lastFailure }
         Field("lastSuccess", .optional(.milliseconds)) { $0.lastSuccess }
-        Field("givenUpBecause", .optional(.text), "Why nothing is sent any more.") {
+        Field("givenUpBecause", .optional(.text), "Why delivery has stopped.") {
             $0.givenUpBecause
         }
     }

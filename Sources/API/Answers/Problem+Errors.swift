@@ -58,7 +58,7 @@ extension Problem {
             case .busy:
                 Problem(
                     status: .serviceUnavailable, code: "busy",
-                    title: "Too much waits already; try again later.",
+                    title: "Too many requests are pending; try again later.",
                     headers: [.retryAfter: "1"])
             case .unavailable(let reason):
                 Problem(
@@ -73,7 +73,7 @@ extension Problem {
             case .profileRefused(let reason):
                 Problem(
                     status: .unprocessableContent, code: "profileRefused",
-                    title: "The profile or the order does not fit the chain.", detail: reason)
+                    title: "The profile or the order does not match the chain.", detail: reason)
             }
     }
 
@@ -84,7 +84,7 @@ extension Problem {
             Problem(GatewayError.unavailable(error.rawValue))
         case .historyNotHeld:
             Problem(
-                status: .notFound, code: "notHeld", title: "This node does not hold it.",
+                status: .notFound, code: "notHeld", title: "Not stored on this node.",
                 detail: "For a proof, \(error.rawValue).")
         case .tooLarge:
             Problem(

@@ -67,18 +67,18 @@ extension Problem {
 
     static func bodyTooLarge(limit: Int) -> Problem {
         var problem = bodyTooLarge
-        problem.detail = "At most \(limit / 1_024) KiB are taken here."
+        problem.detail = "At most \(limit / 1_024) KiB are accepted here."
         return problem
     }
 
     static let brokenBody = Problem(
         status: .badRequest, code: "badRequest", title: "The request cannot be read.",
-        detail: "Its body broke off, or its parts are not as HTTP has them.")
+        detail: "The body is truncated or is not valid HTTP.")
 
     /// A well-formed id of something that does not exist.
     static func unknown(_ thing: String, _ id: String) -> Problem {
         Problem(
-            status: .notFound, code: "unknown", title: "The ledger does not know it.",
+            status: .notFound, code: "unknown", title: "Not found on the ledger.",
             detail: "There is no \(thing) \(id).")
     }
 
@@ -90,7 +90,7 @@ extension Problem {
 
     /// D-RECs that exist, in more lots than one answer has.
     static func rangeTooWide(_ error: RangeTooWideError) -> Problem {
-        let detail = "It lies in more than \(error.lots) lots; ask for smaller ranges."
+        let detail = "It spans more than \(error.lots) lots; ask for smaller ranges."
         return Problem(
             status: .badRequest, code: "rangeTooWide", title: "The range is too wide.",
             detail: "\(error.range): \(detail)",
@@ -110,9 +110,9 @@ extension Problem {
     static func unknownParameter(_ name: String) -> Problem {
         Problem(
             status: .badRequest, code: "unknownParameter",
-            title: "A parameter is unknown here or comes twice.",
+            title: "A parameter is unknown or repeated.",
             places: [
-                Place(key: "parameter", value: name, detail: "Unknown here, or comes twice.")
+                Place(key: "parameter", value: name, detail: "Unknown or repeated.")
             ])
     }
 
@@ -126,14 +126,14 @@ extension Problem {
     static func methodNotAllowed(allow: String) -> Problem {
         Problem(
             status: .methodNotAllowed, code: "methodNotAllowed",
-            title: "The address does not take this method.", detail: "It takes \(allow).",
+            title: "This method is not allowed at this address.", detail: "Allowed: \(allow).",
             headers: [.allow: allow])
     }
 
     static func unsupportedMediaType(_ wanted: String) -> Problem {
         Problem(
             status: .unsupportedMediaType, code: "unsupportedMediaType",
-            title: "The body's media type is not taken.", detail: "Send \(wanted).",
+            title: "The body's media type is not supported.", detail: "Send \(wanted).",
             headers: [.accept: wanted])
     }
 

@@ -24,7 +24,7 @@ extension OpenAPI {
                         ], optional: ["parameter", "pointer"])),
                 "refusal": .small, "limit": .number, "excess": .number, "history": history,
             ], optional: ["refusal", "limit", "excess", "history"]),
-        "Genesis": .open("The founding document, as its file has it."),
+        "Genesis": .open("The founding document, exactly as in its file."),
         "FinalTransaction": Shape(TransactionRecord.fields.type).with([
             "status": .words(["final"]), "action": .orNull(.anyOf(actionNames)),
             "events": .list(.anyOf(eventNames)),
@@ -74,7 +74,7 @@ extension OpenAPI {
         "Read": Shape(ReadRecord.fields.type).with(claim),
         "Holding": holding,
         "Provenance": holding.with([
-            "truncated": .list(.text("The name of a list that is only a part.")),
+            "truncated": .list(.text("The name of a list that was truncated.")),
             "statusKilowattHours": Shape.object([:]).with(
                 optional: Dictionary(
                     uniqueKeysWithValues: ProtoLotStatus.counted.map { ("\($0)", Shape.number) })),
@@ -105,6 +105,6 @@ extension OpenAPI {
 
     private static let claim: [String: Shape] = [
         "evidenceHash": .hash, "claimId": .hash,
-        "methodId": .text("How it was measured; a member of the claim."),
+        "methodId": .text("How it was measured; part of the claim."),
     ]
 }

@@ -15,11 +15,11 @@ extension OpenAPI {
         private var about: String {
             switch self {
             case .node: "The node itself."
-            case .chain: "Blocks, transactions, what becomes final, and sums."
-            case .ledger: "Accounts, devices, projects, D-RECs and what became of them."
+            case .chain: "Blocks, transactions, events and totals."
+            case .ledger: "Accounts, devices, projects, D-RECs and their history."
             case .governance: "Parameters, yields, authorities and what they decide."
-            case .log: "The log for tools of transparency logs (C2SP)."
-            case .members: "What members submit, and what is theirs alone."
+            case .log: "The log for transparency log tools (C2SP)."
+            case .members: "Submissions and members' private data."
             }
         }
     }

@@ -8,46 +8,46 @@ extension OpenAPI {
     }
 
     private static let queryWords: [String: String] = [
-        "limit": "Items of a page; 50 if it is not given.",
-        "cursor": "`next` of the page before, which had the same filters.",
+        "limit": "Items per page; 50 if omitted.",
+        "cursor": "`next` from the previous page, with the same filters.",
         "format": format,
         "account": "Only what this account did.",
         "owner": "Only what this account owns.",
         "country": "A country by its three letters (ISO 3166-1).",
         "location": "The country of use, by its three letters (ISO 3166-1).",
-        "beneficiary": "The beneficiary's name as it was written, letter by letter; 200 bytes.",
-        "kind": "Only what is of this kind.",
-        "status": "Only what has this status now.",
+        "beneficiary": "The beneficiary's name exactly as written; at most 200 bytes.",
+        "kind": "Only items of this kind.",
+        "status": "Only items that currently have this status.",
         "series": "One project's D-RECs of one year of generation.",
         "vintage": "The year of generation.",
         "year": "The year (UTC) in which it was done.",
         "commissioned": "The year (UTC) of commissioning.",
         "month": "Reads that start in this month (UTC).",
         "offTaker": "Who takes the energy of the device.",
-        "externalIdHash": "The hash that stands for the id that its owner gave it.",
-        "after": "The size of an earlier log, which the head's is shown to go on from.",
-        "q": "Any id: A17, a DID, D5, P101, DREC101-2021-42, #12, a block's height, a hash.",
+        "externalIdHash": "The hash of the id assigned by its owner.",
+        "after": "The size of an earlier log, which the current log is proved to extend.",
+        "q": "An identifier: A17, a DID, D5, P101, DREC101-2021-42, #12, a block's height, a hash.",
         "leastWatts": "Not smaller.",
         "mostWatts": "Not larger.",
         "commissionedFrom": "Not older: a second of Unix time.",
-        "freeFrom": "With `freeUntil`, seconds of Unix time: promised to nobody in between.",
+        "freeFrom": "With `freeUntil`, seconds of Unix time: not reserved in between.",
         "freeUntil": "The end of that time.",
-        "kilowattHours": "So many at most.",
-        "units": "How many are wanted; 1 where it is left out.",
-        "/v1/names q": "The beginning of a name, or of some of its words, in any case.",
-        "/v1/selection buyer": "Who would ask for them: its own devices are left out.",
-        "/v1/selection after": "`next` of the answer before, which had the same criteria.",
+        "kilowattHours": "The maximum number.",
+        "units": "How many are wanted; 1 if omitted.",
+        "/v1/names q": "The start of a name or of its words; case-insensitive.",
+        "/v1/selection buyer": "The requesting account: its own devices are left out.",
+        "/v1/selection after": "`next` from the previous response, with the same criteria.",
         "/v1/blocks before": "Only blocks below this height.",
         "/v1/devices/{id}/reads before": "Reads that start before this second of Unix time.",
-        "/v1/events after": "Events behind this id, or place; `B0` is before all of them.",
+        "/v1/events after": "Events after this id or position; `B0` starts at the beginning.",
         "/v1/events account": "Only what concerns this account.",
         "/v1/events device": "Only what concerns this device.",
-        "/v1/events kind": "Kinds of events with commas between.",
+        "/v1/events kind": "Kinds of events separated by commas.",
     ]
 
     private static let format = """
-        `csv` for all of the list, whatever `Accept` says; `spreadsheet` for the same behind a \
-        byte order mark, as Excel needs it.
+        `csv` for the whole list, whatever `Accept` says; `spreadsheet` for the same with a byte \
+        order mark, which Excel needs.
         """
 
     /// Of a body, by its media type: how large it may be.

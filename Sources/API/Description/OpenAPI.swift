@@ -146,7 +146,7 @@ enum OpenAPI {
         // What an address names may not exist.
         if operation.id != nil { problems.append("404") }
         if method == .get {
-            responses["304"] = ["description": "The client has these bytes."]
+            responses["304"] = ["description": "The client's cached copy is current."]
         } else {
             problems += ["413", "415", "422"]
         }
@@ -171,11 +171,12 @@ enum OpenAPI {
         case .list(let item):
             [
                 "description": """
-                A page of the list; `Link` with `rel="next"` where it goes on. As CSV all of it.
+                A page of the list; `Link` with `rel="next"` if there is more. CSV returns the \
+                whole list.
                 """,
                 "content": [
                     "application/json": ["schema": page(of: item).schema],
-                    "text/csv": ["schema": Shape.text("All of the list, a line each.").schema],
+                    "text/csv": ["schema": Shape.text("The whole list, one item per line.").schema],
                 ],
             ]
         case .bytes(let type): response(.either([type]))
@@ -210,7 +211,7 @@ enum OpenAPI {
         "limit": .whole(
             Int64(
                 RequestParameters.limits.lowerBound)...Int64(RequestParameters.limits.upperBound)),
-        "cursor": .text("`next` of the page before, with the same filters."),
+        "cursor": .text("`next` from the previous page, with the same filters."),
         "format": .words(ListForm.allCases.map(\.rawValue).sorted()),
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
         "buyer": .account, "after": .natural, "q": .text("An id of any kind, or a name."),

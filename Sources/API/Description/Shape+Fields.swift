@@ -54,7 +54,7 @@ extension Shape {
             case .country: .country
             case .year: .year
             case .series: .series
-            case .name: .text("A name, letter by letter.")
+            case .name: .text("An exact name.")
             case .choice(let choices): .words(choices.compactMap(\.name))
             }
     }

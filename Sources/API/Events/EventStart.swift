@@ -8,7 +8,7 @@ import Wire
 
 /// Where a listener begins.
 package struct EventStart: Equatable, Sendable {
-    static let wanted = "an id of this stream, or a place such as B12 or E345.1"
+    static let wanted = "an id of this stream, or a position such as B12 or E345.1"
     static let header = "Last-Event-ID"
 
     /// Where whoever has heard nothing yet goes on.

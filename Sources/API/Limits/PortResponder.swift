@@ -119,13 +119,13 @@ extension Problem {
     static func tooManyRequests(after seconds: UInt64) -> Problem {
         Problem(
             status: .tooManyRequests, code: "tooManyRequests",
-            title: "Too many requests come from this address.",
-            detail: "Ask again in \(seconds) s, and not more often than RateLimit-Policy says.",
+            title: "Too many requests from this address.",
+            detail: "Retry in \(seconds) s, and stay within RateLimit-Policy.",
             headers: [.retryAfter: String(seconds)])
     }
 
     static let tooManyListenersOfOne = Problem(
         status: .tooManyRequests, code: "tooManyListeners",
-        title: "As many listen to events from this address already as may from one.",
+        title: "This address has reached its limit of event streams.",
         headers: [.retryAfter: "10"])
 }

@@ -11,7 +11,8 @@ struct HealthRoutes: Sendable {
     /// Who is sent elsewhere by `/readyz` is a reader: a node that answers rightly is ready,
     /// whatever else is wrong with it. That stands in the answer.
     func add(to table: inout RouteTable) {
-        table.add(.get, "/livez", .bytes("Whether the node lives.", "text/plain")) { request, _ in
+        table.add(.get, "/livez", .bytes("Whether the node is alive.", "text/plain")) {
+            request, _ in
             HealthRoutes.text("ok\n", request)
         }
         table.add(.get, "/readyz", .bytes("Whether the node is ready.", "text/plain")) {

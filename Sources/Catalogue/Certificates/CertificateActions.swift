@@ -9,9 +9,9 @@ package enum CertificateActions {
     }
 
     static let withdrawReads = Action(
-        AnyAction.withdrawReads, "Withdraw reads", past: "took readings back"
+        AnyAction.withdrawReads, "Withdraw reads", past: "withdrew readings"
     ) {
-        Field("entry", "Recorded by", .entry) { $0.entry }
+        Field("entry", "Ledger entry", .entry) { $0.entry }
         Field("rows", "Rows", .list(.small), about: "From 0; none for all.") { $0.rows }
     }
 
@@ -53,7 +53,7 @@ package enum CertificateEvents {
     static let readsWithdrawn = Event<ProtoReadsWithdrawn>(
         .readsWithdrawn, "Reads withdrawn", .reads
     ) {
-        Field("entry", "Recorded by", .entry) { $0.entry }
+        Field("entry", "Ledger entry", .entry) { $0.entry }
         Field("count", "Reads", .small) { $0.count }
         Field("wattHours", "Taken back", .wattHours) { $0.wattHours }
         Field("lostWattHours", "Lost with it", .wattHours) { $0.lostWattHours }

@@ -63,7 +63,10 @@ extension LotRecord: Listed {
 
     package static let list = ListDescription<LotRecord>(
         "lots", "Certificates", one: "lot", many: "lots",
-        note: "Each certificate is 1 kWh. What one owner got together stands together, as a lot.",
+        note: """
+            Each certificate is 1 kWh. Consecutive certificates with one owner and status form a \
+            lot.
+            """,
         filters: [
             Filter(.lotStatus, "status", "Status", .choice(ProtoLotStatus.self)) {
                 [.choice($0.status)]
@@ -76,11 +79,13 @@ extension LotRecord: Listed {
             Filter(.lotCountry, "country", "Country", .country, nil),
             Filter(
                 .lotDeviceKind, "deviceKind", "Kind of device", .choice(ProtoDeviceKind.self),
-                about: "Some of the lot's energy is from a device that was of this kind then.",
+                about: "Some of the lot's energy is from a device of this kind at the time.",
                 nil),
             Filter(
                 .lotOffTaker, "offTaker", "Used by", .choice(ProtoOffTaker.self),
-                about: "Some of the lot's energy is from a device that had this off-taker then.",
+                about: """
+                    Some of the lot's energy is from a device that had this off-taker at the time.
+                    """,
                 nil),
             Filter(.lotOwner, "owner", "Owner", .account) { [.number($0.owner.rawValue)] },
         ]

@@ -28,8 +28,8 @@ extension DeviceMonthRecord: Described {
         Field("month", "Month", .month) { $0.month }
         Field("wattHours", "Energy", .wattHours) { $0.days.reduce(0, &+) }
         Field("dayWattHours", "By day", .list(.wattHours)) { $0.days }
-        Field("dayLimitWattHours", "Ceiling of a day", .wattHours) { $0.dayLimit }
-        Field("monthLimitWattHours", "Ceiling of the month", .wattHours) { $0.monthLimit }
+        Field("dayLimitWattHours", "Daily ceiling", .wattHours) { $0.dayLimit }
+        Field("monthLimitWattHours", "Monthly ceiling", .wattHours) { $0.monthLimit }
         Field("expectedFromWattHours", "Expected from", .wattHoursOrNone) {
             $0.expected?.lowerBound ?? 0
         }

@@ -33,7 +33,7 @@ extension DeviceRecord: NumberedItem {
         DeviceActions.details.of { $0.value.details }
         Field("effective", "In force from", .time) { $0.effective.rawValue }
         Field("registered", "Registered", .time) { $0.value.registered }
-        Field("entry", "Recorded by", .entry) { $0.value.entry }
+        Field("entry", "Ledger entry", .entry) { $0.value.entry }
         Field("externalIdHash", "External id’s hash", .hashOrNone) { $0.value.externalIDHash }
         Field("channel", "Submitted with", .choice) { $0.value.channel }
         Field("wattHours", "Energy", .wattHours) { $0.energy.rawValue }

@@ -89,7 +89,7 @@ package struct DeviceSelection: Sendable {
                 "country": "in other countries", "kind": "of other kinds",
                 "offTaker": "for other users",
                 "size": "of other sizes", "commissionedFrom": "that are older",
-                "free": "whose energy is promised already in that time", "buyer": "of your own",
+                "free": "whose energy is already reserved in that period", "buyer": "of your own",
             ]
             return "\(isCut ? "over " : "")\(count) \(others[without] ?? without)"
         }
@@ -105,17 +105,17 @@ extension DeviceSelection: Described {
         Field("devices", "Devices", .text, about: "Their numbers: `D5..9, D12`.") {
             DeviceRanges($0.devices).text
         }
-        Field("count", "Number of them", .number) { UInt64($0.devices.count) }
+        Field("count", "Number of devices", .number) { UInt64($0.devices.count) }
         Field("owners", "Owners", .number) { UInt64($0.owners.count) }
         Field("ownerAccounts", "Their accounts", .list(.account)) { $0.owners.sorted() }
         Field("capacityWatts", "Capacity", .watts) { $0.capacity }
         Field("expectedWattHours", "Expected in a year", .wattHours) { $0.yearWattHours }
         Field("promised", "Promised to others in that time", .number) { $0.promised }
-        Field("isCut", "More than one answer has", .flag) { $0.isCut }
-        Field("next", "Goes on after", .numberOrNone, about: "`after` of the next request.") {
+        Field("isCut", "More results available", .flag) { $0.isCut }
+        Field("next", "Continues after", .numberOrNone, about: "`after` of the next request.") {
             $0.next ?? 0
         }
-        Field("nearest", "With one wish less", .list(.record(nearestFields))) { $0.nearest }
+        Field("nearest", "With one filter removed", .list(.record(nearestFields))) { $0.nearest }
     }
 
     private static let nearestFields = Fields<Nearest> {

@@ -20,8 +20,8 @@ package struct DeviceWish {
             choices: ProtoOffTaker.options(or: "anybody")),
         Question(
             name: "kind", label: "Kind of device", choices: ProtoDeviceKind.options(or: "any")),
-        Question(name: "leastKilowatts", label: "Not smaller than, kW"),
-        Question(name: "mostKilowatts", label: "Not larger than, kW"),
+        Question(name: "leastKilowatts", label: "Minimum size, kW"),
+        Question(name: "mostKilowatts", label: "Maximum size, kW"),
         Question(name: "since", label: "Not older than the year", input: "number"),
         Question(name: "from", label: "First day", input: "date"),
         Question(name: "to", label: "Last day", input: "date"),
@@ -50,7 +50,7 @@ package struct DeviceWish {
         criteria.leastWatts = read("leastKilowatts", "A number, such as 5 or 0.5.", watts)
         criteria.mostWatts = read("mostKilowatts", "A number, such as 5 or 0.5.", watts)
         if criteria.mostWatts ?? .max < criteria.leastWatts ?? 0 {
-            problems["mostKilowatts"] = "That is less than the smallest that you want."
+            problems["mostKilowatts"] = "That is less than the minimum size."
         }
         criteria.commissionedFrom = read("since", "A year, such as 2020.") {
             Moment(argument: $0 + "-01-01")?.timestamp

@@ -4,16 +4,16 @@ package import Wire
 /// Who votes, and how that changes.
 package enum AuthorityActions {
     static let propose = Action(
-        AnyAction.proposeAuthorityChange, "Propose other authorities",
-        past: "proposed other authorities"
+        AnyAction.proposeAuthorityChange, "Propose an authority change",
+        past: "proposed an authority change"
     ) {
         Field("effective", "Not before", .time) { $0.effective }
         Field("changes", "Seats", .list(.record(change))) { $0.changes }
     }
 
     static let approve = Action(
-        AnyAction.approveAuthorityChange, "Approve other authorities",
-        past: "agreed to other authorities"
+        AnyAction.approveAuthorityChange, "Approve an authority change",
+        past: "approved an authority change"
     ) {
         Field("change", "Change", .entry) { $0.change }
     }

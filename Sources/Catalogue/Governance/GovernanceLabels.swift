@@ -20,7 +20,7 @@ extension ProtoVoteKind: Labelled {
     package var label: String {
         switch self {
         case .notarize: "To notarize a block"
-        case .nullify: "To give the view up"
+        case .nullify: "To skip the view"
         case .finalize: "To finalize a block"
         case .unspecified, .UNRECOGNIZED: "Unknown"
         }
@@ -32,7 +32,7 @@ extension DoubleVote.Fault {
         switch self {
         case .conflictingNotarize: "Notarized two blocks"
         case .conflictingFinalize: "Finalized two blocks"
-        case .nullifyFinalize: "Gave a view up and finalized its block"
+        case .nullifyFinalize: "Voted both to skip a view and to finalize its block"
         }
     }
 }

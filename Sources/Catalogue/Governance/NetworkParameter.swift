@@ -30,23 +30,23 @@ package struct NetworkParameter: Sendable {
             scale: .seconds,
             help: "Between a governance transaction and its effect."),
         Self(
-            "historyLimitSeconds", "Oldest energy from before registration", \.historyLimitSeconds,
+            "historyLimitSeconds", "Oldest history before registration", \.historyLimitSeconds,
             scale: .seconds,
             help: "How long before registration a history read may start."),
         Self(
-            "windowFactorPpm", inJSON: "windowFactorPPM", "Most energy of a reading, of full power",
+            "windowFactorPpm", inJSON: "windowFactorPPM", "Reading ceiling, share of full power",
             \.windowFactorPpm, scale: .partsPerMillion,
             help: "Of the nameplate, for any window; parts per million."),
         Self(
-            "dayFactorPpm", inJSON: "dayFactorPPM", "Most energy of a day, of its yield",
+            "dayFactorPpm", inJSON: "dayFactorPPM", "Daily ceiling, share of yield",
             \.dayFactorPpm, scale: .partsPerMillion,
             help: "Of the ceiling, for a UTC day; parts per million."),
         Self(
-            "monthFactorPpm", inJSON: "monthFactorPPM", "Most energy of a month, of its yield",
+            "monthFactorPpm", inJSON: "monthFactorPPM", "Monthly ceiling, share of yield",
             \.monthFactorPpm, scale: .partsPerMillion,
             help: "Of the ceiling, for a UTC month; parts per million."),
         Self(
-            "degradationPpb", inJSON: "degradationPPB", "Devices weaken a year by",
+            "degradationPpb", inJSON: "degradationPPB", "Annual degradation",
             \.degradationPpb, scale: .partsPerBillion,
             help: "Loss of the panels in a year; parts per 10⁹."),
         Self(
@@ -68,11 +68,11 @@ package struct NetworkParameter: Sendable {
         Self(
             "minimumBlockIntervalMilliseconds", "Shortest time between blocks",
             \.minimumBlockIntervalMilliseconds, scale: .milliseconds,
-            help: "Least time between two blocks."),
+            help: "Minimum time between two blocks."),
         Self(
             "heartbeatMilliseconds", "Longest time between blocks (0: no limit)",
             \.heartbeatMilliseconds, scale: .milliseconds,
-            help: "Most time between two blocks without work; 0: no block without work."),
+            help: "Maximum time between two blocks without work; 0: no block without work."),
         Self(
             "rules", "Rules up to number", \.rules, isLater: true,
             help: "Enable ledger rules up to this number; cannot be undone."),
@@ -80,8 +80,8 @@ package struct NetworkParameter: Sendable {
             "expectationSigmasPpm", inJSON: "expectationSigmasPPM", "Review threshold",
             \.expectationSigmasPpm, scale: .deviations, isLater: true,
             help: """
-                Standard deviations above the expected energy from which readings wait for \
-                a review, parts per million, such as 2000000; 0: none do.
+                Standard deviations above the expected energy at which readings are held for \
+                review, parts per million, such as 2000000; 0: never.
                 """),
     ]
 }

@@ -61,8 +61,8 @@ package enum MarketActions {
             "price", "Price of a unit", .units, at: \.price,
             help: "EDM for 1 MWh where a registry has issued them, else for 1 kWh.")
         Field(
-            "least", "Units at least", .number, at: \.least, or: 1,
-            help: "Units that a buyer takes at least; 1 if left out.")
+            "least", "Minimum units", .number, at: \.least, or: 1,
+            help: "Minimum units per purchase; 1 if left out.")
         Field("until", "Until", .time, at: \.until, help: "When the offer ends.")
         Field("quote", "Elsewhere", .optional(.record(quote)), about: "For display.") {
             $0.hasQuote ? $0.quote : nil
@@ -93,14 +93,14 @@ package enum MarketActions {
         Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
         Field("units", "Units", .number, at: \.units, help: "How many.")
         Field(
-            "atMost", "Pays at most", .units, at: \.atMost,
-            help: "EDM that you pay at most, fee included.")
+            "atMost", "Maximum payment", .units, at: \.atMost,
+            help: "The most you will pay in EDM, including the fee.")
     }
 
     package static let transfer = Action(
         AnyAction.transferUnits, "Transfer units of account", past: "transferred units of account"
     ) {
-        Field("to", "To", .account, at: \.to, help: "The account that gets them.")
+        Field("to", "To", .account, at: \.to, help: "The account that receives them.")
         Field("amount", "Amount", .units, at: \.micro, help: "EDM, such as 173.4.")
     }
 
@@ -122,7 +122,7 @@ package enum MarketActions {
     }.inHistories { [$0.seller] }
 
     static let unitsMoved = Event<ProtoUnitsMoved>(.unitsMoved, "Units of account moved", .sale) {
-        Field("from", "From", .accountOrNone, about: "Null where they came into being.") {
+        Field("from", "From", .accountOrNone, about: "Null for newly created units.") {
             $0.from
         }
         Field("to", "To", .account) { $0.to }

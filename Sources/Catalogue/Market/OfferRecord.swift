@@ -24,7 +24,7 @@ extension OfferRecord: NumberedItem {
 
     package static let list = ListDescription<OfferRecord>(
         "offers", "Market", one: "offer", many: "offers", verb: "market list",
-        note: "EDM is the market’s own money. The initiative gives it out.",
+        note: "EDM is the market’s own currency, issued by the initiative.",
         filters: [
             Filter(
                 .offerSeller, "seller", "Seller", .account, about: "Only what this account sells."

@@ -22,26 +22,26 @@ package enum ReservationActions {
         AnyAction.changeReservation, "Change a reservation", past: "changed a reservation"
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
-        Field("add", "Asked for too", .list(.deviceRange)) { $0.add }
-        Field("release", "Not wanted any more", .list(.deviceRange)) { $0.release }
-        Field("end", "Until", .timeOrNone, about: "Null for as before.") { $0.end }
+        Field("add", "Also requested", .list(.deviceRange)) { $0.add }
+        Field("release", "No longer wanted", .list(.deviceRange)) { $0.release }
+        Field("end", "Until", .timeOrNone, about: "Null if unchanged.") { $0.end }
     }
 
     /// What a buyer asks for.
     static let terms = Fields<ProtoReserve> {
         Field("devices", "Devices", .list(.deviceRange)) { $0.devices }
         Field(
-            "targetKilowattHours", "Target (kWh)", .kilowattHours, about: "0 for all there is."
+            "targetKilowattHours", "Target (kWh)", .kilowattHours, about: "0 for no limit."
         ) {
             $0.target
         }
         Field("start", "From", .time) { $0.start }
         Field("end", "Until", .time) { $0.end }
-        Field("lateSeconds", "Readings may come later by, s", .number) { $0.lateSeconds }
+        Field("lateSeconds", "Grace period for readings, s", .number) { $0.lateSeconds }
         Field("answerBy", "Answers by", .timeOrNone, about: "Null for no such time.") {
             $0.answerBy
         }
-        Field("frequency", "Readings at least", .choice) { $0.frequency }
+        Field("frequency", "Minimum reading frequency", .choice) { $0.frequency }
         Field("allOrNone", "All devices or none", .flag) { $0.allOrNone }
     }
 }

@@ -20,7 +20,7 @@ extension ReservationRecord: NumberedItem {
         ReservationActions.terms.of { $0.value.terms }
         Field("askedDevices", "Devices asked for", .number) { $0.value.devices.count }
         Field("givenDevices", "Devices given", .number) { $0.value.given }
-        Field("completedKilowattHours", "Came so far (kWh)", .kilowattHours) {
+        Field("completedKilowattHours", "Delivered so far (kWh)", .kilowattHours) {
             $0.value.completed
         }
         Field(
@@ -40,7 +40,7 @@ extension ReservationRecord: NumberedItem {
                 [.number($0.value.buyer)]
             },
             Filter(
-                .reservationOwner, "owner", "Asks devices of", .account,
+                .reservationOwner, "owner", "Requests devices of", .account,
                 about: "Only reservations that ask for devices of this account.", nil),
         ]
     )
@@ -75,7 +75,7 @@ package struct ReservedMonth: Described {
         Field("month", "Month", .month) { $0.month }
         Field("wattHours", "Energy", .wattHours) { $0.energy.rawValue }
         Field(
-            "lateWattHours", "Of it late", .wattHours,
+            "lateWattHours", "Of which late", .wattHours,
             about: "The part that was delivered after the reservation's period had ended."
         ) { $0.late.rawValue }
     }

@@ -12,9 +12,9 @@ extension ProtoReservationValue {
     package func state(at time: Timestamp) -> String {
         if isMet { return "The target is met." }
         if hasLapsed(at: time) { return "It has lapsed: not every device was given in time." }
-        if isOver(at: time) { return "It is over." }
+        if isOver(at: time) { return "It has ended." }
         if terms.allOrNone, !isWhole { return "It waits until every device is given." }
-        if given == 0 { return "Energy comes once an owner gives a device." }
+        if given == 0 { return "Delivery starts once an owner gives a device." }
         if time.rawValue >= terms.end { return "Its period has ended; late readings still count." }
         return time.rawValue < terms.start ? "Its period has not begun yet." : "It is running."
     }

@@ -17,7 +17,7 @@ package enum RouteActions {
     ) {
         Field("number", "Programme", .number) { $0.number }
         Field("effective", "In force from", .timeOrNone) { $0.effective }
-        Field("programme", "As it is then", .record(programme)) { $0.programme }
+        Field("programme", "New settings", .record(programme)) { $0.programme }
     }
 
     static let setAttestor = Action(
@@ -25,16 +25,16 @@ package enum RouteActions {
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("until", "Listed until", .timeOrNone) { $0.until }
-        Field("banned", "Banned for good", .flag) { $0.banned }
+        Field("banned", "Permanently banned", .flag) { $0.banned }
     }
 
     /// Who must attest, and what a sale costs.
     package static let policy = Fields<ProtoRoutePolicy>("RoutePolicy") {
-        Field("auditors", "Auditors at least", .small) { $0.auditors }
-        Field("operators", "Operators at least", .small) { $0.operators }
+        Field("auditors", "Minimum auditors", .small) { $0.auditors }
+        Field("operators", "Minimum operators", .small) { $0.operators }
         Field("buyerFeePPM", "Buyer’s fee", .number, scale: .partsPerMillion) { $0.buyerFeePpm }
         Field("sellerFeePPM", "Seller’s fee", .number, scale: .partsPerMillion) { $0.sellerFeePpm }
-        Field("burnPPM", "Burnt of both", .number, scale: .partsPerMillion) { $0.burnPpm }
+        Field("burnPPM", "Burnt share of fees", .number, scale: .partsPerMillion) { $0.burnPpm }
         Field("floor", "Burning leaves", .units) { $0.floor }
         Field("treasury", "The rest goes to", .account) { $0.treasury }
     }
@@ -53,7 +53,7 @@ package enum RouteActions {
         Field("maximumWatts", "Devices up to", .numberOrNone, about: "W; null for any.") {
             $0.maxWatts
         }
-        Field("attested", "Attested energy alone", .flag) { $0.attested }
+        Field("attested", "Attested energy only", .flag) { $0.attested }
         Field("priceMode", "Price", .choice) { $0.priceMode }
         Field("cadence", "Issued", .choice) { $0.cadence }
         Field("currency", "Currency", .textOrNone) { $0.currency }
@@ -131,7 +131,7 @@ package enum VerificationActions {
 
     static let revoke = Action(
         AnyAction.revokeAttestation, "Revoke an attestation",
-        past: "took back its word for readings"
+        past: "revoked an attestation"
     ) {
         Field("attestor", "Attestor", .account) { $0.attestor }
         Field("verifications", "Readings", .list(.verification)) { $0.verifications }

@@ -89,7 +89,7 @@ extension VerificationRecord: NumberedItem {
             },
             Filter(
                 .verificationAttestor, "attestor", "Attested by", .account,
-                about: "Also what this account has taken back."
+                about: "Also what this account has revoked."
             ) {
                 $0.value.attestations.map { .number($0.account) }
             },

@@ -39,7 +39,7 @@ package struct Holdings {
             let isCut = ranges.count == LedgerLimits.rangesPerAction
             throw ClientFailure.refused(
                 isCut
-                    ? "\(held) kWh of that origin go at once: take no more"
+                    ? "\(held) kWh of that origin can be moved at once: request no more than that"
                     : "the account holds \(held) kWh that are wholly of that origin, not \(count)")
         }
         return ranges.sorted()
@@ -99,7 +99,9 @@ package struct Holdings {
         guard taken.count <= LedgerLimits.rangesPerAction else {
             throw ClientFailure.refused(
                 "these \(count) kWh are in \(taken.count) pieces, "
-                    + "\(LedgerLimits.rangesPerAction) at most go at once: take fewer")
+                    + """
+                    \(LedgerLimits.rangesPerAction) at most can be moved at once: request fewer
+                    """)
         }
         return taken.sorted()
     }

@@ -21,7 +21,7 @@ enum CertificateFault {
     /// Nil where the error is not about a certificate.
     static func reason(of error: any Error, at address: URL) async -> String? {
         if let error = error as? NIOSSLExtraError, error == .failedToValidateHostname {
-            return "its certificate is for other names than \(address.host ?? "")"
+            return "its certificate is not valid for \(address.host ?? "")"
         }
         let isUnbelieved = "\(error)".contains("CERTIFICATE_VERIFY_FAILED")
         guard isUnbelieved || isAboutRoots(error) else { return nil }

@@ -9,7 +9,7 @@ extension NodeClient {
         let proxy = EnvironmentProxy.own(for: address)
         let way = proxy.map { " through the proxy \($0.host):\($0.port) of https_proxy" } ?? ""
         if let reason = await CertificateFault.reason(of: error, at: address) {
-            return .failed("no safe connection with \(base)\(way): \(reason). See \(option).")
+            return .failed("no secure connection to \(base)\(way): \(reason). See \(option).")
         }
         if error is IdleLimit.Stopped {
             return .failed(
@@ -23,8 +23,8 @@ extension NodeClient {
     /// A node that went away with a submission.
     func cutOff(_ address: URL) -> ClientFailure {
         .failed(
-            "\(base(of: address.absoluteString).url) went away before it answered: it may have "
-                + "taken what was sent. See “drec transaction list” before you do it again")
+            "\(base(of: address.absoluteString).url) disconnected before it answered: it may have "
+                + "accepted the request. See “drec transaction list” before you do it again")
     }
 
     private static func reason(of error: any Error) -> String {
@@ -35,15 +35,15 @@ extension NodeClient {
         } else if says("timeout") || says("deadline") {
             "no answer in time"
         } else if text.contains("DNS error") {
-            "its name is not known"
+            "its host name cannot be resolved"
         } else if says("proxy") {
             "the proxy does not let it through"
         } else if text.contains("SSL") {
-            "it does not speak TLS as https:// wants it"
+            "it does not speak TLS as https:// requires"
         } else if text.contains("remoteConnectionClosed") {
             "it closed the connection"
         } else if text.contains("redirect") {
-            "it sends on to other addresses without an end"
+            "it redirects endlessly"
         } else {
             text.split(whereSeparator: \.isNewline).joined(separator: " ")
         }
@@ -56,7 +56,7 @@ extension NodeClient {
         var target = URL(string: location, relativeTo: address)?.absoluteString ?? location
         if target.hasSuffix(path) { target = String(target.dropLast(path.count)) }
         return .failed(
-            "\(base) sends on to \(target), and nothing was handed in: give that address to "
+            "\(base) redirects to \(target), and nothing was submitted: give that address to "
                 + "\(option) if it is your node's")
     }
 

@@ -26,7 +26,7 @@ extension NodeClient {
                 return answer
             }
             tell(
-                waited, "the node takes no more requests from this address for now; asking again")
+                waited, "the node is rate-limiting this address; retrying")
             waited += pause
             try await Task.sleep(for: .seconds(pause))
         }
@@ -87,7 +87,7 @@ extension NodeClient {
                 take(Array(part.readableBytesView))
             }
         } catch {
-            throw ClientFailure.failed("the node broke off: what came is not all of \(path)")
+            throw ClientFailure.failed("the connection was cut: incomplete response for \(path)")
         }
     }
 
@@ -110,7 +110,7 @@ extension NodeClient {
             address.port.map({ (1...65_535).contains($0) }) ?? !NodeClient.namesPort(url)
         else {
             throw ClientFailure.failed(
-                "“\(base(of: url).url)” is no address of a node, such as "
+                "“\(base(of: url).url)” is not a node address, such as "
                     + "http://127.0.0.1:8080; see --public (DREC_PUBLIC) and --member "
                     + "(DREC_MEMBER)")
         }

@@ -86,7 +86,8 @@ extension NodeClient {
             guard !Task.isCancelled else { return }
             if let reason {
                 return tell(
-                    seconds, "not final yet, since nothing becomes final: \(reason); waiting")
+                    seconds,
+                    "not final yet, since no blocks are being finalized: \(reason); waiting")
             }
         }
         tell(18, "not final yet; waiting")

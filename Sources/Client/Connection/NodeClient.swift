@@ -153,8 +153,8 @@ package struct NodeClient: Sendable {
             throw ClientFailure.unsettled(
                 transaction: id,
                 "received, but not final within 30 s: \(id). It waits up to an hour, in the "
-                    + "nodes' memory: see “drec show” with this id, and do the same again only "
-                    + "where the ledger does not know it")
+                    + "nodes' memory: see “drec show” with this id, and retry only "
+                    + "if the ledger does not know it")
         default:
             let code = NodeClient.number(answer.object["refusal"])
             let taken = [RefusalCode.nonceUsed, .nonceTooOld].map { UInt64($0.rawValue) }

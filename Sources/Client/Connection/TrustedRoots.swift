@@ -27,7 +27,7 @@ enum TrustedRoots {
                 || folder?.contains { $0.hasSuffix(".0") } ?? false
             return isFound
                 ? nil
-                : "this machine has no certificates to check the other side's by; install "
+                : "this machine has no certificates to verify the server with; install "
                     + "ca-certificates"
         #else
             return nil

@@ -90,7 +90,7 @@ package struct DeviceImport {
         registration.details = row.details
         if let serial = row.meterSerial {
             guard let hash = DeviceNaming.hash(ofMeter: serial) else {
-                refuse(row, "“\(serial.prefix(40))” is no serial number of a meter")
+                refuse(row, "“\(serial.prefix(40))” is not a meter serial number")
                 return nil
             }
             registration.details.meterHash = Data(hash.bytes)

@@ -20,7 +20,7 @@ package enum FileOwner {
         where access(path, R_OK | W_OK) != 0 {
             guard let reason = reason(of: path) else { continue }
             throw ClientFailure.failed(
-                "cannot use \(path): \(reason). Give the files back: "
+                "cannot use \(path): \(reason). Restore the files' owner: "
                     + "sudo chown -R \(NSUserName()): \(directory)")
         }
     }

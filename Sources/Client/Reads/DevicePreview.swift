@@ -37,13 +37,13 @@ package struct DevicePreview {
     /// What is likely wrong, with what to do.
     package var doubt: String? {
         guard let device else { return "the account has no device of this name" }
-        if let double { return "the very values of \(double): is it the same meter?" }
+        if let double { return "the same values as \(double): is it the same meter?" }
         guard let tenths, best > 0 else { return nil }
         if tenths > 120 {
             let when = kind == .energy ? "on " + DevicePreview.text(series.bestDay) : "in a day"
             return """
                 \(best.thousandth) kWh \(when) \
-                are more than the sun gives: is one row wrong, or the unit (--unit)?
+                exceed the expected generation: is one row wrong, or the unit (--unit)?
                 """
         }
         if isUTC, let east = device.json["longitudeHundredths"]?.integer, kind == .energy,

@@ -69,13 +69,13 @@ package struct ReadChoices: Codable, Equatable, Sendable {
         } catch {
             throw Problem(
                 choice: "time-zone",
-                message: ": \(timeZone ?? "") is no zone, such as Asia/Kolkata or +05:30")
+                message: ": \(timeZone ?? "") is not a time zone, such as Asia/Kolkata or +05:30")
         }
         if let kind {
             let kinds: [ProtoReadKind] = [.history, .delta, .aggregate]
             guard let known = kinds.first(where: { "\($0)" == kind.lowercased() }) else {
                 throw Problem(
-                    choice: "kind", message: ": \(kind) is none of history, delta, aggregate")
+                    choice: "kind", message: ": \(kind) must be one of history, delta, aggregate")
             }
             options.kind = known
         }

@@ -50,7 +50,7 @@ package struct ReadReport {
 
     /// What recorded rows wait for.
     enum Judge: String {
-        case review = "a review: more than the sun explains"
+        case review = "a review: exceeds the expected generation"
         case attestors
     }
 
@@ -101,7 +101,7 @@ package struct ReadReport {
         }
         if let match {
             let place = match.read.map { " in entry \($0.entry)" } ?? ""
-            reason += " Recorded are \(match.energy.rawValue) Wh\(place)."
+            reason += " Already recorded: \(match.energy.rawValue) Wh\(place)."
             members["recordedWattHours"] = .unsigned(match.energy.rawValue)
         }
         refuse(
@@ -226,7 +226,7 @@ extension RefusalCode {
     /// What a submitter can do about a refused read.
     fileprivate var remedy: String? {
         switch self {
-        case .windowInFuture: "Send it when its time is over."
+        case .windowInFuture: "Send it when its period has ended."
         case .windowsOverlap: "Leave it out, or send it with --replace."
         case .beforeCommissioning, .historyTooOld: "Leave it out."
         case .counterLower: "For a new meter: drec device hand-over, then send the file again."

@@ -84,7 +84,7 @@ struct RecordedNear {
     ) throws -> RecordedReads.Read {
         guard let row = ReadRow(item, of: device), let entry = item.number("entry"),
             let place = item.number("row")
-        else { throw ClientFailure.failed("the node's list of reads has a row unlike a read") }
+        else { throw ClientFailure.failed("the node's list of reads has a malformed row") }
         return RecordedReads.Read(row: row, entry: LogIndex(entry), place: place)
     }
 }

@@ -32,7 +32,7 @@ package struct FoundDevices: Sendable {
             let after = answers.last?.number("next")
             guard answers.isEmpty || after != nil, answers.count < FoundDevices.answers else {
                 throw ClientFailure.refused(
-                    "there are too many devices to look at: say more of what you want")
+                    "there are too many devices to look at: narrow the search")
             }
             let found = try await answer(after)
             answers.append(found)
@@ -42,7 +42,7 @@ package struct FoundDevices: Sendable {
             guard all.count <= most, all.runs.count <= runs else {
                 throw ClientFailure.refused(
                     "there are more such devices than one reservation can ask for (\(most), in "
-                        + "\(runs) ranges of numbers): say more of what you want")
+                        + "\(runs) ranges of numbers): narrow the search")
             }
         }
         guard all.count > 0 else { throw FoundDevices.none(answers.first?["nearest"]?.array ?? []) }

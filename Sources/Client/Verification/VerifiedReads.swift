@@ -23,7 +23,8 @@ package struct VerifiedReads {
         recorded = try await ReadWithdrawal(entry, client).recorded
         root = Transaction.readsRoot(of: recorded)
         guard root.hex == verification.text("readsRoot") else {
-            throw ClientFailure.refused("the node has other reads of entry \(entry) than it proves")
+            throw ClientFailure.refused(
+                "the node has reads of entry \(entry) that do not match its proof")
         }
     }
 

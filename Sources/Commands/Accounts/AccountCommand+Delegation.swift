@@ -7,14 +7,14 @@ import Wire
 extension AccountCommand {
     struct Delegation: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Say who may act for an account, and in which roles.",
+            abstract: "Set who may act for an account, and in which roles.",
             subcommands: [Grant.self, End.self, DelegationList.self])
     }
 
     struct Grant: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Let an account act for this one; its roles before are replaced.",
+            abstract: "Let an account act for this one; its previous roles are replaced.",
             discussion: """
                 The account's own admin key signs.
 
@@ -38,7 +38,7 @@ extension AccountCommand {
                 Example: drec account delegation end A2 --account A4 --key developer.key
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The account that may act no more.") var delegate: AccountID
+        @Argument(help: "The account that may no longer act.") var delegate: AccountID
 
         func run() async throws {
             try await AccountCommand.delegate(to: delegate, [], signing)
@@ -47,7 +47,7 @@ extension AccountCommand {
 
     struct DelegationList: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "list", abstract: "List an account's delegations, those that ended too.",
+            commandName: "list", abstract: "List an account's delegations, including ended ones.",
             discussion: "Example: drec account delegation list A4")
         @OptionGroup var options: ListOptions
         @Argument(help: "The account.") var id: AccountID
@@ -73,6 +73,6 @@ extension AccountCommand {
         signing.report(
             receipt,
             roles.isEmpty
-                ? "\(delegate) acts for \(id) no more" : "\(delegate) acts for \(id) in \(names)")
+                ? "\(delegate) no longer acts for \(id)" : "\(delegate) acts for \(id) in \(names)")
     }
 }

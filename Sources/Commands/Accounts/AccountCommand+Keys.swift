@@ -42,7 +42,7 @@ extension AccountCommand {
                 --key admin.key
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "Key files to add; made where they are missing.") var files: [String]
+        @Argument(help: "Key files to add; created if missing.") var files: [String]
         @Option(help: "Roles of the added keys: admin,devices,metering,trading,attesting or all.")
         var roles: String
         @Option(help: "Public key, or its key file, to remove at once; may be repeated.")
@@ -63,7 +63,7 @@ extension AccountCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Remove keys for good.",
+            abstract: "Remove keys permanently.",
             discussion: """
                 The account's own admin key signs; one admin key must be left.
 
@@ -91,9 +91,9 @@ extension AccountCommand {
                 vault2.key --key vault.key --account A4
                 """)
         @OptionGroup var signing: SigningOptions
-        @Option(help: "Key file of the account from now on; made where it is missing.")
+        @Option(help: "Key file of the account from now on; created if missing.")
         var newKey: String
-        @Option(help: "Public key, or its key file, for another time; without it there is none.")
+        @Option(help: "Public key, or its key file, for the next takeover; none if omitted.")
         var nextTakeoverKey: PublicKeyArgument?
 
         func run() async throws {
@@ -122,7 +122,9 @@ extension KeyRoles {
             let word = name.trimmingCharacters(in: .whitespaces).lowercased()
             guard let role = word == "all" ? .all : KeyRoles(word: word) else {
                 throw ValidationError(
-                    "\(option): \(name) is none of \(KeyRoles.all.names.joined(separator: ", "))"
+                    """
+                    \(option): \(name) must be one of \(KeyRoles.all.names.joined(separator: ", "))
+                    """
                         + ", all")
             }
             roles.formUnion(role)

@@ -37,7 +37,7 @@ struct AccountCommand: AsyncParsableCommand {
         var kind: String
         @Option(help: "Legal name of the organisation; none for an individual.") var name = ""
         @Option(help: "ISO 3166-1 alpha-3.") var country: String
-        @Option(help: "Key file of the account; made where it is missing.") var newKey: String
+        @Option(help: "Key file of the account; created if missing.") var newKey: String
         @Option(help: "Account that may act for the new one.") var delegate: AccountID?
         @Option(help: "Roles of the delegate: devices,metering,trading,attesting,admin.")
         var delegateRoles = ""

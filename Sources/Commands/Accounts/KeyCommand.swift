@@ -4,15 +4,15 @@ import Primitives
 
 struct KeyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "key", abstract: "Make and show Ed25519 keys.",
+        commandName: "key", abstract: "Generate and show Ed25519 keys.",
         subcommands: [New.self, Show.self])
 
     struct New: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make a key in a new private file.",
+            abstract: "Generate a key in a new private file.",
             discussion: "Example: drec key new developer.key")
         @Argument(help: "The file; it must not exist.") var file: String
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             KeyCommand.show(try KeyFile.create(at: file), json: json)
@@ -24,7 +24,7 @@ struct KeyCommand: AsyncParsableCommand {
             abstract: "Show the public key of a file.",
             discussion: "Example: drec key show developer.key")
         @Argument(help: "The file.") var file: String
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             KeyCommand.show(try KeyFile.load(file), json: json)

@@ -12,9 +12,9 @@ extension AuthorityCommand {
         static let configuration = CommandConfiguration(
             abstract: "Propose a change of the authorities, as the initiative.",
             discussion: """
-                Newcomers must have shown its keys before; a name that several accounts have \
-                shown is written with the account: A5/south. Options may be repeated, as far as \
-                so many seats may change at once.
+                A newcomer must have presented its keys first. If several accounts use the same \
+                name, prefix it with the account: A5/south. Options may be repeated, up to the \
+                number of seats that may change at once.
 
                 Example: drec authority propose --add south --key initiative.key --account A1
                 """)
@@ -26,7 +26,7 @@ extension AuthorityCommand {
         @Option(
             help: """
                 Not before this day or moment in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon \
-                as the network permits where it is not given.
+                as the network permits if omitted.
                 """)
         var effective: Moment?
 
@@ -66,7 +66,7 @@ extension AuthorityCommand {
         static let configuration = CommandConfiguration(
             abstract: "Approve a change of the authorities, as one of them.",
             discussion: """
-                First the newcomers' claims are held against the node at --public, which should \
+                First the newcomers' claims are checked against the node at --public, which should \
                 be your own: the block that each named must be the one that this node has.
 
                 Example: drec authority approve '#12' --key keys/account.key --account A3
@@ -79,7 +79,7 @@ extension AuthorityCommand {
             let found = try await client.json("/v1/authority-changes/\(change.rawValue)")
             guard AuthorityCommand.isOpen(found) else {
                 throw ClientFailure.refused(
-                    "the change \(change) is \(found.text("status")): it waits for nobody")
+                    "the change \(change) is \(found.text("status")): it needs no approval")
             }
             let shown = try await ShownSeats(client)
             for seat in (found["changes"]?.array ?? []).compactMap({ $0["to"] })
@@ -97,7 +97,7 @@ extension AuthorityCommand {
             let name = seat.text("name")
             guard let join = shown.join(of: seat) else {
                 throw ClientFailure.failed(
-                    "\(name) does not show these keys any more; it has joined anew since")
+                    "\(name) no longer presents these keys; it has since joined again")
             }
             let height = join.text("height")
             let hash =
@@ -172,7 +172,8 @@ struct ShownSeats {
             throw ClientFailure.failed("several have shown keys for \(name): \(accounts)")
         }
         guard let value = ProtoAuthorityValue(seat) else {
-            throw ClientFailure.failed("the node's answer about \(text) is not of this program")
+            throw ClientFailure.failed(
+                "the node's answer about \(text) is not in a format that this program knows")
         }
         return value
     }

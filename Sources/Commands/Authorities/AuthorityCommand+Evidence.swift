@@ -29,7 +29,7 @@ extension AuthorityCommand {
                 if recorded.isEmpty, seen?.isEmpty == true { Output.note("none") }
                 if seen == nil {
                     Output.note(
-                        "what the node has seen itself is told at its member port alone; see "
+                        "the node's own observations are only available on its member port; see "
                             + "--member")
                 }
             }
@@ -39,7 +39,7 @@ extension AuthorityCommand {
             static let configuration = CommandConfiguration(
                 abstract: "Put a double vote on record, as the initiative or an authority.",
                 discussion: """
-                    The votes are those that the node at --member has seen; the network holds \
+                    The votes are those that the node at --member has seen; the network checks \
                     them against the keys of their epoch. One record for each authority and epoch.
 
                     Example: drec authority evidence submit south --key keys/account.key \
@@ -47,12 +47,12 @@ extension AuthorityCommand {
                     """)
             @OptionGroup var signing: SigningOptions
             @Argument(help: "Name of the authority that signed twice.") var authority: String
-            @Option(help: "Of this epoch; the latest one where it is not given.") var epoch: UInt64?
+            @Option(help: "Of this epoch; the latest one if omitted.") var epoch: UInt64?
 
             func run() async throws {
                 guard let seen = try await Evidence.seen(signing.client) else {
                     throw ClientFailure.failed(
-                        "no node tells at \(signing.client.memberURL) what it has seen; see "
+                        "no node reports its observations at \(signing.client.memberURL); see "
                             + "--member (DREC_MEMBER)")
                 }
                 let report = try find(in: seen)

@@ -44,7 +44,7 @@ struct AuthorityCommand: AsyncParsableCommand {
             abstract: "List changes of authorities, the newest first.",
             discussion: "Example: drec authority list --open")
         @OptionGroup var options: ListOptions
-        @Flag(help: "Only those that wait for approvals, their time or their block.")
+        @Flag(help: "Only those waiting for approvals, their time or their block.")
         var open = false
 
         func run() async throws {
@@ -76,14 +76,14 @@ struct AuthorityCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Show that you hold an authority's keys and that your node has caught up.",
             discussion: """
-                For an account of the kind authority that wants a seat, and for one that wants \
-                other keys for its seat. --public is your own node: its newest block is named.
+                For an account of the kind authority that wants a seat, and for one that wants new \
+                keys for its seat. --public is your own node: its newest block is named.
 
                 Example: drec authority join --name south --vote-key keys/vote.key \
                 --tls-key keys/tls.key --log-key keys/log.key --key keys/account.key --account A5
                 """)
         @OptionGroup var signing: SigningOptions
-        @Option(help: "Name of the seat; for other keys, the one that it has.") var name: String
+        @Option(help: "Name of the seat; for a key change, its current name.") var name: String
         @Option(help: "Key file that will sign votes.") var voteKey: String
         @Option(help: "Key file of the links to other members.") var tlsKey: String
         @Option(help: "Key file that will sign the log.") var logKey: String
@@ -141,6 +141,6 @@ struct AuthorityCommand: AsyncParsableCommand {
         let (old, new) = (seatChange.text("seat"), seatChange["to"]?.text("name") ?? "")
         if new.isEmpty { return "remove \(old)" }
         if old.isEmpty { return "add \(new)" }
-        return old == new ? "other keys for \(old)" : "\(new) for \(old)"
+        return old == new ? "new keys for \(old)" : "\(new) for \(old)"
     }
 }

@@ -20,7 +20,7 @@ struct BenchChainCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard !FileManager.default.fileExists(atPath: directory) else {
-            throw ClientFailure.failed("\(directory) exists already")
+            throw ClientFailure.failed("\(directory) already exists")
         }
         try FileManager.default.createDirectory(
             atPath: directory, withIntermediateDirectories: true)

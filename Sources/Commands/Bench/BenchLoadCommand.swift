@@ -20,14 +20,14 @@ struct BenchLoadCommand: AsyncParsableCommand {
             """)
     @OptionGroup var signing: SigningOptions
     @Option(help: "Clients at once.") var clients = 64
-    @Option(help: "Trades that a client hands in at once, in one request.") var inFlight = 1
+    @Option(help: "Trades that a client submits at once, in one request.") var inFlight = 1
     @Option(help: "How long, in seconds, at most 600.") var seconds = 20
     @Option(help: "Transactions a second to start; as many as possible where it is 0.")
     var rate = 0.0
     @Option(help: "The account that receives them.") var to: AccountID
     @Option(help: "Member port of another node that clients use too; may be repeated.")
     var also: [String] = []
-    @Option(help: "Which D-RECs; those of the account's first lots where it is left out.")
+    @Option(help: "Which D-RECs; those of the account's first lots if omitted.")
     var range: String?
 
     /// Transactions that a run may hold in memory.

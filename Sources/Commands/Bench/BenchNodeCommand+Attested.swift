@@ -47,7 +47,7 @@ extension BenchNodeCommand {
             ["\(wattHours / 1_000_000) MWh in \(lots) lots", "1 kWh"], times)
         {
             let median = seconds.sorted()[seconds.count / 2]
-            Output.line("taking back the word for \(title)   median \(Int(median * 1e6)) µs")
+            Output.line("revoking the attestation of \(title)   median \(Int(median * 1e6)) µs")
         }
     }
 }

@@ -22,7 +22,7 @@ extension BenchNodeCommand {
             }
             var times: [(name: String, seconds: [Double])] = [
                 ("a trade", []), ("a purchase", []), ("an hour's readings, issued", []),
-                ("their word taken back", []),
+                ("their attestation revoked", []),
             ]
             let offers = try network.offer(BenchNodeCommand.samples, of: 1)
             for offer in offers {

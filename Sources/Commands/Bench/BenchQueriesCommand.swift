@@ -20,7 +20,7 @@ struct BenchQueriesCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard let range = DRECRange(range) else {
-            throw ValidationError("\(range) is no range of D-RECs")
+            throw ValidationError("\(range) is not a range of D-RECs")
         }
         guard (1...1_000).contains(clients), (1...600).contains(seconds) else {
             throw ValidationError("1 to 1000 clients, 1 to 600 seconds")

@@ -37,7 +37,7 @@ struct BenchTrades: Sendable {
         firstNonce = try await client.nextNonce(of: key.publicKey).rawValue
         if let range {
             guard let chosen = DRECRange(range) else {
-                throw ValidationError("\(range) is no range of D-RECs")
+                throw ValidationError("\(range) is not a range of D-RECs")
             }
             lots = [chosen]
         } else {

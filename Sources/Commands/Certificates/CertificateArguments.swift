@@ -14,7 +14,8 @@ struct CertificateArguments: ParsableArguments {
             """)
     var drecs: [String]
     @Option(help: "With a number: generated in this country, such as KEN.") var madeIn: String?
-    @Option(help: "With a number: by devices whose energy goes to such a user, such as school.")
+    @Option(
+        help: "With a number: by devices whose energy goes to this kind of user, such as school.")
     var madeFor: String?
     @Option(help: "With a number: by devices of this kind, such as mini-grid.") var madeBy: String?
 
@@ -25,7 +26,7 @@ struct CertificateArguments: ParsableArguments {
             return try drecs.map { text in
                 guard let range = DRECRange(text) else {
                     throw ValidationError(
-                        "\(text) is no D-REC and no range, such as DREC101-2021-1..250")
+                        "\(text) is not a D-REC or a range, such as DREC101-2021-1..250")
                 }
                 return range
             }.sorted()
@@ -58,7 +59,9 @@ struct CertificateArguments: ParsableArguments {
         guard let whole = UInt64(decimal: parts[0]), fraction.count <= (factor == 1 ? 0 : 3),
             let rest = padded.isEmpty ? 0 : UInt64(padded), whole < 1 << 40,
             whole * factor + rest > 0
-        else { throw ValidationError("\(words.joined(separator: " ")) is no number of whole kWh") }
+        else {
+            throw ValidationError("\(words.joined(separator: " ")) is not a whole number of kWh")
+        }
         return whole * factor + rest
     }
 }

@@ -15,7 +15,7 @@ struct ClaimedPeriod: ParsableArguments {
             guard from == nil, through == nil, until == nil,
                 let start = CivilDay(year: Int(year.value), month: 1, day: 1)?.start,
                 let last = CivilDay(year: Int(year.value), month: 12, day: 31)?.start
-            else { throw ValidationError("--year is the whole period: leave the other dates out") }
+            else { throw ValidationError("--year covers the whole period: remove the other dates") }
             return (start, Timestamp(last.rawValue + Timestamp.secondsPerDay))
         }
         guard let from, (through == nil) != (until == nil) else {

@@ -26,7 +26,9 @@ struct TradeCommand: AsyncParsableCommand {
         let receiver = "\(to)" + (name.isEmpty ? "" : ", \(name)")
         let owner = try signing.account()
         try question.ask(
-            "\(count) kWh go from \(owner) to \(receiver), for good.", mustBeAnswered: false)
+            """
+            \(count) kWh will be transferred from \(owner) to \(receiver). This cannot be undone.
+            """, mustBeAnswered: false)
         try await signing.submit(
             .trade(action), saying: "\(count) D-REC\(count == 1 ? "" : "s") transferred to \(to)")
     }
@@ -34,9 +36,9 @@ struct TradeCommand: AsyncParsableCommand {
 
 struct RedeemCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "redeem", abstract: "Use D-RECs for good, in public.",
+        commandName: "redeem", abstract: "Redeem D-RECs, publicly and permanently.",
         discussion: """
-            On a terminal it shows first what will be public, and asks.
+            On a terminal it first shows what will be public and asks for confirmation.
 
             Example: drec redeem 120kWh --beneficiary "Acme GmbH" --location DEU \
             --purpose "Scope 2 report 2025" --year 2025 --key buyer.key --account A3
@@ -64,7 +66,7 @@ struct RedeemCommand: AsyncParsableCommand {
         try question.ask(
             "\(count) kWh generated in \(years.joined(separator: ", ")) are used for "
                 + "\(beneficiary) in \(location), \(purpose), \(ClaimedPeriod.words(period)). "
-                + "This is public and for good.", mustBeAnswered: false)
+                + "This is public and permanent.", mustBeAnswered: false)
         try await signing.submit(
             .redeem(action), saying: "\(count) kWh redeemed for \(beneficiary)")
     }
@@ -87,7 +89,7 @@ struct RetireCommand: AsyncParsableCommand {
         action.reason = try Choice.named(reason, "--reason")
         action.ranges = try await certificates.ranges(signing).map { ProtoRange($0) }
         try question.ask(
-            "\(action.ranges.kilowattHours) kWh are taken out of circulation, for good.",
+            "\(action.ranges.kilowattHours) kWh will be permanently taken out of circulation.",
             mustBeAnswered: false)
         try await signing.submit(
             .retire(action), saying: "\(action.ranges.kilowattHours) kWh retired")

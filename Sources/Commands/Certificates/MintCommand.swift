@@ -9,7 +9,7 @@ struct MintCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mint", abstract: "Mint reads that were submitted with --defer.",
         discussion: """
-            The reads travel again: from the files that they came from, read with the same \
+            The reads are sent again: from the files that they came from, read with the same \
             options, or without a file from the node, which keeps them. Either way they must be \
             those that the entry recorded, all of them and no other. Rows of the files that the \
             entry did not record are left out.

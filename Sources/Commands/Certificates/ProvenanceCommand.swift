@@ -22,7 +22,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
     @Option(help: "Write the proof into this file, which must not exist.") var proof: String?
     @Option(
         name: .customLong("after-checkpoint"),
-        help: "With --proof: show that the log goes on from this checkpoint.")
+        help: "With --proof: show that the log extends this checkpoint.")
     var checkpoint: String?
 
     func validate() throws {
@@ -35,7 +35,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
         if let proof {
             guard let download = ProofDownload(of: id, from: node.client) else {
                 throw ValidationError(
-                    "\(id) is no D-REC, no range, no #entry, no account and no device")
+                    "\(id) is not a D-REC, range, #entry, account or device")
             }
             return try ProofDownload.write(await download.bytes(goingOnFrom: checkpoint), to: proof)
         }
@@ -44,7 +44,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
         case .logEntry(let entry): try await show(redemption: entry)
         default:
             throw ValidationError(
-                "\(id) is no D-REC, no range and no redemption, such as "
+                "\(id) is not a D-REC, range or redemption, such as "
                     + "DREC101-2021-1..250 or #1234")
         }
     }
@@ -61,7 +61,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
         var answers: [CanonicalJSON] = []
         for text in redemption["ranges"]?.array?.compactMap(\.string) ?? [] {
             guard let range = DRECRange(text) else {
-                throw ClientFailure.failed("the node's redemption has a range unlike a range")
+                throw ClientFailure.failed("the node's redemption has a malformed range")
             }
             let path = "/v1/drecs/\(range)/provenance"
             if node.json {
@@ -125,12 +125,12 @@ struct ProvenanceCommand: AsyncParsableCommand {
         let lists = cut.filter { $0 != "history" }
         if !lists.isEmpty {
             Output.line(
-                "\nThere are more \(lists.joined(separator: " and ")) than an answer has room for; "
+                "\nThere are more \(lists.joined(separator: " and ")) than fit in one response; "
                     + "ask for smaller ranges to see the rest.")
         }
         if cut.contains("history") {
             Output.line(
-                "\nA part of the history lies before the blocks that this node holds; "
+                "\nA part of the history predates the blocks that this node holds; "
                     + "ask another member's node.")
         }
     }

@@ -17,7 +17,7 @@ enum DeviceArguments {
     /// The hash of the serial number that `--meter` gives.
     static func meterHash(_ serial: String) throws -> Data {
         guard let hash = DeviceNaming.hash(ofMeter: serial) else {
-            throw ValidationError("--meter: \(serial) is no serial number")
+            throw ValidationError("--meter: \(serial) is not a serial number")
         }
         return Data(hash.bytes)
     }

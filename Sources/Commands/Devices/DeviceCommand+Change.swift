@@ -8,11 +8,11 @@ import Wire
 extension DeviceCommand {
     struct Update: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Change a device from a moment on.",
+            abstract: "Change a device from a given time.",
             discussion: """
-                What is not named stays as it is. The moment lies after the device's last change \
-                and not before the end of an accepted read; the commissioning date is fixed once \
-                a read was accepted. Country, owner and meter do not change here.
+                Fields that you omit are unchanged. The time must be after the device's last \
+                change and not before the end of an accepted read; the commissioning date is fixed \
+                once a read was accepted. Country, owner and meter do not change here.
 
                 Example: drec device update D5 --capacity-kw 30 --effective 2026-07-01 \
                 --key developer.key --account A2
@@ -22,8 +22,7 @@ extension DeviceCommand {
         @OptionGroup var changes: DeviceChanges
         @Option(
             help: """
-                Day or moment in UTC, 2026-07-01 or 2026-07-01T12:00:00Z; now where it is not \
-                given.
+                Day or moment in UTC, 2026-07-01 or 2026-07-01T12:00:00Z; now if omitted.
                 """)
         var effective: Moment?
 
@@ -34,7 +33,8 @@ extension DeviceCommand {
             let path = "/v1/devices/\(id)/revisions?limit=1"
             let last = try await signing.client.json(path)["items"]?.array?.first
             guard let last, let details = ProtoDeviceDetails(last) else {
-                throw ClientFailure.failed("the node's device is not one of this program's")
+                throw ClientFailure.failed(
+                    "the node's device is not in a format that this program knows")
             }
             var action = ProtoUpdateDevice()
             action.device = id.rawValue
@@ -49,7 +49,7 @@ extension DeviceCommand {
     struct Close: ActionVerb {
         static let action = DeviceActions.close
         static let configuration = CommandConfiguration(
-            abstract: "Close a device for good: reads of windows after that are refused.",
+            abstract: "Close a device permanently: reads of windows after that are refused.",
             discussion: """
                 Example: drec device close D5 --effective 2026-06-30 --key developer.key \
                 --account A2

@@ -10,8 +10,8 @@ extension DeviceCommand {
             abstract: "List devices that look like one plant registered more than once.",
             discussion: """
                 They have the same place, size and first day; where their energy is the same too, \
-                it is most likely certified twice. Homes and lanterns are left out, which are sold \
-                by the thousand.
+                it is most likely certified twice. Home systems and lanterns, which are sold by \
+                the thousand, are left out.
 
                 Example: drec device doubles --country KEN
                 """)

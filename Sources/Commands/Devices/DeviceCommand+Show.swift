@@ -31,7 +31,7 @@ extension DeviceCommand {
                 """)
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
-        @Option(help: "Only the device with this name of --owner's.") var externalId: String?
+        @Option(help: "Only the device that --owner gave this name.") var externalId: String?
 
         func line(_ item: CanonicalJSON) -> String {
             "\(item.text("id"))  \(item.text("owner"))  \(item.text("status"))  "
@@ -43,7 +43,7 @@ extension DeviceCommand {
         func address(of query: inout ListQuery<Item>) throws -> ListAddress {
             guard let externalId else { return address(of: &query, below: .deviceOwner) }
             guard case .number(let owner) = query[.deviceOwner] else {
-                throw ValidationError("--external-id needs --owner, whose id it is")
+                throw ValidationError("--external-id needs --owner, the account that assigned it")
             }
             guard let id = ExternalID(written: externalId) else {
                 throw ValidationError(

@@ -9,8 +9,8 @@ extension DeviceCommand {
         static let configuration = CommandConfiguration(
             abstract: "Write a table of devices to fill in.",
             discussion: """
-                As a workbook or as CSV, by the name of the file. The second row is an example: \
-                write over it.
+                As a workbook or as CSV, depending on the file name. The second row is an example: \
+                overwrite it.
 
                 Example: drec device template devices.xlsx
                 """)
@@ -22,7 +22,7 @@ extension DeviceCommand {
             switch URL(fileURLWithPath: file).pathExtension.lowercased() {
             case "xlsx": try WorkbookFile.write(rows, sheet: "Devices", to: file)
             case "csv": try NewFile.write(DelimitedText.bytes(of: rows), to: file)
-            default: throw ValidationError("the file's name ends with .xlsx or .csv")
+            default: throw ValidationError("the file name must end with .xlsx or .csv")
             }
             Output.line("\(file): fill it in, then drec device import \(file.shellWord)")
         }

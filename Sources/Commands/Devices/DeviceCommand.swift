@@ -81,7 +81,7 @@ struct DeviceCommand: AsyncParsableCommand {
 
                 Each row gets a device number or a reason with its line; a bad row never stops \
                 the others. Running the same file again changes nothing; a row that differs from \
-                its device is told, and --update changes the device.
+                its device is reported, and --update changes the device.
 
                 Example: drec device import devices.csv --key developer.key --account A2
                 """)
@@ -89,7 +89,7 @@ struct DeviceCommand: AsyncParsableCommand {
         @Argument(help: "The file.") var file: String
         @Option(help: "Sheet of a workbook; default the first with a table.") var sheet: String?
         @Flag(help: "Change devices that differ from the file.") var update = false
-        @Flag(help: "Register devices although something about them is unlikely.")
+        @Flag(help: "Register devices even if their data looks implausible.")
         var acceptDoubts = false
 
         func run() async throws {

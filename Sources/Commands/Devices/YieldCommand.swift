@@ -13,7 +13,7 @@ struct YieldCommand: AsyncParsableCommand {
     struct Change: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Set a country's yield from a moment on, as the initiative.",
+            abstract: "Set a country's yield from a given time, as the initiative.",
             discussion: """
                 The yield is a year's kWh of a plant of 1 kWp; the ceilings of days and months \
                 follow from it.
@@ -28,7 +28,7 @@ struct YieldCommand: AsyncParsableCommand {
         @Option(
             help: """
                 Twelve factors, January first, parts per million, separated by commas; all are \
-                1 000 000 where it is not given.
+                1 000 000 if omitted.
                 """)
         var monthFactorsPpm: String?
         @Option(help: .effective) var effective: Moment?
@@ -61,7 +61,7 @@ struct YieldCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List yields: those in force, those that wait and those of the past.",
+            abstract: "List yields: current, pending and past.",
             discussion: "Example: drec yield list --country IND")
         @OptionGroup var options: ListOptions
         @Option(help: "ISO 3166-1 alpha-3.") var country: CountryCode?

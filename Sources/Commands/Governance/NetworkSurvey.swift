@@ -52,12 +52,13 @@ struct NetworkSurvey: Sendable {
         } else {
             print(findings)
             if marks.count == 1 {
-                Output.line("the same block \(height) and roots on all that answer")
+                Output.line("the same block \(height) and roots on all nodes that answer")
             }
             if let last = findings.compactMap({ $0.status?.number("height") }).max(),
                 last > height, findings.contains(where: { $0.trouble != nil })
             {
-                Output.line("later blocks, up to \(last), are not on all and were not compared")
+                Output.line(
+                    "later blocks, up to \(last), are not on all nodes and were not compared")
             }
         }
         guard marks.count <= 1 else {

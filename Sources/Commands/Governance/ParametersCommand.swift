@@ -13,10 +13,10 @@ struct ParametersCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show the parameters in force and those that wait.",
+            abstract: "Show the parameters in force and pending changes.",
             discussion: "Example: drec parameters show")
         @OptionGroup var node: NodeOptions
-        @Flag(help: "Show those of the past too.") var all = false
+        @Flag(help: "Include past parameters.") var all = false
 
         func run() async throws {
             let items = try await node.client.all("/v1/parameters").filter {
@@ -47,9 +47,9 @@ struct ParametersCommand: AsyncParsableCommand {
         }
         static let configuration = CommandConfiguration(
             commandName: "set",
-            abstract: "Change some parameters from a moment on, as the initiative.",
+            abstract: "Change some parameters from a given time, as the initiative.",
             discussion: """
-                Those that are not named stay as they are at that moment.
+                Parameters that you omit keep the value they have at that time.
 
                 Example: drec parameters set --day-factor-ppm 1600000 --effective 2027-01-01 \
                 --key initiative.key --account A1
@@ -57,7 +57,7 @@ struct ParametersCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
         @Option(help: .effective) var effective: Moment?
-        @Flag(help: "With --rules, although an authority's program does not know them.")
+        @Flag(help: "With --rules, even if an authority's version does not support them.")
         var although = false
 
         func run() async throws {
@@ -83,7 +83,7 @@ struct ParametersCommand: AsyncParsableCommand {
             let time = receipt.event("governanceChanged")?.text("effective") ?? ""
             signing.report(receipt, "from \(time): \(changes.joined(separator: ", "))")
             if later {
-                Output.note("note: a change that waits takes the place of this one later")
+                Output.note("note: a pending change will replace this one later")
             }
         }
     }
@@ -130,7 +130,8 @@ struct ParametersCommand: AsyncParsableCommand {
         // Latest first: the first one that begins by then.
         let base = rows.first { $0.0 <= time } ?? inForce
         guard let parameters = base.1["parameters"].flatMap({ ProtoParameters($0) }) else {
-            throw ClientFailure.failed("the node's parameters are not those of this program")
+            throw ClientFailure.failed(
+                "the node's parameters are not in a format that this program knows")
         }
         return (parameters, rows.contains { $0.0 > time })
     }

@@ -11,7 +11,7 @@ struct PendingCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List changes that wait for their time, and accounts that wait for approval.",
+            abstract: "List scheduled changes and accounts awaiting approval.",
             discussion: "Example: drec pending list")
         @OptionGroup var node: NodeOptions
 
@@ -50,7 +50,7 @@ struct PendingCommand: AsyncParsableCommand {
 
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Cancel a change that waits, as the initiative.",
+            abstract: "Cancel a pending change, as the initiative.",
             discussion: """
                 Example: drec pending cancel IND --effective 2027-01-01 --key initiative.key \
                 --account A1

@@ -12,16 +12,16 @@ struct ExportCommand: AsyncParsableCommand {
             The files have the paths of a node's public addresses, so any web server can serve \
             them: the genesis document, the log's checkpoint, tiles, entries and what these are \
             made of, a proof of each account, device, redemption and lot, and the page that checks \
-            proofs. All that can be checked is, before it is written.
+            proofs. Everything that can be verified is checked before it is written.
 
-            Running it again goes on where it stopped, or brings the directory up to date. What is \
+            Running it again resumes where it stopped, or brings the directory up to date. What is \
             final is never written a second time.
 
             Example: drec export /srv/drec --genesis genesis.json
             """)
     @OptionGroup var node: NodeOptions
-    @Argument(help: "The directory; it is made if it is not there.") var directory: String
-    @Option(help: "The network's genesis document, which the node's must be.")
+    @Argument(help: "The directory; created if missing.") var directory: String
+    @Option(help: "The network's genesis document, which must match the node's.")
     var genesis: String?
 
     private static let genesisPath = "/v1/genesis"
@@ -81,7 +81,7 @@ struct ExportCommand: AsyncParsableCommand {
         _ other: [UInt8], _ name: String, _ document: FoundingDocument
     ) throws {
         guard (try? FoundingDocument(parsing: other))?.network == document.network else {
-            throw ClientFailure.failed("\(name) is of another network than the node")
+            throw ClientFailure.failed("\(name) belongs to another network than the node")
         }
     }
 
@@ -105,8 +105,10 @@ struct ExportCommand: AsyncParsableCommand {
                 + "\(proofs.written) of them new")
         if proofs.missing > 0 {
             Output.note(
-                "\(proofs.missing) proofs could not be had from this node: it does not hold the "
-                    + "history, or they are too large")
+                """
+                \(proofs.missing) proofs could not be fetched from this node: it does not hold the \
+                history, or they are too large
+                """)
         }
     }
 }

@@ -26,7 +26,7 @@ struct ExportDirectory: Sendable {
         let place = place(of: path)
         guard let status = FileStatus(path: place) else { return nil }
         guard status.kind == .file else {
-            throw ClientFailure.failed("cannot read \(place): it is no file")
+            throw ClientFailure.failed("cannot read \(place): it is not a file")
         }
         return try KeyFile.readFile(place, limit: limit)
     }
@@ -82,7 +82,7 @@ struct ExportDirectory: Sendable {
             try FileManager.default.createDirectory(
                 at: directory, withIntermediateDirectories: true)
         } catch {
-            let reason = obstacle(on: directory).map { "\($0) is no directory" }
+            let reason = obstacle(on: directory).map { "\($0) is not a directory" }
             throw ClientFailure.failed(
                 "cannot write \(place): \(reason ?? SystemReason.of(error))")
         }

@@ -5,14 +5,16 @@ import Primitives
 /// How much of a list is shown.
 struct ListOptions: ParsableArguments {
     @OptionGroup var node: NodeOptions
-    @Option(help: "Show at most this many; all where it is not given.") var limit: UInt?
-    @Flag(help: "Answer in CSV, all of the list.") var csv = false
+    @Option(help: "Show at most this many; all if omitted.") var limit: UInt?
+    @Flag(help: "Print the whole list as CSV.") var csv = false
 
     func validate() throws {
-        if limit == 0 { throw ValidationError("--limit is at least 1") }
+        if limit == 0 { throw ValidationError("--limit must be at least 1") }
         guard csv else { return }
-        if node.json { throw ValidationError("--csv and --json are two forms: give one") }
-        if limit != nil { throw ValidationError("--csv always has the whole list: remove --limit") }
+        if node.json { throw ValidationError("--csv and --json cannot be combined") }
+        if limit != nil {
+            throw ValidationError("--csv always exports the whole list: remove --limit")
+        }
     }
 }
 
@@ -31,7 +33,8 @@ enum Listing {
     ) async throws {
         if options.csv {
             guard isWanted == nil else {
-                throw ValidationError("--csv always has the whole list: remove the other options")
+                throw ValidationError(
+                    "--csv always exports the whole list: remove the other options")
             }
             let mark = path.contains("?") ? "&" : "?"
             return try await options.node.client.download("\(path)\(mark)format=csv") {

@@ -25,7 +25,7 @@ struct ShowCommand: AsyncParsableCommand {
             return try await show(did: text, node)
         }
         guard let id = Identifier(text) else {
-            throw ValidationError("“\(text.prefix(80))” is no id; see drec help show")
+            throw ValidationError("“\(text.prefix(80))” is not an id; see drec help show")
         }
         let answer = try await node.client.json(try await path(of: id, node))
         node.display(answer)
@@ -40,7 +40,7 @@ struct ShowCommand: AsyncParsableCommand {
     private static func show(did text: String, _ node: NodeOptions) async throws {
         guard let did = DeviceDID(text) else {
             throw ValidationError(
-                "\(text) is no device's DID, such as did:drec:0123456789abcdef:5")
+                "\(text) is not a device's DID, such as did:drec:0123456789abcdef:5")
         }
         guard did.isOf(try await node.client.network()) else {
             throw ClientFailure.refused("\(did) is a device of another network")

@@ -7,7 +7,7 @@ extension EACCommand {
         static let configuration = CommandConfiguration(
             abstract: "List whole EACs that can be requested: their month or quarter is over.",
             discussion: """
-                They are active, belong to one account, and nothing of their energy lacks \
+                They are active, belong to one account, and none of their energy lacks \
                 evidence. Energy counts for the month in which its reading begins.
 
                 Example: drec eac due --owner A2 --programme 3
@@ -16,7 +16,7 @@ extension EACCommand {
         @Option(help: "Only this account's, such as A2.") var owner: AccountID?
         @Option(help: "Only for this programme; drec programme list has them.")
         var programme: UInt64?
-        @Option(help: "What is due on this day, YYYY-MM-DD; today where it is not given.")
+        @Option(help: "What is due on this day, YYYY-MM-DD; today if omitted.")
         var on: Moment?
 
         func run() async throws {

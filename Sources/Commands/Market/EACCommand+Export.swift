@@ -7,11 +7,11 @@ import Primitives
 extension EACCommand {
     struct Export: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Write the files that a request at the Evident registry takes.",
+            abstract: "Write the files that a request at the Evident registry requires.",
             discussion: """
                 issue.json has the request, meter-reads.csv the readings with their shares in \
                 these EACs, devices.csv the devices where there are several, and proof.json what \
-                proves it all. Nothing is sent: you hand them in at the registry.
+                proves it all. Nothing is sent: you submit them to the registry.
 
                 Example: drec eac export EAC102-2026-1..4 request --device-code DEV-77 \
                 --recipient-account ACC-5 --devices devices.csv
@@ -38,7 +38,7 @@ extension EACCommand {
             let energy = try await EnergyShares(of: eacs.range, client)
             guard energy.total == UInt64(eacs.range.energy.count) else {
                 throw ClientFailure.refused(
-                    "\(energy.total.thousandth) kWh of \(eacs.text) have readings that stand, "
+                    "\(energy.total.thousandth) kWh of \(eacs.text) have valid readings, "
                         + "not \(eacs.range.count)")
             }
             let files = RegistryFiles(

@@ -11,7 +11,7 @@ struct EACCommand: AsyncParsableCommand {
         commandName: "eac", abstract: "Certificates of official registries, 1 MWh each.",
         discussion: """
             EAC104-2026-3 is D-RECs 2001 to 3000 of a series. Its owner requests it from a \
-            registry, and a registrar of the programme says what the registry answered.
+            registry, and a registrar of the programme records the registry's answer.
             """,
         subcommands: [
             List.self, Show.self, Due.self, Request.self, Export.self, Anchor.self, Refuse.self,
@@ -83,7 +83,7 @@ struct EACCommand: AsyncParsableCommand {
         @Option(help: "The registry's number of the first; the others follow.") var number: UInt64
         @Option(help: "The block in which these numbers are unique.") var block = ""
         @Option(help: "The day on which the registry issued them.") var issued: Moment
-        @Option(help: "The registry's document, of which the hash is kept.") var document: String
+        @Option(help: "The registry's document, whose hash is recorded.") var document: String
 
         func run() async throws {
             var action = eacs.anchor
@@ -99,7 +99,8 @@ struct EACCommand: AsyncParsableCommand {
 
     struct Refuse: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "As a registrar: the registry issues none; their D-RECs are free again.",
+            abstract:
+                "As a registrar: the registry refuses to issue them; their D-RECs are free again.",
             discussion: "Example: drec eac refuse EAC104-2026-1 --key registrar.key --account A7")
         @OptionGroup var signing: SigningOptions
         @Argument(help: "EACs that were requested, from the first on.") var eacs: EACArgument
@@ -122,7 +123,7 @@ struct EACCommand: AsyncParsableCommand {
         @Argument(help: "EACs that the registry has issued.") var eacs: EACArgument
         @Option(help: "The registry's id of the retirement.") var id: String
         @Option(help: "Its day.") var on: Moment
-        @Option(help: "The registry's document, of which the hash is kept.") var document: String
+        @Option(help: "The registry's document, whose hash is recorded.") var document: String
 
         func run() async throws {
             var action = ProtoAnchorRetirement()

@@ -48,7 +48,7 @@ struct MarketCommand: AsyncParsableCommand {
     struct Extend: ActionVerb {
         static let action = MarketActions.extend
         static let configuration = CommandConfiguration(
-            abstract: "Give an offer of yours more time, also one that ran out.",
+            abstract: "Extend one of your offers, even an expired one.",
             discussion: """
                 Example: drec market extend 123 --until 2027-03-31 --key developer.key --account A2
                 """)
@@ -78,13 +78,13 @@ struct MarketCommand: AsyncParsableCommand {
     struct Withdraw: ActionVerb {
         static let action = MarketActions.withdraw
         static let configuration = CommandConfiguration(
-            abstract: "End an offer of yours.",
+            abstract: "End one of your offers.",
             discussion: "Example: drec market withdraw 123 --key developer.key --account A2")
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
 
         func sentence(_ action: ProtoWithdrawOffer, _ receipt: FinalReceipt) -> String {
-            "offer #\(action.offer) is over"
+            "offer #\(action.offer) has ended"
         }
     }
 
@@ -113,7 +113,7 @@ struct UnitsCommand: AsyncParsableCommand {
 
     struct Balance: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show what an account has.", discussion: "Example: drec units balance A3")
+            abstract: "Show an account's balance.", discussion: "Example: drec units balance A3")
         @OptionGroup var node: NodeOptions
         @Argument(help: "The account.") var id: AccountID
 

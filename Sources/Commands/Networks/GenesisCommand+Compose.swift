@@ -8,12 +8,12 @@ package import Primitives
 extension GenesisCommand {
     struct Compose: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Put a document together from the members' join requests.",
+            abstract: "Compose a document from the members' join requests.",
             discussion: """
                 Every request is checked. The initiative's authority comes first, the others by \
                 name; the same requests, yields and --founded give the same document, byte for \
                 byte. Where the members' nodes are reached goes into peers.json beside the \
-                document: it is no part of the document and may change.
+                document: it is not part of the document and may change.
 
                 Example: drec genesis compose genesis.json join-initiative.json join-south.json
                 """)
@@ -22,11 +22,11 @@ extension GenesisCommand {
         var requests: [String]
         @Option(help: "CSV of yields: country,kwh_per_kwp,source.") var yields: String?
         @OptionGroup var founding: FoundingRoutes
-        @Option(help: "When the network is founded; now where it is not given.")
+        @Option(help: "When the network is founded; now if omitted.")
         var founded: Moment?
         @Option(help: "The file of addresses; peers.json beside the document if not given.")
         var peers: String?
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let requests = try requests.map { try JoinRequestFile.load($0) }
@@ -47,7 +47,7 @@ extension GenesisCommand {
             let isThere = FileManager.default.fileExists(atPath: peers)
             if isThere, try PeersFile.load(peers) != addresses {
                 throw ClientFailure.failed(
-                    "\(peers) exists already and has other addresses; give --peers another file")
+                    "\(peers) already exists and has other addresses; give --peers another file")
             }
             try GenesisFile.write(document, to: file)
             if !isThere { try addresses.write(to: peers) }

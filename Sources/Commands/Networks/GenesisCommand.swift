@@ -27,7 +27,7 @@ struct GenesisCommand: AsyncParsableCommand {
         @Option(help: "Country of the initiative, ISO 3166-1 alpha-3.") var country = "CHE"
         @Option(help: "CSV of yields: country,kwh_per_kwp,source.") var yields: String?
         @OptionGroup var founding: FoundingRoutes
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let document = try GenesisFile.document(
@@ -51,7 +51,7 @@ struct GenesisCommand: AsyncParsableCommand {
             abstract: "Show what a document says.",
             discussion: "Example: drec genesis show genesis.json")
         @Argument(help: "The document.") var file: String
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let document = try GenesisFile.load(file)
@@ -77,7 +77,7 @@ struct GenesisCommand: AsyncParsableCommand {
 
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Check a document, its hash, and that it is what members asked for.",
+            abstract: "Check a document, its hash, and that it matches the members' requests.",
             discussion: """
                 With --request, which may be given several times, the network's name, the \
                 authority, its keys and its account must be those of the join request. A member \
@@ -86,9 +86,9 @@ struct GenesisCommand: AsyncParsableCommand {
                 Example: drec genesis verify genesis.json --request join.json
                 """)
         @Argument(help: "The document.") var file: String
-        @Option(help: "The hash that it must have.") var hash: Digest?
+        @Option(help: "The expected hash.") var hash: Digest?
         @Option(help: "A join request that it must fulfil.") var request: [String] = []
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let document = try GenesisFile.load(file)

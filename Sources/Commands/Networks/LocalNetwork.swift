@@ -175,7 +175,7 @@ package struct LocalNetwork: Equatable, Sendable {
         guard let node = nodes.first(where: { $0.name == name || $0.name == "node-\(name)" })
         else {
             throw ClientFailure.failed(
-                "--node: \(SettingReader.shown(name)) is none of "
+                "--node: \(SettingReader.shown(name)) must be one of "
                     + nodes.map(\.name).joined(separator: ", "))
         }
         return node

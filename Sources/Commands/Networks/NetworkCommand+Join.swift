@@ -17,13 +17,13 @@ extension NetworkCommand {
         @Argument(help: "The directory; it must not exist.") var directory: String
         @Option(help: "Name of the network that is to be founded: a-z, 0-9 and -.")
         var network: String
-        @Option(help: "Name of the member's authority, unlike that of all others.")
+        @Option(help: "Name of the member's authority, unique in the network.")
         var name: String
         @Option(help: "Legal name of the member.") var legalName: String
         @Option(help: "Country of the member, ISO 3166-1 alpha-3.") var country: CountryCode
         @Option(help: "Where other members will reach the node, host:port.") var address: String
         @Flag(help: "The member is the network's initiative, A1.") var initiative = false
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let request = try JoinRequestFile.create(

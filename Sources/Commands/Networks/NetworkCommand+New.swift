@@ -10,7 +10,7 @@ extension NetworkCommand {
             abstract: "Found a network in a new directory.",
             discussion: """
                 Makes keys, the founding document, addresses and a directory for each node, all on \
-                this machine: to try out and to test. Where members found a network together, each \
+                this machine: for trials and tests. Where members found a network together, each \
                 makes its own keys: see drec network join.
 
                 Example: drec network new my-network --authorities 4 --observers 1
@@ -18,7 +18,7 @@ extension NetworkCommand {
         @Argument(help: "The directory; it must not exist.") var directory: String
         @Option(help: "The network's name.") var name = "local"
         @Option(help: "How many authorities, each with a node.") var authorities = 1
-        @Option(help: "How many observers' nodes besides.") var observers = 0
+        @Option(help: "Number of additional observer nodes.") var observers = 0
         @Option(help: "CSV of yields: country,kwh_per_kwp,source.") var yields: String?
         @OptionGroup var founding: FoundingRoutes
         @Option(help: "Port of the first public endpoint; other nodes have later ones.")
@@ -26,9 +26,9 @@ extension NetworkCommand {
         @Option(help: "Port of the first member endpoint.") var memberPort = 8081
         @Option(help: "First port for peers; 7600, and none for an authority that is alone.")
         var peerPort: Int?
-        @Option(help: "Port on which people work in a browser, at the first node; none without it.")
+        @Option(help: "Port of the first node's portal; no portal if omitted.")
         var portalPort: Int?
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             guard (1...GenesisDocument.authorityLimit).contains(authorities) else {

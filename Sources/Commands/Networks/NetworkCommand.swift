@@ -12,17 +12,17 @@ struct NetworkCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Run a network's nodes until they are stopped.",
             discussion: """
-                Each node is a process of its own, which writes what it says to node.log in its \
+                Each node is a process of its own, which writes its output to node.log in its \
                 directory; all stop with this one. With --node, and where there is only one, the \
-                node runs in this process. Environment settings of nodes (DREC_NODE_…) are for \
-                one node alone: they reach no other.
+                node runs in this process. Environment settings of nodes (DREC_NODE_…) apply to a \
+                single node only and are not passed to the others.
 
                 Example: drec network up my-network
 
                 Example: drec network up my-network --node 2
                 """)
         @Argument(help: "The directory of the network.") var directory: String
-        @Option(help: "Run this one alone: node-2, observer-0, or 2 for node-2.")
+        @Option(help: "Run only this node: node-2, observer-0, or 2 for node-2.")
         var node: String?
         @Option(help: "trace, debug, info, notice, warning, error or critical.")
         var logLevel = "info"
@@ -44,8 +44,8 @@ struct NetworkCommand: AsyncParsableCommand {
             abstract: "Show a network's health, as seen by one node or by all.",
             discussion: """
                 With the directory of a local network all its nodes are asked, and whether they \
-                agree at the height that all have reached. Ends with 2 where a node is not ready, \
-                is left behind or cannot be reached, with 1 where nodes differ.
+                agree at the height that all have reached. Exits with 2 if a node is not ready, \
+                is left behind or cannot be reached, with 1 if nodes differ.
 
                 Example: drec network status my-network
                 """)

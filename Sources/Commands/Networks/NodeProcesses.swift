@@ -71,7 +71,7 @@ struct NodeProcesses {
                 if running == 0 {
                     guard failed.isEmpty else {
                         throw ClientFailure.failed(
-                            "not stopped in good order: \(failed.joined(separator: ", "))")
+                            "did not stop cleanly: \(failed.joined(separator: ", "))")
                     }
                     return
                 }
@@ -100,7 +100,7 @@ struct NodeProcesses {
     ) throws -> Process {
         let addresses = try node.addresses()
         guard let program = Bundle.main.executableURL else {
-            throw ClientFailure.failed("this program cannot be found to be started again")
+            throw ClientFailure.failed("cannot find this program's executable to start it again")
         }
         let process = Process()
         process.executableURL = program

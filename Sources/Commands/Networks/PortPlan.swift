@@ -28,7 +28,7 @@ struct PortPlan {
 
     private mutating func take(from base: Int) throws -> Int {
         guard let port = (max(1, base)...65_535).first(where: { !taken.contains($0) }) else {
-            throw ClientFailure.failed("there are not enough ports from \(base) on")
+            throw ClientFailure.failed("there are not enough ports starting at \(base)")
         }
         taken.insert(port)
         return port

@@ -26,7 +26,7 @@ struct NodeCommand: AsyncParsableCommand {
                 Example: drec node init observer --genesis genesis.json --observer \
                 --peers peers.json
                 """)
-        @Argument(help: "The directory; made where it is missing.") var directory: String
+        @Argument(help: "The directory; created if missing.") var directory: String
         @Option(help: "The network's founding document.") var genesis: String
         @Option(help: "Key file that signs votes.") var voteKey: String?
         @Flag(
@@ -34,8 +34,8 @@ struct NodeCommand: AsyncParsableCommand {
         var hasVoted = false
         @Flag(
             help: """
-                The keys are of a seat that is not in the founding document: one that the network \
-                is still to give, or with --has-voted one that it has given since.
+                The keys are of a seat that is not in the founding document: one not yet granted \
+                or, with --has-voted, one granted since.
                 """)
         var newcomer = false
         @Option(help: "Key file of the connections with peers.") var tlsKey: String?
@@ -45,7 +45,7 @@ struct NodeCommand: AsyncParsableCommand {
         @Option(help: "Port of the public endpoint.") var publicPort = 8080
         @Option(help: "Port of the member endpoint.") var memberPort = 8081
         @Option(help: "Port for peers, where there is a TLS key.") var peerPort = 7600
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             guard observer == (voteKey == nil) else {
@@ -73,7 +73,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Run: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Run a node until it is stopped; it must have been created before.",
+            abstract: "Run a node until it is stopped; it must have been created first.",
             discussion: """
                 Settings come from flags, then from the environment (DREC_NODE_DATA, \
                 DREC_NODE_PUBLIC_PORT, …), then from the file.
@@ -103,8 +103,8 @@ struct NodeCommand: AsyncParsableCommand {
             help: ArgumentHelp(
                 "Sign again although the record of this node's votes is lost.",
                 discussion: """
-                    Your word that no other process votes with this key. The node first asks the \
-                    others how far they are, and signs only beyond that. Needed once, after \
+                    You confirm that no other process votes with this key. The node first asks its \
+                    peers for their progress, and only signs beyond that point. Needed once, after \
                     safety.sqlite was lost.
                     """))
         var resumeSigning = false
@@ -118,10 +118,10 @@ struct NodeCommand: AsyncParsableCommand {
         var without: [String] = []
         @Flag(
             help: ArgumentHelp(
-                "With --resume-signing: go on although too many lost their votes.",
+                "With --resume-signing: continue even if too many authorities lost their votes.",
                 discussion: """
-                    Blocks that only the lost machines had are then gone for good, and others take \
-                    their place. Read "Restore" in the manual first.
+                    Blocks that only the lost machines had are then permanently lost, and others \
+                    take their place. Read "Restore" in the manual first.
                     """))
         var giveUpLostBlocks = false
 
@@ -152,12 +152,12 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show whether a node is well, and how it sees its network.",
+            abstract: "Show whether a node is healthy, and how it sees its network.",
             discussion: """
-                The first line says what is wrong and what to do, or that all is well. What only \
-                operators are told comes from the member port; without it the rest is shown. Ends \
-                with 2 where the node is not ready, nothing becomes final, or an authority signs \
-                nothing.
+                The first line says what is wrong and what to do, or that all is well. \
+                Operator-only details come from the member port and are omitted without it. Exits \
+                with 2 if the node is not ready, no blocks are being finalized, or an authority is \
+                not signing.
 
                 Example: drec node status
 
@@ -198,9 +198,12 @@ struct NodeCommand: AsyncParsableCommand {
         @Option(help: "Configuration file, JSON.") var config: String
         @Flag(help: "Execute every block again and compare.") var replay = false
         @Flag(help: "Replace the read models by replayed ones.") var rebuild = false
-        @Option(help: "The snapshot that the node began with; not needed in its directory.")
+        @Option(
+            help:
+                "The snapshot that the node started from; not needed if it is in its directory."
+        )
         var snapshot: String?
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let configuration = try NodeConfiguration.load(file: config, flags: [:])

@@ -106,7 +106,9 @@ package struct NodeConfiguration: Equatable, Sendable {
     ) throws -> NodeConfiguration {
         let own = environment.filter { $0.key.hasPrefix("DREC_NODE_") }
         let known = Set(settings.values)
-        var problems = own.keys.filter { !known.contains($0) }.map { "\($0): is no setting" }
+        var problems = own.keys.filter { !known.contains($0) }.map {
+            "\($0): is not a known setting"
+        }
         var written: [String: CanonicalJSON] = [:]
         if let file { written = try settings(in: file, &problems) }
         var reader = SettingReader(
@@ -169,11 +171,11 @@ package struct NodeConfiguration: Equatable, Sendable {
         }
         guard let outer = root.object, let node = outer["node"]?.object else {
             throw ClientFailure.failed(
-                "cannot read the configuration \(file): it is no object with a member node")
+                "cannot read the configuration \(file): it is not an object with a member node")
         }
         problems += outer.keys.filter { $0 != "node" }.map { name in
             settings.keys.contains { $0 == name || $0.hasPrefix(name + ".") }
-                ? "\(name): belongs within \"node\"" : "\(name): is no setting"
+                ? "\(name): belongs inside \"node\"" : "\(name): is not a known setting"
         }
         var found: [String: CanonicalJSON] = [:]
         for (name, value) in node {
@@ -181,7 +183,7 @@ package struct NodeConfiguration: Equatable, Sendable {
                 members.map { ("\(name).\($0.key)", $0.value) }
             }
             for (key, value) in members ?? [(name, value)] {
-                if settings[key] == nil { problems.append("\(key): is no setting") }
+                if settings[key] == nil { problems.append("\(key): is not a known setting") }
                 found[key] = value
             }
         }

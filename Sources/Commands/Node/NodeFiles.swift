@@ -50,8 +50,10 @@ package enum NodeFiles {
                 || !FileManager.default.fileExists(atPath: votes)
         else {
             throw ClientFailure.failed(
-                "\(votes) has what a key has signed: --has-voted goes on from it, and for another "
-                    + "key use another directory. Other files are named in \(directory)/node.json")
+                """
+                \(votes) holds a key's earlier votes: --has-voted resumes from them, and for \
+                another key use another directory. Other files are named in \(directory)/node.json
+                """)
         }
         try NewFile.makePrivateDirectory(directory)
         try DurableFile.keepName(of: directory)
@@ -159,7 +161,7 @@ package struct NodeSetup: Equatable, Sendable {
             throw ClientFailure.failed("--newcomer: \(genesis) has an authority of this key")
         }
         guard let tlsKey else {
-            throw ClientFailure.failed("--tls-key is missing: peers are met with it")
+            throw ClientFailure.failed("--tls-key is missing: it is needed to connect to peers")
         }
         for (option, path) in [("--tls-key", tlsKey), ("--log-key", logKey ?? tlsKey)] {
             _ = try KeyFile.load(path, option: option)
@@ -186,11 +188,11 @@ package struct NodeSetup: Equatable, Sendable {
         guard let authority = document.authorities.first(where: { $0.voteKey == key }) else {
             throw ClientFailure.failed(
                 "\(voteKey) is the key of no authority of \(genesis); "
-                    + "--newcomer for one that is still to come, --newcomer with --has-voted for "
+                    + "--newcomer for a seat not yet granted, --newcomer with --has-voted for "
                     + "one that the network has added since")
         }
         guard tlsKey != nil || document.authorities.count == 1 && peers == nil else {
-            throw ClientFailure.failed("--tls-key is missing: peers are met with it")
+            throw ClientFailure.failed("--tls-key is missing: it is needed to connect to peers")
         }
         for (option, path, wanted) in [
             ("--tls-key", tlsKey, authority.tlsKey), ("--log-key", logKey, authority.logKey),

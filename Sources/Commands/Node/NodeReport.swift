@@ -20,9 +20,9 @@ package struct NodeReport: Sendable {
             return "the node is not ready: \(status.text("notReadyBecause"))"
         }
         if let reason = operation?["stalledBecause"]?.string {
-            return "nothing becomes final: \(reason)"
+            return "no blocks are being finalized: \(reason)"
         }
-        return silence.map { "this authority signs nothing: \($0)" }
+        return silence.map { "this authority is not signing: \($0)" }
     }
 
     /// What is wrong, the worst first, or that nothing is.
@@ -45,8 +45,10 @@ package struct NodeReport: Sendable {
         let lines =
             isSilent
             ? [
-                "ATTENTION: the member port does not answer, so this is not all: see --member. "
-                    + "The public port knows of nothing that is wrong."
+                """
+                ATTENTION: the member port does not answer, so this report is incomplete: see \
+                --member. The public port reports no problems.
+                """
             ] : headlines
         return lines
             + facts.compactMap { name, fact in
@@ -77,8 +79,8 @@ package struct NodeReport: Sendable {
         let title =
             switch NodeTrouble.Kind(rawValue: kind) {
             case .notReady: "NOT READY"
-            case .stalled: "NOTHING BECOMES FINAL"
-            case .signsNothing: "THIS AUTHORITY SIGNS NOTHING"
+            case .stalled: "NO BLOCKS ARE BEING FINALIZED"
+            case .signsNothing: "THIS AUTHORITY IS NOT SIGNING"
             default: "ATTENTION"
             }
         return "\(title): \(reason)." + (advice.isEmpty ? "" : " \(advice)")
@@ -90,7 +92,8 @@ package struct NodeReport: Sendable {
         let age = operation?.number("headAgeMilliseconds")
         let when = age.map { "\(Lapse.words(milliseconds: $0)) old" } ?? status.text("headTime")
         let waiting = status.number("pendingTransactions") ?? 0
-        let transactions = waiting == 1 ? "1 transaction waits" : "\(waiting) transactions wait"
+        let transactions =
+            waiting == 1 ? "1 transaction pending" : "\(waiting) transactions pending"
         return "\(status.text("height")), \(when); \(transactions)"
     }
 

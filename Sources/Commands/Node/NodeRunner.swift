@@ -147,7 +147,7 @@ enum NodeRunner {
         else { return nil }
         if !peers.undialled.isEmpty {
             logger.warning(
-                "authorities without an address are waited for",
+                "waiting for authorities without an address to connect",
                 metadata: ["names": "\(peers.undialled.joined(separator: ", "))"])
         }
         if !peers.unknown.isEmpty {

@@ -22,7 +22,7 @@ extension SettingReader {
         }
         limits.clientHeader = name("limits.clientHeader")
         if let header = limits.clientHeader, !header.isEmpty, HTTPField.Name(header) == nil {
-            complain("limits.clientHeader", header, "is no field's name")
+            complain("limits.clientHeader", header, "is not a header name")
         }
         return limits
     }

@@ -21,7 +21,7 @@ struct SettingReader {
         if let text = given(key) { return text }
         guard let value = written[key] else { return nil }
         guard let text = value.string else {
-            problems.append("\(key): must be a text")
+            problems.append("\(key): must be a string")
             return nil
         }
         return text
@@ -75,10 +75,10 @@ struct SettingReader {
             let isClosed = access(path, F_OK) != 0 && errno == EACCES
             problems.append(
                 isClosed
-                    ? "\(key): \(path) is in a directory that is closed to this user"
+                    ? "\(key): \(path) is in a directory that this user cannot access"
                     : "\(key): there is nothing at \(path)")
         } else if isDirectory.boolValue != wantsDirectory {
-            problems.append("\(key): \(path) is \(wantsDirectory ? "no" : "a") directory")
+            problems.append("\(key): \(path) is \(wantsDirectory ? "not a" : "a") directory")
         }
         return path
     }
@@ -98,7 +98,7 @@ struct SettingReader {
         let isName =
             !text.isEmpty && text.utf8.count <= 255
             && text.utf8.allSatisfy { (0x21...0x7e).contains($0) && $0 != UInt8(ascii: "/") }
-        if !isName { complain(key, text, "is no host") }
+        if !isName { complain(key, text, "is not a host") }
         return text
     }
 
@@ -106,7 +106,7 @@ struct SettingReader {
     mutating func webAddress(_ key: String) -> WebAddress? {
         guard let text = text(key) else { return nil }
         let address = WebAddress(text)
-        if address == nil { complain(key, text, "is no address such as https://north.example") }
+        if address == nil { complain(key, text, "is not an address such as https://north.example") }
         return address
     }
 
@@ -114,7 +114,7 @@ struct SettingReader {
     private mutating func account(_ key: String) -> AccountID? {
         guard let text = text(key) else { return nil }
         let account = AccountID(argument: text)
-        if account == nil { complain(key, text, "is no account such as A1") }
+        if account == nil { complain(key, text, "is not an account number. Example: A1") }
         return account
     }
 
@@ -135,8 +135,10 @@ struct SettingReader {
         let isHere = ["127.0.0.1", "localhost", "::1"].contains(portal.host)
         if !isHere, portal.address?.text.hasPrefix("https:") != true {
             problems.append(
-                "portal.address: is missing; passwords travel by https alone, so say how browsers "
-                    + "reach the proxy before the portal, such as https://portal.example")
+                """
+                portal.address: is missing; passwords are only sent over https, so say how \
+                browsers reach the proxy in front of the portal, such as https://portal.example
+                """)
         }
         return portal
     }
@@ -145,7 +147,7 @@ struct SettingReader {
     mutating func port(_ key: String, default value: Int) -> Int {
         guard let (number, text) = asked(key) else { return value }
         guard let number, let port = UInt16(exactly: number) else {
-            complain(key, text, "is no port, 0 to 65535")
+            complain(key, text, "is not a port, 0 to 65535")
             return value
         }
         return Int(port)
@@ -162,7 +164,7 @@ struct SettingReader {
     mutating func number(_ key: String, in bounds: ClosedRange<Int>, default value: Int) -> Int {
         guard let (number, text) = asked(key) else { return value }
         guard let number = number.flatMap({ Int(exactly: $0) }), bounds.contains(number) else {
-            complain(key, text, "is no number from \(bounds.lowerBound) to \(bounds.upperBound)")
+            complain(key, text, "is not a number from \(bounds.lowerBound) to \(bounds.upperBound)")
             return value
         }
         return number
@@ -177,7 +179,7 @@ struct SettingReader {
         let level = text(key) ?? value
         let known = ["trace", "debug", "info", "notice", "warning", "error", "critical"]
         if !known.contains(level) {
-            complain(key, level, "is none of \(known.joined(separator: ", "))")
+            complain(key, level, "must be one of \(known.joined(separator: ", "))")
         }
         return level
     }
@@ -186,7 +188,8 @@ struct SettingReader {
     mutating func checkKeys() {
         guard !isGiven("tlsKey"), let given = ["peer.port", "peers"].first(where: isGiven)
         else { return }
-        problems.append("tlsKey: is missing; peers are met with it, and \(given) is given")
+        problems.append(
+            "tlsKey: is missing; it is needed to connect to peers, and \(given) is given")
     }
 
     /// Two endpoints on one address cannot be.

@@ -27,7 +27,7 @@ final class StopLimit: Service {
         let loop = MultiThreadedEventLoopGroup.singleton.any()
         let scheduled = loop.scheduleTask(in: StopLimit.longest) { [logger] in
             logger.error(
-                "stopped without waiting any longer; what was acknowledged is kept",
+                "stopped without waiting any longer; everything acknowledged is saved",
                 metadata: ["seconds": "\(StopLimit.longest.nanoseconds / 1_000_000_000)"])
             _exit(2)
         }

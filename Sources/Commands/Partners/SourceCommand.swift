@@ -10,8 +10,8 @@ struct SourceCommand: AsyncParsableCommand {
         commandName: "source",
         abstract: "Fetch readings from partners' databases on a schedule.",
         discussion: """
-            Any program that prints a table will do, such as a database's own client. It finds in \
-            $DREC_SINCE from when on readings are wanted.
+            Any program that prints a table will do, such as a database's own client. $DREC_SINCE \
+            holds the time from which readings are wanted.
 
             Example: drec node source add meters --config node-0/node.json --account A2 \
             --key developer.key --every 1h -- psql --csv -f reads.sql
@@ -26,7 +26,7 @@ struct SourceCommand: AsyncParsableCommand {
             let configuration = try NodeConfiguration.load(file: config, flags: [:])
             guard configuration.portal != nil else {
                 throw ClientFailure.failed(
-                    "\(config) has no portal, which records what comes: give it one, "
+                    "\(config) has no portal, which is needed to record the readings: give it one, "
                         + "\"portal\": {\"port\": 8082}")
             }
             let folder = PortalFiles.folder(configuration.data)
@@ -87,9 +87,9 @@ extension SourceCommand {
         static let configuration = CommandConfiguration(
             abstract: "Poll a partner's database for readings.",
             discussion: """
-                The program runs once now, and you see what was understood; nothing is added where \
+                The program runs once now, and you see a preview; nothing is added if \
                 that fails. Later the node runs it, with the node's environment and in the folder \
-                where you are now: a password belongs into a file such as ~/.pgpass of the node's \
+                where you are now: a password belongs in a file such as ~/.pgpass of the node's \
                 user.
 
                 Example: drec node source add meters --config node-0/node.json --account A2 \
@@ -102,7 +102,7 @@ extension SourceCommand {
         @Option(help: "How often, such as 15m, 1h or 1d.") var every = Span.hour
         @Option(help: "How far each run looks back for late readings.")
         var late = Span.week
-        @Option(help: "Leave out what is older, such as 2025-01-01.") var since: Moment?
+        @Option(help: "Skip readings before this date, such as 2025-01-01.") var since: Moment?
         @Argument(parsing: .postTerminator, help: "The program and its arguments.")
         var command: [String]
 
@@ -113,7 +113,7 @@ extension SourceCommand {
             let (files, entrance, folder) = try place.open()
             guard try files.load().allSatisfy({ $0.name != name }) else {
                 throw ClientFailure.failed(
-                    "there is a source \(name) already: remove it first, or take another name")
+                    "there is a source \(name) already: remove it first, or choose another name")
             }
             let signer = try signing.signer()
             let begin = since?.timestamp ?? Timestamp(0)
@@ -131,7 +131,7 @@ extension SourceCommand {
             } else {
                 Output.line(told)
                 Output.line(
-                    "The node records this now, and asks again later. See what came of it: "
+                    "The node records this now, and asks again later. See the result: "
                         + "drec node source list --config \(place.config.shellWord)")
             }
         }
@@ -157,7 +157,7 @@ extension SourceCommand {
             abstract: "List sources with their last result.",
             discussion: "Example: drec node source list --config node-0/node.json")
         @OptionGroup var place: Place
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let (files, entrance, _) = try place.open()
@@ -190,7 +190,7 @@ extension SourceCommand {
                 """)
         @OptionGroup var place: Place
         @Argument(help: "The source.") var name: String
-        @Option(help: "From when on, such as 2025-01-01.") var since: Moment?
+        @Option(help: "Start date, such as 2025-01-01.") var since: Moment?
 
         func run() async throws {
             let (files, entrance, _) = try place.open()

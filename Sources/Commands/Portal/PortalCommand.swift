@@ -7,15 +7,15 @@ import Wire
 
 struct PortalCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "portal", abstract: "People who work in a member's browser pages.",
+        commandName: "portal", abstract: "Manage the users of a member's portal.",
         subcommands: [Invite.self])
 
     struct Invite: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make a link by which somebody can log in for an account.",
+            abstract: "Create an invitation link to log in to an account.",
             discussion: """
                 Runs on the machine of the node whose portal it is, while the node runs. The link \
-                works once, within a week. Whoever takes it up as an administrator can invite \
+                works once, within a week. Anyone who accepts it as an administrator can invite \
                 others in the browser.
 
                 Example: drec portal invite "Jane Doe" --config node-0/node.json \

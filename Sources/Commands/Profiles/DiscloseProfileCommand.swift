@@ -10,7 +10,7 @@ struct DiscloseProfileCommand: AsyncParsableCommand {
         commandName: "disclose",
         abstract: "Write some fields of the profile with their proof, for somebody to check.",
         discussion: """
-            Whoever is given the file sees these fields and how many others there are, and \
+            Anyone who receives the file sees these fields and how many others there are, and \
             drec verify FILE --genesis genesis.json says whether they are the registered ones.
 
             Example: drec device profile disclose D5 address --out address.json \

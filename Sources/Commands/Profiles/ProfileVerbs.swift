@@ -17,7 +17,7 @@ enum ProfileVerbs<Subject: ProfileSubject> {
                 commandName: "commit",
                 abstract: "Put a profile's root on the chain and the profile into the registry.",
                 discussion: """
-                    It replaces the profile before as a whole.
+                    It replaces the previous profile entirely.
 
                     Example: drec \(Subject.noun) profile commit\(Subject.exampleArguments) \
                     contact=mail@example.org --save profile.json --key developer.key --account A4
@@ -39,7 +39,7 @@ enum ProfileVerbs<Subject: ProfileSubject> {
         static var configuration: CommandConfiguration {
             CommandConfiguration(
                 commandName: "upload",
-                abstract: "Give a node a profile whose root is on the chain.",
+                abstract: "Upload a profile whose root is on the chain.",
                 discussion: "Example: drec \(Subject.noun) profile upload profile.json")
         }
         @OptionGroup var member: MemberOptions
@@ -103,7 +103,7 @@ enum ProfileVerbs<Subject: ProfileSubject> {
         }
         @OptionGroup var signing: SigningOptions
         @OptionGroup var subject: Subject
-        @Option(help: "Root of an older profile; the present one where it is not given.")
+        @Option(help: "Root of an older profile; the present one if omitted.")
         var root: Digest?
 
         func run() async throws {
@@ -121,7 +121,8 @@ enum ProfileVerbs<Subject: ProfileSubject> {
     struct Withdraw: AsyncParsableCommand {
         static var configuration: CommandConfiguration {
             CommandConfiguration(
-                commandName: "withdraw", abstract: "Take the profile's root off the chain's state.",
+                commandName: "withdraw",
+                abstract: "Remove the profile's root from the chain's state.",
                 discussion: """
                     Example: drec \(Subject.noun) profile withdraw\(Subject.exampleArguments) \
                     --key developer.key --account A4
@@ -208,7 +209,7 @@ extension Profile {
             return Field(name: String(parts[0]), value: String(parts[1]), salt: UInt8.salt())
         }
         guard Set(fields.map(\.name)).count == fields.count else {
-            throw ValidationError("\(option): a name comes twice")
+            throw ValidationError("\(option): a name is repeated")
         }
         self.init(fields: fields)
     }

@@ -62,7 +62,7 @@ struct LogExport {
     private func checkpoint(_ bytes: [UInt8], _ name: String) throws -> CheckpointNote {
         guard let text = String(validating: bytes, as: UTF8.self),
             let note = CheckpointNote(text), note.origin == origin
-        else { throw ClientFailure.failed("\(name) is none of the log \(origin)") }
+        else { throw ClientFailure.failed("\(name) is not a checkpoint of the log \(origin)") }
         return note
     }
 

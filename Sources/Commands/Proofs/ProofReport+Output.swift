@@ -22,16 +22,19 @@ extension ProofReport {
         Output.line("")
         statement?.tell()
         if !isDisclosureProved {
-            Output.line("The fields shown of the profile are not the registered ones.\n")
+            Output.line("The disclosed profile fields do not match the registered ones.\n")
         } else if holds, !disclosed.isEmpty {
-            Output.line("Shown of its profile, as it is registered")
+            Output.line("Disclosed profile fields")
             for field in disclosed { Output.line("  \(field.name): \(field.value)") }
             Output.line("")
         }
         Output.line(holds ? "The proof holds." : "The proof does not hold.")
         if isInPage {
             Output.line(
-                "It is a part of a page. What else the page says was not checked: compare it.")
+                """
+                It is embedded in a page. The rest of the page was not checked: compare it with \
+                the proof.
+                """)
         }
     }
 
@@ -41,7 +44,7 @@ extension ProofReport {
             let moment = "as of block \(block.height), \(block.time)"
             guard let device = statement?.device else { return moment }
             let isAhead = device.effective > block.time ? ", not in force then" : ""
-            return "this revision \(moment)\(isAhead); later ones were not looked for"
+            return "this revision \(moment)\(isAhead); later revisions were not searched for"
         }
     }
 

@@ -35,7 +35,7 @@ extension ProofStatement {
                 "  \(step.time)  \(step.action)  \(step.range)  \(from)to \(step.to)"
                     + "  (entry \(step.entry))")
         }
-        Output.line("\nWho has it")
+        Output.line("\nCurrent owners")
         for holding in holdings {
             Output.line("  \(holding.range)  \(holding.owner)  \(holding.status)")
         }

@@ -48,7 +48,7 @@ struct TileExport: LogNodeReader, Sendable {
         }
         guard try root(size: older) == olderRoot else {
             throw ClientFailure.failed(
-                "the node's log does not go on from the one that was exported before")
+                "the node's log does not extend the one that was exported before")
         }
     }
 
@@ -106,6 +106,6 @@ struct TileExport: LogNodeReader, Sendable {
     }
 
     static func wrong(_ name: String) -> ClientFailure {
-        .failed("\(name) is not what belongs into the log")
+        .failed("\(name) does not match the log")
     }
 }

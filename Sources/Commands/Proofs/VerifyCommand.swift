@@ -8,18 +8,17 @@ struct VerifyCommand: AsyncParsableCommand {
         commandName: "verify",
         abstract: "Check a proof file with nothing but the genesis document.",
         discussion: """
-            No node is asked and nothing is believed: each step is made and told, from the \
-            document's hash to the energy of the reads. Exit code 0 only if all that is mandatory \
-            holds.
+            Works offline and reports each check, from the \
+            document's hash to the energy of the reads. Exit code 0 only if every mandatory check \
+            passes.
 
-            The keys of authorities of long ago could write another history. Against that, \
-            --require-witness wants so many authorities' cosignatures over the log, and \
-            --min-checkpoint wants the log to be, or to go on from, one that was seen earlier. \
-            Both hold the log's entries: owners and "unspent" are a state, and rest on the votes \
-            alone.
+            Former authorities' keys could be used to forge a different history. To guard against \
+            that, --require-witness requires a number of authorities' cosignatures on the log, and \
+            --min-checkpoint requires the log to equal or extend one seen earlier. Both cover only \
+            the log's entries: owners and "unspent" are state, which rests on the votes alone.
 
-            A saved statement holds its proof, which is all of it that is checked: what the page \
-            says beside it is to be compared with what the proof says.
+            In a saved statement only the embedded proof is checked: compare the rest of the page \
+            with what the proof says.
 
             Example: drec verify drec.proof.json --genesis genesis.json
             """)
@@ -33,7 +32,7 @@ struct VerifyCommand: AsyncParsableCommand {
         name: .customLong("min-checkpoint"),
         help: "A checkpoint of the log that was seen earlier.")
     var minimum: String?
-    @Flag(help: "Answer in JSON.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func validate() throws {
         guard witnesses >= 0 else { throw ValidationError("--require-witness: 0 or more") }
@@ -68,7 +67,7 @@ enum CheckpointFile {
         let bytes = try KeyFile.readFile(path, limit: 64 * 1_024)
         guard let text = String(validating: bytes, as: UTF8.self),
             let checkpoint = CheckpointNote(text)
-        else { throw ClientFailure.failed("\(path) is no checkpoint of a log") }
+        else { throw ClientFailure.failed("\(path) is not a checkpoint of a log") }
         return checkpoint
     }
 }

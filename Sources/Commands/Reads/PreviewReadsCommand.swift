@@ -11,8 +11,7 @@ struct PreviewReadsCommand: AsyncParsableCommand {
         commandName: "preview", abstract: "Preview how a file of reads will be imported.",
         discussion: """
             Nothing is recorded, and no key is needed. For each device: the first and the last \
-            time, the energy, and the best day in hours at full power, which the sun gives for 3 \
-            to 8 hours a day.
+            time, the energy, and the best day in hours at full power, typically 3 to 8.
 
             Example: drec reads preview reads.csv --account A2
             """)
@@ -23,7 +22,8 @@ struct PreviewReadsCommand: AsyncParsableCommand {
     var accountText: String = ProcessInfo.processInfo.environment["DREC_ACCOUNT"] ?? ""
     @Argument(help: "The file.") var file: String
     @OptionGroup var reading: ReadFileOptions
-    @Option(help: "Keep the options of this kind of file by a name, for --as.") var save: String?
+    @Option(help: "Save the options for this kind of file under a name, for --as.") var save:
+        String?
 
     /// Devices that are shown; the others are counted.
     private static let shownDevices = 20

@@ -9,9 +9,12 @@ import Wire
 struct ReadFileOptions: ParsableArguments {
     @Option(help: "The owner's id of the device, where the file names none.")
     var device: String?
-    @Option(help: "Whether a lone timestamp is the window's start or end; default start.")
+    @Option(help: "Whether a single timestamp is the window's start or end; default start.")
     var timestamp: String?
-    @Option(help: "Seconds of the window of a lone timestamp; default the distance between rows.")
+    @Option(
+        help:
+            "Window in seconds for rows with a single timestamp; default the row spacing."
+    )
     var interval: UInt64?
     @Option(
         help: "Time zone of times without one, such as Asia/Kolkata or +05:30; default UTC.")
@@ -30,7 +33,8 @@ struct ReadFileOptions: ParsableArguments {
     @Option(help: "comma or point: the decimal separator.") var decimal: String?
     @Option(help: "Sheet of a workbook; default the first with a table.") var sheet: String?
     @Option(
-        name: .customLong("as"), help: "Options that drec reads preview --save kept by this name.")
+        name: .customLong("as"),
+        help: "Options that drec reads preview --save stored under this name.")
     var savedName: String?
 
     func options() throws -> ReadOptions {

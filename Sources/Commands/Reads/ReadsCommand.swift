@@ -18,9 +18,9 @@ struct ReadsCommand: AsyncParsableCommand {
             discussion: """
                 Takes what portals, loggers and spreadsheets save: CSV in any of the usual forms, \
                 .xlsx, .gz, .zip. Where a file can be read in two ways nothing is recorded, and \
-                the message names the option that settles it; drec reads preview shows first what \
-                is understood. Each row gets a receipt or a reason with its line number; running \
-                the same file again changes nothing. Files that are always read: \
+                the message names the option that settles it; drec reads preview shows how the \
+                file is read. Each row gets a receipt or a reason with its line number; running \
+                the same file again changes nothing. Headers that are always recognised: \
                 id,timestamp,value,unit · \
                 deviceExternalId,timezone,type,unit,value,startDate,endDate · device,start,end,wh.
 
@@ -47,11 +47,11 @@ struct ReadsCommand: AsyncParsableCommand {
                 or used.
                 """)
         var replace = false
-        @Option(help: "The evidence that the rows take the place of, #1234 or 1234.")
+        @Option(help: "The evidence that the rows replace, #1234 or 1234.")
         var corrects: LogIndex?
         @Option(help: "Write refused rows with their reasons to this file, to correct and send.")
         var refused: String?
-        @Flag(help: "Say nothing of rows that were accepted or recorded before.")
+        @Flag(help: "Do not list rows that were accepted or recorded before.")
         var quiet = false
 
         func run() async throws {
@@ -94,11 +94,11 @@ struct ReadsCommand: AsyncParsableCommand {
 
     struct Deferred: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "List reads that were submitted with --defer and wait for their mint.",
+            abstract: "List reads that were submitted with --defer and are not minted yet.",
             discussion: "Example: drec reads deferred --account A4")
         @OptionGroup var options: ListOptions
         @Option(help: "Only this account's.") var account: AccountID?
-        @Flag(help: "List those too that were minted.") var all = false
+        @Flag(help: "Include those already minted.") var all = false
 
         func run() async throws {
             // Those that were taken back wait for nothing. Older nodes know no reviews.

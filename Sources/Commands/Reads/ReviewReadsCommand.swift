@@ -8,10 +8,10 @@ struct ReviewReadsCommand: AsyncParsableCommand {
         commandName: "review",
         abstract: "Review unexpectedly high readings.",
         discussion: """
-            Without a verdict it lists what waits. --release needs a key of an auditor, a metering \
-            operator or the initiative that has nothing to do with the owner; then the owner mints \
-            them with drec mint. --free gives their time back for the right readings, which the \
-            owner may do too.
+            Without a verdict it lists pending reviews. --release needs a key of an auditor, a \
+            metering operator or the initiative that is independent of the owner; then the owner \
+            mints them with drec mint. --free reopens their period for corrected readings, which \
+            the owner may do too.
 
             Example: drec reads review '#1234' --release --key auditor.key --account A9
             """)

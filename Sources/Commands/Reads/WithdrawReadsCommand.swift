@@ -8,15 +8,15 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "withdraw", abstract: "Take back reads that were wrong.",
         discussion: """
-            The D-RECs that their energy is in are retired as a correction, and the time is free \
-            for the right reads. All of these D-RECs must still be the owner's. Without --yes it \
-            shows first what would happen, and asks.
+            The D-RECs that their energy is in are retired as a correction, and the period is \
+            reopened for corrected reads. All of these D-RECs must still be the owner's. Without \
+            --yes it first shows what would happen and asks for confirmation.
 
             Example: drec reads withdraw '#1234' --rows 3,7-9 --key developer.key --account A2
             """)
     @OptionGroup var signing: SigningOptions
     @Argument(help: "The entry that recorded the reads, #1234 or 1234.") var entry: LogIndex
-    @Option(help: "Rows of the entry, from 0, such as 3,7-9; all where it is not given.")
+    @Option(help: "Rows of the entry, from 0, such as 3,7-9; all if omitted.")
     var rows: RowNumbers?
     @OptionGroup var question: Question
 

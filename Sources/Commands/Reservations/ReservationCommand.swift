@@ -12,8 +12,9 @@ struct ReservationCommand: AsyncParsableCommand {
         commandName: "reservation",
         abstract: "Secure certificates before their energy is generated.",
         discussion: """
-            A buyer asks for the energy of devices in a time; their owners give it or not. What \
-            the devices generate then becomes the buyer's by itself, until the target is met.
+            A buyer asks for the energy of devices for a period; their owners accept or decline. \
+            What the devices generate then becomes the buyer's automatically, until the target is \
+            met.
             """,
         subcommands: [Ask.self, Give.self, Decline.self, Change.self, Show.self, List.self])
 
@@ -25,21 +26,22 @@ struct ReservationCommand: AsyncParsableCommand {
                 --from 2027-01-01 --through 2027-12-31 --key buyer.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
-        @Option(help: "Devices by number, such as D5..9,D12, instead of what they are.")
+        @Option(help: "Devices by number, such as D5..9,D12, instead of by their properties.")
         var devices: String?
         @Option(help: "Devices in this country, such as KEN.") var country: String?
         @Option(help: "Devices of this kind, such as mini-grid.") var kind: String?
-        @Option(help: "Devices whose energy goes to such a user, such as school.")
+        @Option(help: "Devices whose energy goes to this kind of user, such as school.")
         var offTaker: String?
-        @Option(help: "Devices of at least so many kW.") var fromKw: Double?
-        @Option(help: "Devices of at most so many kW.") var toKw: Double?
+        @Option(help: "Devices of at least this many kW.") var fromKw: Double?
+        @Option(help: "Devices of at most this many kW.") var toKw: Double?
         @Option(help: "Devices that were commissioned on that day or later.") var since: Moment?
         @Option(help: "Target in kWh; default all of the devices' energy.") var kwh: UInt64 = 0
         @OptionGroup var period: ClaimedPeriod
-        @Option(help: "How fine readings must be: hourly, daily, weekly, monthly or quarterly.")
+        @Option(help: "Minimum reading frequency: hourly, daily, weekly, monthly or quarterly.")
         var readings = "monthly"
-        @Option(help: "Days after the end in which readings may still come.") var lateDays = 60
-        @Option(help: "Owners can answer until then; as long as energy can come.")
+        @Option(help: "Days after the end in which readings are still accepted.") var lateDays = 60
+        @Option(
+            help: "Deadline for owners' answers; by default, as long as energy can be delivered.")
         var answerBy: Moment?
         @Flag(help: "No energy unless every device is given.") var allOrNone = false
         @OptionGroup var question: Question
@@ -78,7 +80,8 @@ struct ReservationCommand: AsyncParsableCommand {
                 guard country == nil, kind == nil, offTaker == nil, fromKw == nil, toKw == nil,
                     since == nil
                 else {
-                    throw ValidationError("--devices says which they are: leave the others out")
+                    throw ValidationError(
+                        "--devices already names the devices: remove the other filters")
                 }
                 return (try DeviceRanges.argument(devices, "--devices"), nil)
             }
@@ -104,7 +107,7 @@ struct ReservationCommand: AsyncParsableCommand {
     struct Answer: ParsableArguments {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The reservation's number.") var reservation: UInt64
-        @Option(help: "Only these, such as D5..9,D12; all of yours where it is not given.")
+        @Option(help: "Only these, such as D5..9,D12; all of yours if omitted.")
         var devices: String?
 
         func submit(declined: Bool) async throws {
@@ -140,14 +143,14 @@ struct ReservationCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "End a reservation earlier, or change its devices.",
             discussion: """
-                What was generated before stays due.
+                Energy generated earlier is still delivered.
 
                 Example: drec reservation change 123 --end 2027-07-01 --key buyer.key --account A3
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The reservation's number.") var reservation: UInt64
         @Option(help: "Devices that are asked for too, such as D5..9,D12.") var add: String?
-        @Option(help: "Devices that are not wanted any more.") var release: String?
+        @Option(help: "Devices that are no longer wanted.") var release: String?
         @Option(help: "The first day that no longer counts, YYYY-MM-DD; a past one ends it now.")
         var end: Moment?
 

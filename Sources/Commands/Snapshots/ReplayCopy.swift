@@ -30,7 +30,7 @@ struct ReplayCopy {
             return try await body()
         } catch StoreError.full {
             throw ClientFailure.failed(
-                "the disk of \(directory) is full: a replay needs as much room there as the chain "
+                "the disk of \(directory) is full: a replay needs as much space there as the chain "
                     + "has; TMPDIR names another directory")
         }
     }

@@ -9,7 +9,7 @@ extension NodeCommand {
             discussion: """
                 A snapshot holds the state after one final block, the log's edge, and the votes \
                 that prove both from the founding document alone. A node that is founded from one \
-                need not go through the history before it, and does not hold it.
+                skips the earlier history and does not store it.
                 """,
             subcommands: [Create.self, Restore.self])
     }
@@ -26,7 +26,7 @@ extension NodeCommand.Snapshot {
                 """)
         @Argument(help: "The file to write; it must not exist.") var file: String
         @Option(help: "The node's configuration file, JSON.") var config: String
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             let configuration = try NodeConfiguration.load(file: config, flags: [:])
@@ -44,8 +44,9 @@ extension NodeCommand.Snapshot {
                 Everything is proved before it is used: the votes from the founding document on, \
                 and the state against the root that they made final. The directory appears whole \
                 or not at all. Without --vote-key the node is an observer. The record of an \
-                authority's votes is no part of a snapshot: it signs again once it was started \
-                with --resume-signing. A newcomer's key has signed nothing and needs no such word.
+                authority's votes is not part of a snapshot: it signs again once it was started \
+                with --resume-signing. A newcomer's key has signed nothing and does not need that \
+                option.
 
                 Example: drec node snapshot restore solar.snapshot node --genesis genesis.json \
                 --peers peers.json
@@ -55,15 +56,15 @@ extension NodeCommand.Snapshot {
         var directory: String
         @Option(help: "The network's founding document.") var genesis: String
         @Option(help: "Key file that signs votes; none for an observer.") var voteKey: String?
-        @Flag(help: "The keys are of a seat that the network is still to give.")
+        @Flag(help: "The keys are of a seat that has not been granted yet.")
         var newcomer = false
         @Option(help: "Key file of the connections with peers.") var tlsKey: String?
         @Option(help: "Key file that signs the log.") var logKey: String?
         @Option(help: "File of the authorities' addresses.") var peers: String?
         @Option(help: "Port of the public endpoint.") var publicPort = 8080
         @Option(help: "Port of the member endpoint.") var memberPort = 8081
-        @Option(help: "Port where peers are awaited.") var peerPort = 7600
-        @Flag(help: "Answer in JSON.") var json = false
+        @Option(help: "Port where peers connect.") var peerPort = 7600
+        @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
             guard !newcomer || voteKey != nil else {

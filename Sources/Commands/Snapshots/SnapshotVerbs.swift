@@ -99,7 +99,7 @@ package enum SnapshotVerbs {
         }
         guard isDirectory.boolValue,
             try FileManager.default.contentsOfDirectory(atPath: directory).isEmpty
-        else { throw ClientFailure.failed("\(directory) exists already") }
+        else { throw ClientFailure.failed("\(directory) already exists") }
     }
 
     /// Opens a snapshot's file.

@@ -79,7 +79,7 @@ enum Choice {
     ) throws -> Value {
         guard let value = first(text, among: choices) else {
             let names = choices.map { name(of: $0) }.joined(separator: ", ")
-            throw ValidationError("\(option): \(text) is none of \(names)")
+            throw ValidationError("\(option): \(text) must be one of \(names)")
         }
         return value
     }
@@ -103,7 +103,7 @@ extension ArgumentHelp {
     static var effective: ArgumentHelp {
         """
         Day or moment in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon as the network permits \
-        where it is not given.
+        if omitted.
         """
     }
 }

@@ -11,7 +11,7 @@ struct NodeOptions: ParsableArguments {
         name: .customLong("public"),
         help: "The node's public port, or environment DREC_PUBLIC.")
     var publicURL = ProcessInfo.processInfo.environment["DREC_PUBLIC"] ?? "http://127.0.0.1:8080"
-    @Flag(help: "Answer in JSON.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     var client: NodeClient { Output.client(publicURL: publicURL, memberURL: "") }
 
@@ -58,7 +58,7 @@ struct SigningOptions: ParsableArguments {
             throw ValidationError("--account is missing: the account to act for, such as A2")
         }
         guard let id = AccountID(argument: accountText) else {
-            throw ValidationError("--account: \(accountText) is no account, such as A2")
+            throw ValidationError("--account: \(accountText) is not an account number. Example: A2")
         }
         return id
     }

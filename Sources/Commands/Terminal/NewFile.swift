@@ -6,7 +6,7 @@ enum NewFile {
     /// - Throws: ``ClientFailure/failed(_:)`` where something is there: nothing is written over.
     static func requireFree(_ path: String) throws {
         guard !FileManager.default.fileExists(atPath: path) else {
-            throw ClientFailure.failed("\(path) exists already")
+            throw ClientFailure.failed("\(path) already exists")
         }
     }
 

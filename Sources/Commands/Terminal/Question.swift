@@ -4,7 +4,7 @@ import Foundation
 
 /// Asks before something is done that cannot be undone.
 struct Question: ParsableArguments {
-    @Flag(help: "Do not ask.") var yes = false
+    @Flag(help: "Do not ask for confirmation.") var yes = false
 
     /// Whether somebody can answer.
     private var isTerminal: Bool {

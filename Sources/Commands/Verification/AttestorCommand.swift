@@ -31,7 +31,7 @@ struct AttestorCommand: AsyncParsableCommand {
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The account.") var id: AccountID
-        @Option(help: "Its last day, YYYY-MM-DD; a year from now where it is not given.")
+        @Option(help: "Its last day, YYYY-MM-DD; a year from now if omitted.")
         var until: Moment?
 
         func run() async throws {
@@ -46,7 +46,7 @@ struct AttestorCommand: AsyncParsableCommand {
 
     struct Ban: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Ban an attestor for good, and take back what it has attested.",
+            abstract: "Ban an attestor permanently and revoke its attestations.",
             discussion: "Example: drec attestor ban A9 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The account.") var id: AccountID
@@ -54,7 +54,7 @@ struct AttestorCommand: AsyncParsableCommand {
 
         func run() async throws {
             try question.ask(
-                "\(id) never attests again, and what stands on its word alone is frozen.",
+                "\(id) can never attest again, and energy that relies on its word alone is frozen.",
                 mustBeAnswered: true)
             var ban = ProtoSetAttestor()
             ban.account = id.rawValue
@@ -73,7 +73,7 @@ struct AttestorCommand: AsyncParsableCommand {
                 _ = try await signing.submit(.revokeAttestation(revocation))
             }
             signing.report(
-                receipt, "\(id) is banned; \(entries.count) attestations were taken back")
+                receipt, "\(id) is banned; \(entries.count) attestations were revoked")
         }
     }
 }

@@ -86,7 +86,7 @@ struct ProgrammeTable {
                     if cell(name).isEmpty { return 0 }
                     guard let number = UInt64(decimal: cell(name)) else {
                         throw ClientFailure.failed(
-                            "\(path), line \(record.line): \(name) is no whole number")
+                            "\(path), line \(record.line): \(name) is not a whole number")
                     }
                     return number
                 }

@@ -26,15 +26,16 @@ extension ProjectCommand {
 
     struct Assign: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Let devices feed an attested project from a day on.",
+            abstract: "Let devices feed an attested project from a given day.",
             discussion: """
                 Example: drec project assign P104 --devices D3 --from 2026-06-01 \
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The project; none for devices that leave theirs.") var id: ProjectID?
+        @Argument(help: "The project; none for devices that leave their project.") var id:
+            ProjectID?
         @Option(help: "Which, such as D5..9,D12.") var devices: String
-        @Option(help: "From when on, YYYY-MM-DD.") var from: Moment
+        @Option(help: "Start date, YYYY-MM-DD.") var from: Moment
 
         func run() async throws {
             var action = ProtoAssignDevices()

@@ -12,8 +12,8 @@ struct VerificationCommand: AsyncParsableCommand {
         commandName: "verification",
         abstract: "Attest readings, revoke attestations, and issue certificates.",
         discussion: """
-            Readings of devices that an attested project has become certificates when an auditor \
-            and an operator of meters or of the grid have attested them. They come by drec reads \
+            Readings of devices in an attested project become certificates when an auditor \
+            and a metering or grid operator have attested them. Submit them with drec reads \
             submit.
             """,
         subcommands: [List.self, Attest.self, Revoke.self, Issue.self])
@@ -41,7 +41,7 @@ struct VerificationCommand: AsyncParsableCommand {
             abstract: "Compare readings with your own, and vouch for them where they agree.",
             discussion: """
                 The file has your own readings of the same windows, in any form that drec reads \
-                submit takes. Nothing is signed unless every row agrees.
+                submit accepts. Nothing is signed unless every row agrees.
 
                 Example: drec verification attest '#1234' --from own.csv --key auditor.key \
                 --account A9
@@ -82,7 +82,7 @@ struct VerificationCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
         @Option(help: "fraud, data-mismatch, clerical or key-compromised.") var reason: String
-        @Option(help: "As the initiative: whose attestation, of an attestor that was banned.")
+        @Option(help: "As the initiative: the banned attestor whose attestation is revoked.")
         var attestor: AccountID?
         @OptionGroup var question: Question
 
@@ -92,7 +92,7 @@ struct VerificationCommand: AsyncParsableCommand {
             action.verifications = [entry.rawValue]
             action.reason = try Choice.named(reason, "--reason")
             try question.ask(
-                "Certificates that stand on entry \(entry) may be frozen, whoever has them.",
+                "Certificates that depend on entry \(entry) may be frozen, whoever owns them.",
                 mustBeAnswered: true)
             let receipt = try await signing.submit(.revokeAttestation(action))
             let isFrozen = receipt.event("energyFrozen") != nil

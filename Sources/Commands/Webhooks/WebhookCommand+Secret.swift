@@ -8,9 +8,9 @@ extension NodeCommand.Webhook {
         static let configuration = CommandConfiguration(
             abstract: "Show the secret with which a receiver checks messages.",
             discussion: """
-                Libraries of Standard Webhooks take it as it is. A webhook without one, which an \
+                Libraries of Standard Webhooks accept it as it is. A webhook without one, which an \
                 earlier version added, is given one. After --new, messages are signed with the \
-                new secret and the one before, so that the receiver can change at any time.
+                new secret and the previous one, so that the receiver can switch at any time.
 
                 Example: drec node webhook secret 0011223344556677 --config node-0/node.json
                 """)

@@ -8,7 +8,7 @@ import Webhooks
 extension NodeCommand {
     struct Webhook: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Addresses that get a node's events: add, list, resume and remove.",
+            abstract: "Addresses that receive a node's events: add, list, resume and remove.",
             discussion: """
                 Messages are those of Standard Webhooks, signed with the address's own secret (v1) \
                 and the node's Ed25519 key (v1a). A running node sees changes within seconds.
@@ -23,7 +23,7 @@ extension NodeCommand {
 extension NodeCommand.Webhook {
     struct Files: ParsableArguments {
         @Option(help: "The node's configuration file, JSON.") var config: String
-        @Flag(help: "Answer in JSON.") var json = false
+        @Flag(help: "Print JSON.") var json = false
 
         /// - Throws: ``ClientFailure``.
         func open() throws -> WebhookFiles {
@@ -64,30 +64,32 @@ extension NodeCommand.Webhook {
             abstract: "Send events to a URL.",
             discussion: """
                 The address must be public: what is on the node's machine or in a private network \
-                is refused, now and whenever it is to be sent to, whatever its name stands for then.
+                is refused, now and at each delivery, whatever its name resolves to then.
 
                 Example: drec node webhook add https://example.org/drec --account A17 \
                 --after B1000 --config node-0/node.json
                 """)
         @Argument(help: "Where to send, http or https.") var url: String
-        @Option(help: "Kinds of events with commas between, such as mint,trade; all if not given.")
+        @Option(help: "Kinds of events separated by commas, such as mint,trade; all if not given.")
         var kind: String?
         @Option(help: "Only what concerns this account.") var account: String?
         @Option(help: "Only what concerns this device.") var device: String?
-        @Option(help: "Begin after this place, such as B0 for all; else with what comes next.")
+        @Option(
+            help: "Begin after this position, such as B0 for all; by default with the next event.")
         var after: String?
-        @Flag(help: "Let it be on this machine or in a private network; for tests.")
+        @Flag(help: "Allow an address on this machine or in a private network; for tests.")
         var allowPrivate = false
         @OptionGroup var files: Files
 
         func run() async throws {
             guard let url = WebhookURL(url) else {
-                throw ValidationError("'\(SettingReader.shown(url))' is no http or https address")
+                throw ValidationError(
+                    "'\(SettingReader.shown(url))' is not an http or https address")
             }
             let filter = try filter()
             let place = try after.map { text in
                 guard let place = EventPlace(text) else {
-                    throw ValidationError("--after: must be a place such as B12 or E345.1")
+                    throw ValidationError("--after: must be a position such as B12 or E345.1")
                 }
                 return place
             }
@@ -132,7 +134,7 @@ extension NodeCommand.Webhook {
                         + "\(HTTPWebhookSender.SendError.privateAddress). "
                         + "--allow-private lifts this, for tests")
             } catch let error as HTTPWebhookSender.SendError {
-                Output.note("drec: \(error); the node tries it with each event")
+                Output.note("drec: \(error); the node retries with each event")
             }
         }
 
@@ -141,7 +143,7 @@ extension NodeCommand.Webhook {
             if let kind {
                 guard let kinds = EventFilter.kinds(kind) else {
                     let names = EventKind.allCases.map(\.rawValue).joined(separator: ", ")
-                    throw ValidationError("--kind: must be some of \(names), with commas between")
+                    throw ValidationError("--kind: must be some of \(names), separated by commas")
                 }
                 filter.kinds = kinds
             }
@@ -163,7 +165,7 @@ extension NodeCommand.Webhook {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show which addresses get events, how far they are, and what fails.",
+            abstract: "Show which addresses get events, their progress and any failures.",
             discussion: "Example: drec node webhook list --config node-0/node.json")
         @OptionGroup var files: Files
 

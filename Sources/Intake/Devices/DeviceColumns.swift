@@ -24,7 +24,7 @@ enum DeviceColumns {
         guard let country = Country.named(text) else {
             let near = Country.suggestions(for: text).prefix(3).map { "\($0.name) is \($0.code)" }
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) is no country"
+                "\(ValueProblem.shown(text)) is not a country"
                     + (near.isEmpty
                         ? ", such as KEN or Kenya" : ": \(near.joined(separator: ", "))"))
         }
@@ -97,7 +97,7 @@ enum DeviceColumns {
         guard !text.isEmpty else { return .community }
         guard let offTaker = offTakerKeys[text.nameKey] else {
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) is none of "
+                "\(ValueProblem.shown(text)) must be one of "
                     + offTakers.keys.sorted().joined(separator: ", "))
         }
         return offTaker
@@ -113,8 +113,10 @@ enum DeviceColumns {
         ]
         guard let source = names[text.nameKey] else {
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) is none of platform, smart meter, inverter, charge "
-                    + "controller, manual, payment events")
+                """
+                \(ValueProblem.shown(text)) must be one of platform, smart meter, inverter, charge \
+                controller, manual, payment events
+                """)
         }
         return source
     }
@@ -140,7 +142,7 @@ enum DeviceColumns {
         if key == groundMount.nameKey { return grid == .offGrid ? .miniGrid : .behindTheMeter }
         guard let kind = kindKeys[key] else {
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) is none of "
+                "\(ValueProblem.shown(text)) must be one of "
                     + (kinds.keys + [groundMount]).sorted().joined(separator: ", "))
         }
         return kind

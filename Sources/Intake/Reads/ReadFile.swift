@@ -132,8 +132,8 @@ package struct ReadFile: Sendable {
                 reader.decimal = .known(mark)
             } else if marks.isEmpty, (try? DecimalText(openNumber, reader.decimal)) == nil {
                 throw .open(
-                    question: "“\(openNumber)” can have thousands or a fraction: say what stands "
-                        + "before a fraction, as --decimal comma or --decimal point")
+                    question: "“\(openNumber)” is ambiguous: specify the decimal "
+                        + "separator, as --decimal comma or --decimal point")
             }
         }
         reader.order = try dates.order(unless: reader.order)
@@ -279,7 +279,7 @@ package struct ReadFile: Sendable {
         }
         if series.values.contains(where: \.spacing.isIrregular) {
             throw .open(
-                question: "The rows have no regular distance: give the seconds that each one is "
+                question: "The rows are not evenly spaced: give the seconds that each one is "
                     + "for, as --interval 900, or --kind aggregate for a counter")
         }
         guard commonStep == nil else { return }

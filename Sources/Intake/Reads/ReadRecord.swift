@@ -132,7 +132,7 @@ package struct ReadOptions: Sendable {
             }
         }
         guard kind.map({ [.history, .delta, .aggregate].contains($0) }) ?? true else {
-            throw .invalidOption("kind", reason: "is none of history, delta, aggregate")
+            throw .invalidOption("kind", reason: "must be one of history, delta, aggregate")
         }
     }
 }

@@ -116,7 +116,7 @@ struct RowReader: Sendable {
         case "aggregate": return .aggregate
         default:
             throw ValueProblem(
-                "\(ValueProblem.shown(name)) is none of history, delta, aggregate")
+                "\(ValueProblem.shown(name)) must be one of history, delta, aggregate")
         }
     }
 

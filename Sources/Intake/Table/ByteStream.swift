@@ -135,7 +135,7 @@ struct ExpansionLimit {
             expanded / max(1, compressed) <= ExpansionLimit.ratio
         else {
             throw .unsuitable(
-                path: name, reason: "is far larger when it is unpacked than tables are")
+                path: name, reason: "unpacks to far more data than a table would")
         }
     }
 }
@@ -163,7 +163,7 @@ final class GzipBytes: ByteStream {
         _ = gzerror(stream, &code)
         // A file that was cut off gives its beginning, and then this.
         guard count >= 0, code == Z_OK || code == Z_STREAM_END else {
-            throw .unsuitable(path: limit.name, reason: "is damaged: get it again")
+            throw .unsuitable(path: limit.name, reason: "is damaged: download it again")
         }
         expanded += UInt64(count)
         try limit.check(expanded)

@@ -29,6 +29,6 @@ enum FileKind {
         }
         if text.hasPrefix("<") { return "is XML: export the same data as CSV or .xlsx" }
         guard TextEncoding(start: start) == .utf8 else { return nil }
-        return start.contains(0) ? "is no text: save the table as CSV or .xlsx" : nil
+        return start.contains(0) ? "is not a text file: save the table as CSV or .xlsx" : nil
     }
 }

@@ -37,7 +37,10 @@ struct DecimalText: Equatable {
                 guard form.isOpen else { throw ValueProblem("\(shown) is not a number") }
                 let digits = text.filter { $0 != "," && $0 != "." }
                 throw ValueProblem(
-                    "\(shown) can be \(digits) or have a fraction: write it without thousands")
+                    """
+                    \(shown) can be \(digits) or have a fraction: write it without thousands \
+                    separators
+                    """)
             }
             parts = written.map { $0[...] }
             exponent = form.exponent

@@ -42,7 +42,7 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
     init(name: String) throws(ValueProblem) {
         guard !name.isEmpty else { throw ValueProblem("no unit") }
         guard let unit = EnergyUnit(name) else {
-            throw ValueProblem("\(ValueProblem.shown(name)) is none of Wh, kWh, MWh, GWh")
+            throw ValueProblem("\(ValueProblem.shown(name)) must be one of Wh, kWh, MWh, GWh")
         }
         self = unit
     }

@@ -38,7 +38,7 @@ struct WrittenTime {
         {
             guard let date = CivilDay(year: year, month: month, day: day) else {
                 throw ValueProblem(
-                    "\(ValueProblem.shown(text)) is no day of the years 1970 to 9999")
+                    "\(ValueProblem.shown(text)) is not a date in the years 1970 to 9999")
             }
             let start = Int(date.start.rawValue)
             if reader.isAtEnd {

@@ -33,7 +33,7 @@ package struct Zone: Hashable, Sendable {
         }
         guard name.contains("/"), let zone = TimeZone(identifier: name) else {
             throw ValueProblem(
-                "\(ValueProblem.shown(name)) is no time zone, such as Africa/Lagos or +05:30")
+                "\(ValueProblem.shown(name)) is not a time zone, such as Africa/Lagos or +05:30")
         }
         return Zone(name: name, rules: .foundation(zone))
     }

@@ -150,7 +150,8 @@ extension BlockExecution {
 
     func requireInitiative(_ id: AccountID) throws {
         guard id == .initiative else {
-            throw Refusal(.accountKindNotPermitted, "account", "Only the initiative, A1, may.")
+            throw Refusal(
+                .accountKindNotPermitted, "account", "Only the initiative, A1, may do this.")
         }
         try authorise(.admin, for: id)
     }

@@ -127,7 +127,7 @@ extension BlockExecution {
         else {
             throw Refusal(
                 .quantityInvalid, "units",
-                "\(units) are left, \(min(units, value.terms.least)) at least go at once.",
+                "\(units) are left, \(min(units, value.terms.least)) is the minimum purchase.",
                 limit: units)
         }
         let range = try take(action.units, of: value, entry)

@@ -162,7 +162,7 @@ extension BlockExecution {
         guard ranges.count <= limit else {
             throw Refusal(
                 .countInvalid, "rows",
-                "They lie in \(ranges.count) runs of D-RECs, \(limit) at most go at once.",
+                "They span \(ranges.count) runs of D-RECs, \(limit) at most are allowed at once.",
                 limit: UInt64(limit))
         }
         return ranges

@@ -126,7 +126,9 @@ extension BlockExecution {
         while hasRules4, last < action.last {
             guard let next = try self.certificate(holding: last + 1, of: range.series)?.value,
                 next.programme == certificate.programme
-            else { throw Refusal(.certificateUnknown, "last", "They are of several programmes.") }
+            else {
+                throw Refusal(.certificateUnknown, "last", "They belong to several programmes.")
+            }
             last = next.last
         }
         for owner in try owners(of: range) {

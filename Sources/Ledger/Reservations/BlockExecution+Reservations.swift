@@ -45,7 +45,7 @@ extension BlockExecution {
             terms.end <= min(latest, Timestamp.maximum.rawValue), "end",
             "Not after \(Timestamp(latest)).")
         try require(
-            terms.end + terms.lateSeconds > now, "end", "The time for its readings is over.")
+            terms.end + terms.lateSeconds > now, "end", "The deadline for its readings has passed.")
         try require(
             terms.answerBy == 0 ? !terms.allOrNone : terms.answerBy > now, "answer_by",
             "In the future; it is needed where all devices are wanted.")
@@ -65,7 +65,7 @@ extension BlockExecution {
                 .reservationOver, "reservation", "Answers were due by \(Timestamp(answerBy)).")
         }
         guard reservation.buyer != id.rawValue else {
-            throw Refusal(.recipientInvalid, "reservation", "\(id) has its own energy already.")
+            throw Refusal(.recipientInvalid, "reservation", "\(id) already has its own energy.")
         }
         let devices = try DeviceRanges(
             action.devices, "devices", limit: UInt64(LedgerLimits.devicesPerTransaction))
@@ -175,7 +175,7 @@ extension BlockExecution {
                     .reservationInvalid, "add",
                     reservation.terms.allOrNone
                         ? "An all-or-none reservation takes no more devices."
-                        : "It asks for some of them already.")
+                        : "It already asks for some of them.")
             }
             try requireNoneReleased(added, from: reservation)
             devices = all

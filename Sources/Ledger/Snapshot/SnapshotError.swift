@@ -30,14 +30,14 @@ extension SnapshotError: CustomStringConvertible {
         case .notASnapshot: "this is not a snapshot"
         case .unknownVersion(let version):
             "the snapshot is of version \(version), which this program does not know"
-        case .otherNetwork: "the snapshot is of another network"
+        case .otherNetwork: "the snapshot belongs to another network"
         case .malformed(let part): "the snapshot is damaged: \(part)"
         case .pieceDiffers(let number): "the snapshot is damaged: piece \(number)"
         case .outOfOrder(let part): "the snapshot is out of order: \(part)"
         case .notFinal(let part): "the snapshot is not proved by votes: \(part)"
         case .logDiffers: "the snapshot's log edge is not that of its head"
         case .stateDiffers: "the snapshot's state is not that of its head"
-        case .leafCountDiffers: "the snapshot has another number of leaves than it says"
+        case .leafCountDiffers: "the snapshot does not have the stated number of leaves"
         case .tooLarge(let why): "the state does not fit into a snapshot: \(why)"
         }
     }

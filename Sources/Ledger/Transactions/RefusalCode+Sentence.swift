@@ -24,18 +24,18 @@ extension RefusalCode {
         case .signersInvalid: "There must be 1 to 64 signers, each key named once."
         case .signatureCountWrong: "There must be one signature of 64 bytes for each signer."
         case .signatureInvalid: "A signature does not match its key and the body."
-        case .expired: "The transaction's time is over."
+        case .expired: "The transaction has expired."
         case .expiresTooLate: "The transaction may be valid for at most 24 hours."
         case .readsNotBound: "The reads do not match the root and the count in the body."
         case .readsNotExpected: "Reads are attached to an action that takes none, or are missing."
-        case .nonceUsed: "The key has used this nonce."
-        case .nonceTooOld: "The nonce lies more than 1023 below the key's highest one."
+        case .nonceUsed: "The key has already used this nonce."
+        case .nonceTooOld: "The nonce is more than 1023 below the key's highest one."
         case .unknownKey: "A signing key is not registered."
         case .keyRemoved: "A signing key was removed."
         case .overflow: "A number would exceed 64 bits."
         case .textInvalid: "A text is too long, empty, or has control characters."
         case .countInvalid: "A list has too few or too many items."
-        default: "The transaction is final already."
+        default: "The transaction is already final."
         }
     }
 
@@ -48,15 +48,15 @@ extension RefusalCode {
         case .accountKindInvalid: "The kind of account is missing or cannot be registered."
         case .countryInvalid: "The country must be three letters of ISO 3166-1 alpha-3."
         case .keyInvalid: "The key is not an Ed25519 key in the prime-order subgroup."
-        case .keyInUse: "The key is registered already; a key is registered once for all time."
+        case .keyInUse: "The key is already registered; a key can only ever be registered once."
         case .newKeyMustSign: "A new key must be among the signers."
         case .rolesInvalid: "The roles are missing or unknown."
         case .adminKeyMissing: "The account would be left without an admin key."
         case .delegateInvalid: "The delegate must be another active account, with roles to act in."
         case .takeoverKeyMissing: "The takeover key did not sign, or the account has none."
         case .commitmentInvalid: "A commitment must be 32 bytes, or absent."
-        case .alreadySo: "The account is so already."
-        case .tooManyKeys: "The account has as many keys or delegates as it may have."
+        case .alreadySo: "The account already has this status."
+        case .tooManyKeys: "The account has reached its limit of keys or delegates."
         default: "Accounts of this kind cannot do this."
         }
     }
@@ -71,14 +71,14 @@ extension RefusalCode {
         case .fuelNotSolar: "Only solar devices (ES100) are eligible."
         case .typeCodeInvalid: "The device type must be one of TC110 to TC150."
         case .capacityOutOfRange: "The capacity must be 1 W to 250000 W."
-        case .commissionedInFuture: "The commissioning date is missing or lies in the future."
+        case .commissionedInFuture: "The commissioning date is missing or is in the future."
         case .commissioningFixed: "The commissioning date cannot change once a read was accepted."
         case .gridConnectionInvalid: "Grid connection, off-taker or data source is missing."
         case .positionInvalid: "The position must lie within 90 and 180 degrees."
         case .positionTooExact: "Homes and devices below 10 kW are placed to half a degree."
         case .externalIDInUse: "The owner has a device with this external id."
         case .meterInUse: "The meter belongs to another active device."
-        case .effectiveDateInvalid: "The effective date lies before an accepted read or a revision."
+        case .effectiveDateInvalid: "The effective date is before an accepted read or a revision."
         case .ownershipFixed: "Owner and country of a device cannot change."
         default: "The meter's key is not a valid Ed25519 key."
         }
@@ -90,7 +90,7 @@ extension RefusalCode {
         case .windowInFuture: "The window ends after the block's time."
         case .windowTooLong: "The window is longer than 366 days."
         case .windowsOverlap: "The window overlaps one that was recorded for the device."
-        case .alreadyRecorded: "This very read was recorded before."
+        case .alreadyRecorded: "This exact read is already recorded."
         case .beforeCommissioning: "The window starts before the device was commissioned."
         case .historyTooOld: "The window starts before the network's history limit."
         case .notHistory: "A history read must start before the device's registration."
@@ -104,7 +104,7 @@ extension RefusalCode {
         case .readKindInvalid: "The kind of read must be history, delta or aggregate."
         case .meterSignatureInvalid: "The meter's signature does not match its key and the read."
         case .startMissing: "There is no earlier delta whose end could be the start."
-        case .tooManyIntervals: "The device's month has as many separate intervals as it may have."
+        case .tooManyIntervals: "The device's month has reached its limit of separate intervals."
         default: "A deferred read must state its own window."
         }
     }
@@ -124,7 +124,7 @@ extension RefusalCode {
         case .evidenceUnknown: "There is no such deferred evidence of this account."
         case .submissionUnknown: "No reads of this account that can be withdrawn are in this entry."
         case .rowsInvalid: "Rows must ascend, be the entry's own, and not be withdrawn already."
-        default: "The evidence was minted already."
+        default: "The evidence was already minted."
         }
     }
 
@@ -137,25 +137,25 @@ extension RefusalCode {
         case .deviceReserved: "Another reservation has the device's energy in this time."
         case .reservationForeign: "The reservation belongs to another account."
         case .allOrNoneLapsed: "Not every device was given in time."
-        case .evidenceHeld: "The readings wait for a review."
-        case .evidenceNotHeld: "These readings wait for no review."
+        case .evidenceHeld: "The readings are awaiting review."
+        case .evidenceNotHeld: "These readings are not awaiting review."
         case .reviewerNotIndependent:
             "The reviewer must be an auditor, a metering operator or the initiative, and neither "
                 + "the owner, its sponsor nor its delegate."
         case .aboveDerived: "The energy exceeds what can be derived from payments."
         case .verdictInvalid: "The verdict is missing."
-        default: "The energy exceeds what the sun lets one expect: it needs a review."
+        default: "The energy exceeds the expected generation: it needs a review."
         }
     }
 
     private var governanceSentence: String {
         switch self {
-        case .parametersInvalid: "A parameter lies outside of its bounds."
+        case .parametersInvalid: "A parameter is out of bounds."
         case .yieldInvalid: "The yield, its monthly factors or its source are out of bounds."
-        case .tooSoon: "The effective time lies before the network's minimum delay."
+        case .tooSoon: "The effective time is earlier than allowed by the network's minimum delay."
         case .changeExists: "A change for this time exists."
         case .changeUnknown: "There is no pending change for this time."
-        case .tooManySeats: "More seats would change at once than may."
+        case .tooManySeats: "Too many seats would change at once."
         case .seatUnknown: "The set has no seat of this name."
         case .seatChangeInvalid: "A change names a seat, a newcomer or both, and no seat twice."
         case .seatUnchanged: "The change would leave the seat as it is."
@@ -163,17 +163,17 @@ extension RefusalCode {
         case .setSizeInvalid: "There must be 1 to 50 authorities."
         case .notShown: "The newcomer has not shown these keys, or too long ago."
         case .notCaughtUp: "The named block is not one of the last 10000."
-        case .tooManyChanges: "As many authority changes are open as may be."
+        case .tooManyChanges: "Too many authority changes are open."
         case .authorityChangeUnknown: "There is no open authority change of this number."
         case .notAnAuthority: "The account holds no seat of the present set."
-        case .alreadyApproved: "The account has approved the change already."
+        case .alreadyApproved: "The account has already approved the change."
         case .changeFixed: "The end of the epoch is fixed, and with it the change."
-        case .voteInvalid: "A vote lacks a field or has one that its kind has not."
-        case .votesAgree: "The votes are not two of one authority that contradict each other."
-        case .epochUnknown: "There was no such epoch yet."
+        case .voteInvalid: "A vote lacks a field or has one that is not allowed for its kind."
+        case .votesAgree: "The votes are not two conflicting votes by one authority."
+        case .epochUnknown: "That epoch has not started yet."
         case .voteForeign: "A vote is not signed by that authority of that epoch in this network."
         case .rulesNotInForce: "The network has not switched these rules on yet."
-        default: "A double vote of this authority in this epoch is on record already."
+        default: "A double vote of this authority in this epoch is already on record."
         }
     }
 }

@@ -8,25 +8,25 @@ extension RefusalCode {
         case .programmeTakesNone:
             "The programme pays at installation and takes no certificates later."
         case .notEligible: "The programme does not take this energy."
-        case .facilityInUse: "Another project is this facility at the registry."
+        case .facilityInUse: "Another project already uses this facility at the registry."
         case .deviceAssigned: "An attested project has the device's energy in this time."
         case .windowOutsideAssignment:
             "Evidence must lie within the time in which one attested project has the devices."
-        case .windowStraddlesHandover: "The window goes across the change of the meter."
+        case .windowStraddlesHandover: "The window spans a meter replacement."
         case .handoverInvalid:
             "A meter is replaced with a listed operator's signature, after the "
                 + "last accepted read."
         case .holesOpen: "The year's energy lacks evidence, so no device can leave the project."
         case .notAttestor: "The account is not listed as an attestor, or not any more."
-        case .notIndependent: "An attestor must have nothing to do with whose readings they are."
-        case .alreadyAttested: "The account has attested these readings."
+        case .notIndependent: "An attestor must be independent of the readings' owner."
+        case .alreadyAttested: "The account has already attested these readings."
         case .evidenceDiffers: "These are not the readings that were submitted."
         case .verificationUnknown: "There are no such readings to attest."
-        case .quorumMissing: "Not enough attestors stand behind the readings."
-        case .stands: "The readings' energy is issued."
-        case .corrected: "Other readings have taken the place of these."
+        case .quorumMissing: "Not enough attestors vouch for the readings."
+        case .stands: "The readings' energy has already been issued."
+        case .corrected: "These readings have been replaced."
         case .tooLargeToCorrect: "Evidence takes at most 120 KiB, so that it can be corrected."
-        default: "A part of the range lacks standing evidence."
+        default: "A part of the range lacks valid evidence."
         }
     }
 
@@ -38,18 +38,18 @@ extension RefusalCode {
         case .notRegistrar:
             "Only a registrar of the programme that has no part in them may do this."
         case .numberInUse: "The registry's number belongs to another certificate."
-        case .certificateUnknown: "No certificates that begin there wait for this answer."
+        case .certificateUnknown: "No certificates starting there are awaiting this answer."
         case .notOfferable:
             "Only attested energy of one kind, of a programme with a market, can be offered."
         case .priceInvalid:
-            "The price, the least quantity or the time of the offer is out of bounds."
+            "The price, the minimum quantity or the expiry of the offer is out of bounds."
         case .offerUnknown: "There is no such offer."
-        case .offerOver: "The offer is over."
-        case .quantityInvalid: "The offer has fewer units, or is not sold in so few."
+        case .offerOver: "The offer has ended."
+        case .quantityInvalid: "The quantity is more than the offer has left, or below its minimum."
         case .ownOffer: "The offer is the account's own."
-        case .aboveLimit: "It costs more than the buyer would pay at most."
+        case .aboveLimit: "The price exceeds the buyer's maximum."
         case .unitsMissing: "The account has too few units of account."
-        default: "The units of account exist, and no more are ever made."
+        default: "The units of account already exist; no more can be created."
         }
     }
 }

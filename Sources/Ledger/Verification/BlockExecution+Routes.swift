@@ -119,7 +119,7 @@ extension BlockExecution {
         }
         var value = try state.message(ProtoAttestorValue.self, for: .attestor(subject)) ?? .init()
         guard value.bannedAt == 0 else {
-            throw Refusal(.alreadySo, "account", "\(subject) is banned for good.")
+            throw Refusal(.alreadySo, "account", "\(subject) is permanently banned.")
         }
         if action.banned {
             value.bannedAt = indexAfter

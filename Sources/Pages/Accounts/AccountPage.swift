@@ -64,7 +64,7 @@ struct AccountPage: Sendable {
     private func sheet(_ uses: [RedemptionRecord]) -> HTML {
         guard uses.count > 1 else { return .empty }
         let numbers = uses.map { String($0.entry.rawValue) }.joined(separator: ",")
-        return all("/redemptions/\(numbers)", "These on one sheet")
+        return all("/redemptions/\(numbers)", "Print these on one sheet")
     }
 
     private func all(_ path: String, _ text: HTML) -> HTML {

@@ -49,7 +49,7 @@ struct ProjectPage: Sendable {
     /// Columns without a number in any year are left out.
     private func seriesTable(_ record: ProjectRecord) -> HTML {
         let totals: [(name: HTML, count: (ProtoSeriesValue) -> UInt64)] = [
-            ("Not used", { $0.unspent }), ("Of these for sale", { $0.listed }),
+            ("Not used", { $0.unspent }), ("Of which for sale", { $0.listed }),
             ("Used", { $0.redeemed }), ("Retired", { $0.retired }),
         ]
         let shown = totals.filter { total in record.series.contains { total.count($0.value) > 0 } }

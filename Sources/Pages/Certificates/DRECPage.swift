@@ -22,7 +22,7 @@ struct DRECPage: Sendable {
                 hint: project == nil
                     ? .empty
                     : """
-                    <p>There are not so many certificates of that year. Those that exist are at \
+                    <p>That range goes beyond the certificates issued for that year. See \
                     \(HTML.link(range.series.project)).</p>
 
                     """)
@@ -42,7 +42,7 @@ struct DRECPage: Sendable {
                 <p class="lead">\(origin)</p>
                 \(verdict.html(checking: range.description))\(truncation(of: record))\
                 <div class="grid">
-                <section class="w7"><h2>\(isOne ? "Its life" : "Their life")</h2>
+                <section class="w7"><h2>\(isOne ? "Its history" : "Their history")</h2>
                 \(life.isEmpty ? "<p>This answer has neither devices nor steps.</p>\n" : life)\
                 </section>
                 <section class="w5">
@@ -107,7 +107,7 @@ struct DRECPage: Sendable {
         guard let verified, verified.isAttested else { return .empty }
         guard verified.frozenWattHours == 0 else {
             return """
-                \(HTML.badge("Frozen", .bad)) An attestation was taken back, or the readings were \
+                \(HTML.badge("Frozen", .bad)) An attestation was revoked, or the readings were \
                 corrected. It cannot be sold or used until there is evidence again.
                 """
         }
@@ -246,8 +246,8 @@ struct DRECPage: Sendable {
         if !cut.isEmpty {
             let lists = cut.names.joined(separator: " and ")
             notes += """
-                <p><strong>This list is not complete:</strong> there are more \(lists) than one
-                answer can hold. Ask for a smaller range to see the rest.</p>
+                <p><strong>This list is not complete:</strong> there are more \(lists) than fit in \
+                one response. Ask for a smaller range to see the rest.</p>
 
                 """
         }

@@ -57,9 +57,9 @@ struct OfferPage: Sendable {
             case .offer = entry.body.action
         else { return Notices.notFound("Offer \(id)") }
         return Page(
-            title: "Offer \(number)", heading: "This offer is over",
+            title: "Offer \(number)", heading: "This offer has ended",
             body: """
-                <p class="lead">All of it was sold, its time is up, or its seller took it back.</p>
+                <p class="lead">It has sold out, expired or been withdrawn.</p>
                 <p><a href="/entries/\(number)">What was offered</a> ·
                 <a href="/offers">What is for sale now</a></p>
 

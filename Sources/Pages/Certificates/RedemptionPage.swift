@@ -51,7 +51,8 @@ struct RedemptionPage: Sendable {
                 \(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, countries)))\
                 \(try await facts(record, origins, countries, &names))\(rangeTable(ranges))
-                <p class="note">These certificates are used for good: nobody can sell or claim them
+                <p class="note">These certificates are permanently used: nobody can sell or claim \
+                them
                 again.\(derived)\
                 \(address == nil ? "" : " Anybody can check that, at the address above.")</p>
                 \(proof)</article>
@@ -74,8 +75,9 @@ struct RedemptionPage: Sendable {
             let proof = EmbeddedProof(file)
         else { return .empty }
         return """
-            <p class="note screen">This page holds its proof. Saved, it can be checked without any \
-            node: drop it on a <a href="\(VerificationPage.path)">verification page</a>, or give \
+            <p class="note screen">This page contains its proof. Once saved, it can be checked \
+            offline: drop it on a <a href="\(VerificationPage.path)">verification page</a>, or \
+            give \
             it to <code>drec verify</code>.</p>
             \(HTML(proof))
 
@@ -131,7 +133,7 @@ struct RedemptionPage: Sendable {
     static func permalink(_ address: String?, _ words: HTML) -> HTML {
         guard let address, let code = QRCode(address) else { return words }
         return """
-            <div class="permalink"><div>\(words)<p class="sub">Kept at \
+            <div class="permalink"><div>\(words)<p class="sub">Permanent link: \
             <a href="\(address)">\(address)</a></p></div>\(code.svg)</div>
 
             """
@@ -166,7 +168,7 @@ struct RedemptionPage: Sendable {
             of: origins, title: "the energy of statement \(entry)", names: &names)
         return """
             <div class="screen">
-            \(HTML.section("How it came here", timeline))\
+            \(HTML.section("History", timeline))\
             <details class="card"><summary>Where each watt-hour came from and went</summary>
             \(picture)</details></div>
 
@@ -210,7 +212,7 @@ struct RedemptionPage: Sendable {
             ("Generated in", HTML(Words.list(countries.map { CountryNames.label(of: $0) }))),
             ("Generated", generated),
             ("Used in", HTML(CountryNames.label(of: value.location))),
-            ("Used for the time", HTML(record.days)),
+            ("Period of use", HTML(record.days)),
             ("Purpose", HTML(user: value.purpose)),
             ("Redeemed by", try await names.link(AccountID(value.account))),
             ("Redeemed on", HTML.time(seconds: value.time)),

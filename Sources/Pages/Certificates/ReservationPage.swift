@@ -21,7 +21,7 @@ struct ReservationPage: Sendable {
         let months = try await gateway.reservedMonths(of: value.projects.map { ProjectID($0) })
         let table = HTML.table(
             "By the month of generation. Late: delivered after the period",
-            [.text("Month"), .number("kWh"), .number("Of these late")],
+            [.text("Month"), .number("kWh"), .number("Of which late")],
             months.map { row in
                 [
                     row.month.ordinal == 0
@@ -37,7 +37,7 @@ struct ReservationPage: Sendable {
                 <p class="lead">\(try await names.link(AccountID(value.buyer))) wants \(target) of \
                 \(Digits.count(value.devices.count, "device", "devices")), generated \
                 \(Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end))). \
-                \(grouped: value.completed) kWh have come. \(value.state(at: now))</p>
+                \(grouped: value.completed) kWh have been delivered. \(value.state(at: now))</p>
                 <p>\(terms.conditions.joined(separator: " "))</p>
                 \(HTML.section("Deliveries", months.isEmpty ? "<p>Nothing yet.</p>\n" : table))
                 \(HTML.folded("Its terms in full", all))

@@ -38,7 +38,8 @@ struct StatementSheet: Sendable {
         let sum = records.reduce(0) { $0 + $1.count }
         let words: HTML = """
             <p class="whom">\(Words.energy(sum &* WattHours.perDREC)) of solar energy</p>
-            <p class="lead">have been used for good, by whom and for what is said below.</p>
+            <p class="lead">have been permanently used. Beneficiaries and purposes are listed \
+            below.</p>
 
             """
         return Page(
@@ -46,7 +47,8 @@ struct StatementSheet: Sendable {
             body: """
                 <article class="statement\(records.count > 12 ? " densest" : " dense")">
                 \(RedemptionPage.permalink(address, words))\(try await table(records))
-                <p class="note">These certificates are used for good: nobody can sell or claim them
+                <p class="note">These certificates are permanently used: nobody can sell or claim \
+                them
                 again.\(try await derived(records)) Each statement has a page of its own, with its \
                 proof.</p></article>
                 <p class="screen downloads"><button type="button" data-print hidden>Print, or save
@@ -79,7 +81,7 @@ struct StatementSheet: Sendable {
             origins.append(HTML(Words.list(countries.map { CountryNames.label(of: $0) })))
         }
         return HTML.table(
-            "By whom and for what",
+            "Beneficiary and purpose",
             [
                 .text("Used by"), .number("kWh"), .text("Made in"), .text("Used in"),
                 .text("For"), .text("Purpose"), .text("No."),

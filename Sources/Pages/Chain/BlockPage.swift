@@ -120,11 +120,11 @@ struct BlockPage: Sendable {
     private func neighbours(_ height: Height) -> HTML {
         let before = height.rawValue > 1 ? height.rawValue - 1 : nil
         let previous: HTML =
-            before.map { "<a rel=\"prev\" href=\"/blocks/\($0)\">Block before</a> · " } ?? .empty
+            before.map { "<a rel=\"prev\" href=\"/blocks/\($0)\">Previous block</a> · " } ?? .empty
         let (next, _) = height.rawValue.addingReportingOverflow(1)
         return """
             <p class="next screen">\(previous)<a rel="next" \
-            href="/blocks/\(next)">Block after</a></p>
+            href="/blocks/\(next)">Next block</a></p>
 
             """
     }

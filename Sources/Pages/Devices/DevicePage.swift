@@ -103,13 +103,13 @@ struct DevicePage: Sendable {
 
     private func derived(_ details: ProtoDeviceDetails) -> HTML {
         details.source == .paymentEvent
-            ? " It measures nothing: its energy is derived from payments, half of what is expected."
+            ? " It has no meter: its energy is derived from payments, half of what is expected."
             : .empty
     }
 
     private func about(_ details: ProtoDeviceDetails, owner: HTML) -> HTML {
         HTML.facts([
-            ("Owner", owner), ("Its energy is for", HTML(details.offTaker.label)),
+            ("Owner", owner), ("Its energy is used by", HTML(details.offTaker.label)),
             ("Grid", HTML(details.grid.label)),
             ("Since", HTML.date(Timestamp(details.commissioned))),
             ("Its readings come from", HTML(details.source.label)),

@@ -69,7 +69,7 @@ struct FindPage: Sendable {
             <strong>\(count: UInt64(found.devices.count), "device", "devices")</strong> of \
             \(count: UInt64(found.owners.count), "owner", "owners") can generate about \
             <strong>\(grouped: energy) kWh</strong> \
-            \(wish.criteria.freeFrom == nil ? "a year" : "in that time").</p>
+            \(wish.criteria.freeFrom == nil ? "a year" : "in that period").</p>
             \(part)
             """
         if found.promised > 0 {
@@ -92,12 +92,12 @@ struct FindPage: Sendable {
     ) -> HTML {
         let begin = after.map { " after D\($0)" } ?? ""
         guard let next else {
-            return after == nil ? .empty : "<p>This page looked at the devices\(begin).</p>\n"
+            return after == nil ? .empty : "<p>This page searched the devices\(begin).</p>\n"
         }
         let address = ListView.address(FindPage.path, given + [("after", String(next))])
         return """
-            <p>This page looked at the devices\(begin) up to \(DeviceID(next).description). \
-            <a href="\(address)" rel="next">Look further</a></p>
+            <p>This page searched the devices\(begin) up to \(DeviceID(next).description). \
+            <a href="\(address)" rel="next">Search further</a></p>
 
             """
     }

@@ -25,7 +25,7 @@ struct GenerationChart {
         let span = Words.span(of: months.map(\.month))
         let description = """
             Bars for the energy of each day, \(span), \(Words.energy(energy)) in all, and a dashed \
-            line for the most that a day may have. The table below has the numbers.
+            line for the daily ceiling. The table below has the numbers.
             """
         let picture = scale.picture(
             "chart", title: "Daily generation of \(device.description)", description: description,
@@ -33,9 +33,9 @@ struct GenerationChart {
         return """
             <figure>\(picture)
             \(HTML.key([("bar", "Generated")] + scale.key))
-            <figcaption>Energy of each UTC day; dashed: the most that the rules allow a day.\
+            <figcaption>Energy of each UTC day; dashed: the daily ceiling.\
             \(scale.remark)</figcaption></figure>
-            \(HTML.folded("The same as a table", dayTable))\
+            \(HTML.folded("Show as a table", dayTable))\
             \(HTML.download("/v1/devices/\(device)/months", "All days of all months as CSV"))
 
             """

@@ -54,7 +54,7 @@ struct MonthlyChart {
         let description = """
             \(Words.span(of: rows.map(\.month))): \(Words.energy(generated)) \
             generated, \(Words.energy(issued)) issued, \(Words.energy(redeemed)) redeemed. Dashed \
-            lines are the most that a month may have. The table below has the numbers.
+            lines are the monthly ceilings. The table below has the numbers.
             """
         let picture = scale.picture(
             "months", title: "Months of \(device.description)", description: description,
@@ -64,11 +64,11 @@ struct MonthlyChart {
             \(HTML.key(
                 [("bar", "Generated"), ("owned", "Issued"), ("redeemed", "Redeemed")] + scale.key
                     + (hasExpectations ? [("expected", "Expected")] : [])))
-            <figcaption>Energy of each UTC month; dashed: the most that the rules allow a month.
+            <figcaption>Energy of each UTC month; dashed: the monthly ceiling.
             Issued and redeemed count in the month in which their read begins.\
             \(scale.remark)\(cut)</figcaption>
             </figure>
-            \(HTML.folded("The same as a table", table))\
+            \(HTML.folded("Show as a table", table))\
             \(file.line("These months as CSV"))
 
             """
@@ -79,8 +79,8 @@ struct MonthlyChart {
     private var cut: HTML {
         isComplete
             ? .empty
-            : " <strong>What was issued long ago is not all counted here:</strong> it is in too "
-                + "many entries or lots, or in ones that this node does not hold."
+            : " <strong>Older issuance is only partly counted here:</strong> it is in too "
+                + "many entries or lots, or in ones that this node does not store."
     }
 
     // MARK: Geometry

@@ -37,7 +37,7 @@ struct CountryPlot {
             <svg class="small" viewBox="0 0 360 \(height)" role="img" \
             aria-labelledby="countries-title countries-desc">
             <title id="countries-title">Issued by country</title>
-            <desc id="countries-desc">A bar for each country, parted into what is unused, redeemed \
+            <desc id="countries-desc">A bar for each country, split into unused, redeemed \
             and retired; the table below has the numbers.</desc>
             \(bars)</svg>
             <figcaption>\(HTML.key([

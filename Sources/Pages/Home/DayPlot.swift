@@ -40,7 +40,7 @@ struct DayPlot {
             let best = days.max(by: { $0.energy < $1.energy })
         else { return .empty }
         let sentence = """
-            \(Words.day(first.day)) to \(Words.day(last.day)); the most on \
+            \(Words.day(first.day)) to \(Words.day(last.day)); peak on \
             \(Words.day(best.day)): \(Words.about(best.energy))
             """
         return """
@@ -49,7 +49,7 @@ struct DayPlot {
             <path class="fill" d="M0 \(DayPlot.height)\(line)V\(DayPlot.height)Z"/>
             <path class="edge" d="M\(x(0)) \(y(0))\(line)"/>
             \(labels)</svg>
-            <p class="note">The most on \(Words.day(best.day)): \(Words.about(best.energy))</p>
+            <p class="note">Peak on \(Words.day(best.day)): \(Words.about(best.energy))</p>
 
             """
     }

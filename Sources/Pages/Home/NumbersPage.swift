@@ -75,7 +75,7 @@ struct NumbersPage: Sendable {
                 "Devices",
                 HTML.table("By kind", [.text("Kind"), .number("Devices")], devices)
                     + HTML.table(
-                        "By country, the most first", [.text("Country"), .number("Devices")],
+                        "By country, highest first", [.text("Country"), .number("Devices")],
                         Array(countries))))\
             \(HTML.section(
                 "Accounts",

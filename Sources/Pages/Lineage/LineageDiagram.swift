@@ -60,9 +60,9 @@ struct LineageDiagram {
         <title id="flow-title">Where \(title) came from and went</title>
         <desc id="flow-desc">\(description)</desc>
         \(headings)\(bands)\(bars)\(labels)</svg></div>
-        <figcaption>Heights are energy: what flows into a bar flows out of it. From left to right is
-        the order of events.</figcaption></figure>
-        <details><summary>The same as a table</summary>
+        <figcaption>Heights are energy: what flows into a bar flows out of it. Events run from \
+        left to right.</figcaption></figure>
+        <details><summary>Show as a table</summary>
         \(table)</details>
 
         """
@@ -80,7 +80,7 @@ struct LineageDiagram {
 
     private var table: HTML {
         HTML.table(
-            "From where to where the energy went",
+            "Energy flows",
             [.text("From"), .text("To"), .number("Energy (Wh)")],
             graph.links.map { link in
                 [

@@ -149,7 +149,7 @@ struct ListView {
         guard !fields.isEmpty else { return .empty }
         return """
             <details class="filters screen"\(filters.isEmpty ? .empty : " open")>\
-            <summary>Narrow this list down</summary>
+            <summary>Filter this list</summary>
             \(form)</details>
 
             """
@@ -183,7 +183,7 @@ struct ListView {
         let (isFiltered, first) = (!filters.isEmpty, Self.address(path, filters))
         let text: HTML =
             isLater
-            ? "The list ends here. <a href=\"\(first)\">Back to its beginning</a>"
+            ? "The list ends here. <a href=\"\(first)\">Back to the start</a>"
             : isFiltered
                 ? "No \(nouns.many) match. <a href=\"\(path)\">Show all</a>"
                 : "There are no \(nouns.many) yet."
@@ -196,7 +196,7 @@ struct ListView {
         let target = Self.address(
             path, filters + [(next.name, next.text(position).description)])
         let hint: HTML =
-            isEmpty ? "<p>No match so far. The search goes on with the next page.</p>\n" : .empty
+            isEmpty ? "<p>No match so far. The search continues on the next page.</p>\n" : .empty
         return """
             \(hint)<p class="next screen"><a rel="next" href="\(target)">Next page</a></p>
 

@@ -106,7 +106,7 @@ extension ReservationRecord: Told {
                 \(grouped: UInt64(value.given)) of \
                 \(count: UInt64(value.devices.count), "device", "devices") given
                 """,
-            ], "\(grouped: value.completed) kWh <small>came</small>")
+            ], "\(grouped: value.completed) kWh <small>delivered</small>")
     }
 }
 

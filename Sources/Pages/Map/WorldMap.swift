@@ -44,7 +44,7 @@ enum WorldMap {
             <svg viewBox="0 0 720 280" role="img" aria-labelledby="map-title">
             <title id="map-title">Map of the world, marked: \(names(of: places))</title>
             \(land)\(shapes)</svg>
-            <figcaption>\(names(of: places)). The map marks countries alone. Outlines: Natural
+            <figcaption>\(names(of: places)). The map marks countries only. Outlines: Natural
             Earth, public domain.</figcaption></figure>
 
             """

@@ -31,12 +31,12 @@ struct NetworkPage: Sendable {
             body: """
                 \(lead(set, doubles))
                 \(status.notice)\
-                <div class="grid"><section class="w7"><h2>They keep it</h2>
+                <div class="grid"><section class="w7"><h2>Authorities</h2>
                 \(try await authorities(set, blocks, &names))</section>
                 <section class="w5"><h2>Latest blocks</h2>
                 \(Rows.blocks(Array(blocks.prefix(5))))
                 <p><a href="/blocks">All blocks</a> · \
-                <a href="/transactions">All that happened</a></p></section></div>
+                <a href="/transactions">All transactions</a></p></section></div>
                 \(doubles.isEmpty
                     ? .empty
                     : HTML.section("Signed twice", try await doubleVotes(doubles, &names)))
@@ -45,7 +45,7 @@ struct NetworkPage: Sendable {
                     : HTML.section("Changes of authorities", changesTable(changes, set)))
                 \(HTML.folded("Its rules in numbers", try await facts(parameters, &names)))
                 \(HTML.folded("The authorities’ keys", keys(of: set)))
-                \(HTML.folded("Hashes, and what programs ask for", ledger(status, isCosigned)))
+                \(HTML.folded("Hashes and technical details", ledger(status, isCosigned)))
                 """,
             json: "/v1/authorities", path: "/network",
             commands: ["drec authority show", "drec parameters show"])
@@ -84,8 +84,8 @@ struct NetworkPage: Sendable {
                     [try await names.link(AccountID(member.account)), last]))
         }
         return """
-            \(HTML.feed(items))<p class="note">A block has \(set.quorum) signatures: who signs \
-            later is not among them.</p>
+            \(HTML.feed(items))<p class="note">A block has \(set.quorum) signatures: later \
+            signatures are not included.</p>
 
             """
     }
@@ -146,7 +146,7 @@ struct NetworkPage: Sendable {
         guard change.hasTo else { return "\(user: change.seat) leaves" }
         if change.seat.isEmpty { return "\(user: change.to.name) joins" }
         return change.seat == change.to.name
-            ? "Other keys for \(user: change.seat)"
+            ? "New keys for \(user: change.seat)"
             : "\(user: change.to.name) for \(user: change.seat)"
     }
 
@@ -165,7 +165,7 @@ struct NetworkPage: Sendable {
             ])
         }
         return HTML.table(
-            "Authorities that signed two things where they may sign one, as members proved it",
+            "Authorities that cast conflicting votes, as proved by members",
             [
                 .text("Authority"), .text("What"), .text("Epoch and view"), .text("Reported by"),
                 .text("On record"), .text("Time"),
@@ -194,7 +194,7 @@ struct NetworkPage: Sendable {
                 status.base.map { "Blocks after \(grouped: $0.header.height) are held here" }
                     ?? .empty
             ),
-            ("Waiting transactions", HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
+            ("Pending transactions", HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
             ("Entries in the log", HTML(Digits.grouped(status.logSize))),
             ("Root of the log", HTML.code(status.logRoot.hex)),
             (

@@ -41,7 +41,7 @@ struct OperationPage: Sendable {
         guard !troubles.contains(where: \.kind.isFailure) else { return lines.joined(by: .empty) }
         let what: HTML =
             operation.agreement?.isBusy == true
-            ? "Transactions are on their way." : "No transaction waits."
+            ? "Transactions are on their way." : "No transactions are pending."
         return """
             <p class="lead">\(HTML.badge("Ready", .good)) \(what)</p>
             \(lines.joined(by: .empty))
@@ -52,7 +52,7 @@ struct OperationPage: Sendable {
         switch kind {
         case .notReady: HTML.badge("Not ready", .bad)
         case .stalled: HTML.badge("Stalled", .bad)
-        case .signsNothing: HTML.badge("Signs nothing", .bad)
+        case .signsNothing: HTML.badge("Not signing", .bad)
         case .signedTwice, .fewAuthorities, .authorityAway, .clock, .disk, .webhook:
             HTML.badge("Attention", .waiting)
         }
@@ -69,16 +69,16 @@ struct OperationPage: Sendable {
             ("Height", HTML.link(height: status.height)),
             ("Newest block", HTML.time(seconds: status.headTimeMilliseconds / 1_000)),
             ("Epoch and view", "\(agreement.epoch.rawValue), \(agreement.view.rawValue)"),
-            ("Leader now", HTML(user: leader)),
+            ("Current leader", HTML(user: leader)),
             (
                 "This node",
                 own.map { HTML(user: $0) } ?? "An observer: it follows and does not vote"
             ),
             (
                 "Blocks",
-                agreement.isBehind ? "Some are being fetched" : "All that are known are here"
+                agreement.isBehind ? "Some are being fetched" : "All known blocks are stored"
             ),
-            ("Waiting transactions", HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
+            ("Pending transactions", HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
             ("Time until final", finality(operation.finality)),
         ])
     }
@@ -96,7 +96,7 @@ struct OperationPage: Sendable {
 
     private func authorities(_ operation: OperationStatus) -> HTML {
         HTML.table(
-            "In the order of their turns",
+            "In order of their turns",
             [
                 .text("Authority"), .text("Connection"), .text("Address"), .text("Last vote"),
                 .text("Seen"), .text("Turns"), .text("Version"),
@@ -157,7 +157,7 @@ struct OperationPage: Sendable {
             "Signed twice",
             HTML.table(
                 """
-                Authorities that this node caught signing two things where they may sign one; a \
+                Authorities that this node caught casting conflicting votes; a \
                 member puts it on record with <code>drec authority evidence submit</code>
                 """,
                 [
@@ -183,7 +183,7 @@ struct OperationPage: Sendable {
                 "Other clocks",
                 operation.clockOffsetMilliseconds.map { offset in
                     "the last leader’s was \(HTML(OperationPage.difference(offset.magnitude))) "
-                        + (offset < 0 ? "behind, its way here included" : "ahead")
+                        + (offset < 0 ? "behind, including network delay" : "ahead")
                 } ?? .empty
             ),
             ("The chain’s files", HTML(OperationPage.megabytes(operation.disk.chainBytes))),
@@ -199,13 +199,13 @@ struct OperationPage: Sendable {
 
     private static func words(for reason: String) -> String {
         switch reason {
-        case "leaderTimeout": "nothing came from it in time"
+        case "leaderTimeout": "nothing was received from it in time"
         case "certificationTimeout": "its block was not certified in time"
         case "invalidProposal": "its block was not valid"
         case "equivocation": "it proposed two blocks"
-        case "certificationFailed": "its block did not execute as it says"
-        case "leaderGaveUp": "it gave its view up"
-        case "deadLeader": "it was known to be away"
+        case "certificationFailed": "its block did not execute to the stated result"
+        case "leaderGaveUp": "it skipped its view"
+        case "deadLeader": "it was known to be offline"
         case "votesForgotten": "restored nodes do not vote for blocks in it yet"
         case "buildFailed": "this node could not make a block"
         default: reason

@@ -9,8 +9,8 @@ extension HTML {
         guard let base else { return .empty }
         return """
             <p class="note">History before block \(grouped: base.header.height &+ 1), \
-            \(time(base.time)), is not held by this node. It began with the state after the block \
-            before, proved by the votes of the network’s authorities.</p>
+            \(time(base.time)), is not stored on this node. It started from the state after the \
+            preceding block, proved by the votes of the network’s authorities.</p>
 
             """
     }

@@ -22,8 +22,8 @@ enum Rows {
 
     static func reads(_ records: [ReadRecord]) -> HTML {
         HTML.table(
-            "The latest first, in UTC",
-            [.text("From"), .text("Until"), .number("kWh"), .text("Recorded by")],
+            "Newest first, in UTC",
+            [.text("From"), .text("Until"), .number("kWh"), .text("Ledger entry")],
             records.map { read in
                 [
                     HTML.minute(read.window.start), HTML.minute(read.window.end),

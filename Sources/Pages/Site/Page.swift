@@ -75,7 +75,7 @@ struct Page: Sendable {
             return HTML.code(asksNobody ? command : command + node)
         }
         return """
-            <p class="screen">The same on a command line: \(shown.joined(by: ", then "))</p>
+            <p class="screen">On the command line: \(shown.joined(by: ", then "))</p>
 
             """
     }

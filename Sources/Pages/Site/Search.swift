@@ -73,7 +73,7 @@ struct Search: Sendable {
         guard !rows.isEmpty else { return .page(Notices.nothingFound(text)) }
         return .page(
             Page(
-                title: "Search", heading: "Found for “\(user: text)”",
+                title: "Search", heading: "Results for “\(user: text)”",
                 body: "<section><ul class=\"feed\">\n\(rows)</ul></section>\n"))
     }
 

@@ -43,7 +43,7 @@ struct EvidencePage: Sendable {
         case .corrected:
             """
              They were wrong: \
-            \(HTML.link("/verifications/\(record.value.correctedBy)", "others")) took their place.
+            \(HTML.link("/verifications/\(record.value.correctedBy)", "others")) replaced them.
             """
         }
     }
@@ -64,7 +64,7 @@ struct EvidencePage: Sendable {
                     isBack ? HTML.badge("Taken back", .bad) : .empty))
         }
         return items.isEmpty
-            ? "<p>Nobody yet. An auditor and an operator of meters have to.</p>\n"
+            ? "<p>Nobody yet. An auditor and a metering operator must attest them.</p>\n"
             : HTML.feed(items)
     }
 }

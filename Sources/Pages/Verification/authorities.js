@@ -22,7 +22,7 @@ export async function followAuthorities(file, genesis) {
     const { authorities } = decode(AUTHORITY_SET, transition.next);
     need(!isEqual(header.nextAuthoritiesHash, header.authoritiesHash), "no change of authorities");
     await take(chain, authorities, transition.next);
-    need(isEqual(header.nextAuthoritiesHash, chain.hash), "other authorities than were voted for");
+    need(isEqual(header.nextAuthoritiesHash, chain.hash), "authorities other than those voted for");
     need(authorities.length >= 1 && authorities.length <= 50, "no authorities, or too many");
     chain.last = header;
     chain.epoch += 1n;
@@ -45,7 +45,7 @@ export async function finalHeader(chain, { header: raw, certificate }) {
   const header = decode(HEADER, raw);
   const votes = decode(FINALIZATION, certificate);
   need(header.version === 1 && isEqual(header.network, chain.network)
-    && header.epoch === chain.epoch, "a header of another network or epoch");
+    && header.epoch === chain.epoch, "a header from another network or epoch");
   need(isEqual(header.authoritiesHash, chain.hash), "a header of other authorities");
   need(header.logRoot.length === 32 && header.stateRoot.length === 32, "a header without roots");
   const { last } = chain;
@@ -61,8 +61,8 @@ export async function finalHeader(chain, { header: raw, certificate }) {
     if (votes.signers[bit >> 3] & (1 << (bit & 7))) signers.push(bit);
   }
   need(votes.signers.length > 0 && votes.signers.at(-1) !== 0 && signers.at(-1) < count,
-    "votes of strangers");
-  need(signers.length === votes.signatures.length, "another number of signatures than of voters");
+    "votes by unknown signers");
+  need(signers.length === votes.signatures.length, "the numbers of signatures and voters differ");
   need(signers.length >= quorum(count), `${signers.length} voted, and ${quorum(count)} decide`);
   const payload = joined(
     chain.network, u64(votes.epoch), u64(votes.view), u64(votes.parentView), blockHash);
@@ -107,16 +107,16 @@ export async function countWitnesses(file, head, chain, genesis, demands) {
     if (file.entries.some(({ index }) => index >= checkpoint.size)) cosigners.clear();
   }
   need(cosigners.size >= demands.witnesses,
-    `${cosigners.size} cosigned, and ${demands.witnesses} are demanded`);
+    `${cosigners.size} cosigned, and ${demands.witnesses} are required`);
   const { earlier } = file;
   need(earlier === null || await isConsistent(
     earlier.size, earlier.root, head.logSize, head.logRoot, earlier.consistency),
-  "the log does not go on from the earlier one");
+  "the log does not extend the earlier one");
   const { minimum } = demands;
   const isSame = (size, root) => minimum.size === size && isEqual(minimum.root, root);
   need(minimum === null || isSame(head.logSize, head.logRoot)
     || (earlier !== null && isSame(earlier.size, earlier.root)),
-  "the file does not show that its log goes on from the demanded one");
+  "the file does not show that its log extends the required one");
   return cosigners.size;
 }
 
@@ -132,12 +132,12 @@ function escaped(name) {
 /** The authority that signed a line of a note, and how. */
 async function signer(line, text, authorities, seen) {
   const parts = line.split(" ");
-  need(parts.length === 3 && parts[0] === "—" && parts[1] !== "", "a line that is no signature");
+  need(parts.length === 3 && parts[0] === "—" && parts[1] !== "", "a line that is not a signature");
   const raw = fromBase64(parts[2]);
-  need(raw.length > 4, "a line that is no signature");
+  need(raw.length > 4, "a line that is not a signature");
   const id = raw.subarray(0, 4);
   const name = `${parts[1]} ${hex(id)}`;
-  need(!seen.has(name), "a line that comes twice");
+  need(!seen.has(name), "a duplicate line");
   seen.add(name);
   const origin = text.slice(0, text.indexOf("\n"));
   for (const type of [4, 1]) {
@@ -148,7 +148,7 @@ async function signer(line, text, authorities, seen) {
       let signature = raw.subarray(4);
       let message = text;
       if (type === 4) {
-        need(raw.length === 76, "a line that is no cosignature");
+        need(raw.length === 76, "a line that is not a cosignature");
         message = `cosignature/v1\ntime ${bigAt(raw, 4)}\n${text}`;
         signature = raw.subarray(12);
       }
@@ -157,6 +157,6 @@ async function signer(line, text, authorities, seen) {
       return { place, type };
     }
   }
-  need(false, "a line of a stranger");
+  need(false, "a line by an unknown signer");
   return null;
 }

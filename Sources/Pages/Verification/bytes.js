@@ -71,7 +71,7 @@ export function fromBase64(text) {
   } catch {
     throw new Refused("no base64");
   }
-  need(btoa(raw) === text, "base64 of another spelling");
+  need(btoa(raw) === text, "non-canonical base64");
   const bytes = new Uint8Array(raw.length);
   for (let at = 0; at < raw.length; at += 1) bytes[at] = raw.charCodeAt(at);
   return bytes;
@@ -162,7 +162,7 @@ export function isSignedAs(tag, signature, key, payload) {
 /** Why this browser cannot check anything, or null. */
 export async function missingCryptography() {
   if (!globalThis.crypto?.subtle) {
-    return "This browser hashes nothing for pages of an address without TLS. Save this page and "
+    return "This browser cannot compute hashes on pages served without TLS. Save this page and "
       + "open the saved file, or use https.";
   }
   const key = fromHex("d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
@@ -170,6 +170,6 @@ export async function missingCryptography() {
     await crypto.subtle.importKey("raw", key, "Ed25519", false, ["verify"]);
     return null;
   } catch {
-    return "This browser does not know Ed25519 signatures. Newer ones do.";
+    return "This browser does not support Ed25519 signatures. Newer ones do.";
   }
 }

@@ -53,12 +53,13 @@ function isRetirementBy(entry, leaf) {
 export function proveCertificates(replay) {
   replay.certificates = runsOf(replay, "certificate", CERTIFICATE).map((leaf) => {
     const entry = originOf(replay, leaf.entry);
-    need(isCertificateBy(entry, leaf), `entry #${entry.index} did not make a certificate so`);
+    need(isCertificateBy(entry, leaf), `entry #${entry.index} does not match the certificate`);
     return { ...leaf, terms: programmeAt(replay, leaf.programme, entry, leaf.issued > 0n) };
   });
   replay.retirements = runsOf(replay, "registry-retirement", REGISTRY_RETIREMENT).map((leaf) => {
     const entry = originOf(replay, leaf.entry);
-    need(isRetirementBy(entry, leaf), `entry #${entry.index} did not retire certificates so`);
+    need(isRetirementBy(entry, leaf),
+      `entry #${entry.index} does not match the certificates' retirement`);
     const retired = replay.certificates.filter(({ range }) => common(range, leaf.range));
     need(retired.length > 0, `entry #${entry.index} retired no certificate of the file`);
     for (const { programme } of retired) programmeAt(replay, programme, entry, true);

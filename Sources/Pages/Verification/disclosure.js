@@ -22,7 +22,7 @@ export function readDisclosure(bytes) {
 function fieldOf(item) {
   const [inclusion, name, position, salt, value] = members(
     item, "inclusion", "name", "position", "salt", "value");
-  need([name, salt, value].every((text) => typeof text === "string"), "a field that is no text");
+  need([name, salt, value].every((text) => typeof text === "string"), "a field that is not text");
   return { name, value, salt, position: number(position), path: pieces(inclusion, 32) };
 }
 

@@ -116,7 +116,7 @@ export async function addEnergy(file, replay) {
   replay.holes = holesOf(replay, placed);
   const unread = [...replay.holes, ...correctedEnergy(replay)];
   replay.sources = replay.ranges.flatMap((range) => fill(range, placed, filled, unread, wanted));
-  need(wanted.size === placed.length, "a placement that no D-REC is of");
+  need(wanted.size === placed.length, "a placement that belongs to no D-REC");
   for (const withdrawal of withdrawals) {
     requireReason(withdrawal, replay.steps,
       placed.filter((read) => takesBack(withdrawal, read)));
@@ -124,7 +124,7 @@ export async function addEnergy(file, replay) {
   requireOneClaim(placed.filter((read) => !read.isWithdrawn));
   requireOneMeasure(placed);
   requireOrder(replay);
-  need(replay.used.size === replay.entries.size, "an entry that nothing was explained by");
+  need(replay.used.size === replay.entries.size, "an entry that the proof does not need");
   needLeavesUsed(replay.state);
   return replay.sources;
 }
@@ -205,7 +205,7 @@ function requireOneMeasure(placed) {
     const name = `${read.entry}-${read.row}`;
     const sum = (sums.get(name) ?? 0n) + read.length;
     need(sum <= read.measured,
-      `a read of entry #${read.entry} is placed with more than it measured`);
+      `a read of entry #${read.entry} is credited with more energy than it measured`);
     sums.set(name, sum);
   }
 }

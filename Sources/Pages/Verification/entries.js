@@ -30,19 +30,19 @@ export async function readEntries(file, head) {
       (event) => Object.values(event).filter((value) => value !== null).length <= 1),
     "two events in one");
     need(versionOf(entry) <= file.version,
-      `entry #${entry.index} has what this format does not know`);
+      `entry #${entry.index} has fields unknown to this format`);
     const { receipt } = entry;
     need(receipt.logIndex === entry.index && entry.index > lastIndex,
-      `entry #${entry.index} does not ascend, or has another one's receipt`);
+      `entry #${entry.index} does not ascend, or has another entry's receipt`);
     need(receipt.height >= lastHeight && receipt.height <= head.height && receipt.time <= seconds,
-      `entry #${entry.index} has a receipt of another moment`);
+      `entry #${entry.index} has a receipt with a different time`);
     lastIndex = entry.index;
     lastHeight = receipt.height;
     entries.push(entry);
   }
   // One file for one proof: the oldest programs that can know it shall.
   need(Math.max(1, ...entries.map(versionOf)) === file.version,
-    "an older version of the format can say all of this");
+    "an older version of the format can express all of this");
   await Promise.all(entries.map(async (entry) => {
     const leaf = await H(ZERO, ...await Promise.all([
       H(entry.rawBody, ...entry.signatures), H(entry.rawReceipt)]));
@@ -56,13 +56,13 @@ export async function readEntries(file, head) {
 export async function checkSignatures(entries, network) {
   await Promise.all(entries.map(async ({ index, body, rawBody, signatures }) => {
     need(body.version === 1 && isEqual(body.network, network),
-      `entry #${index} is of another network or version`);
+      `entry #${index} belongs to another network or version`);
     const keys = body.signers.map((signer) => signer.publicKey);
     need(keys.length >= 1 && keys.length <= 64 && new Set(keys.map(hex)).size === keys.length
-      && keys.length === signatures.length, `entry #${index} has other signers than it names`);
+      && keys.length === signatures.length, `entry #${index} has signers other than those named`);
     const valid = await Promise.all(keys.map((key, place) => isSignedAs(
       "drec/transaction/v1", signatures[place], key, rawBody)));
-    need(valid.every(Boolean), `entry #${index} is not signed by whom it names`);
+    need(valid.every(Boolean), `entry #${index} is not signed by its named signers`);
   }));
 }
 
@@ -146,7 +146,8 @@ function lastGrant(entries, before, account, delegate) {
 export function checkKeys(entries, state) {
   for (const entry of entries) {
     const { index, action, body } = entry;
-    need(Object.hasOwn(ROLES, action ?? ""), `entry #${index} has an action of no use here`);
+    need(Object.hasOwn(ROLES, action ?? ""),
+      `entry #${index} has an action that is irrelevant to this proof`);
     const role = roleOf(entry);
     // What an account vouches for, and who may act for it, is its own to say.
     const isOwn = role === ATTESTING || role === NO_ROLE || action === "change_delegation";

@@ -20,7 +20,7 @@ export function needIssues(replay, reads) {
   for (const read of reads) note(replay.entries.get(read.entry), read.project);
   for (const { entry, project } of mints.values()) {
     need((attestedProject(replay, project) !== null) === (entry.action === "issue"),
-      `entry #${entry.index}: energy that is attested comes by issues alone`);
+      `entry #${entry.index}: attested energy can only come from an issuance`);
   }
 }
 
@@ -35,10 +35,10 @@ export function verificationBehind(replay, entry) {
   fails(leaf !== null, "its leaf is missing");
   fails(leaf.issuedAt === entry.index + 1n && leaf.correctedBy === 0n
     && isEqual(leaf.readsRoot, entry.body.readsRoot) && leaf.count === entry.body.readsCount,
-  `what entry #${entry.index} issued does not stand`);
+  `what entry #${entry.index} issued is not valid`);
   const source = originOf(replay, id);
   fails(source.action === "submit_evidence" && source.body.account === leaf.account,
-    "another one submitted it");
+    "another account submitted it");
   const attestors = leaf.attestations.filter(({ revokedAt }) => revokedAt === 0n)
     .map((attestation) => attestorOf(replay, id, leaf, attestation));
   for (const kinds of [AUDITORS, OPERATORS]) {
@@ -71,7 +71,7 @@ export function needStanding(replay, entry, read) {
   need(leaf.project === read.project && leaf.standing.some(({ vintage, offset, length }) =>
     BigInt(vintage) === read.vintage && offset <= read.offset
       && read.endOffset <= offset + length),
-  `verification #${id} does not stand for the energy from ${read.offset} Wh on`);
+  `verification #${id} does not cover the energy from ${read.offset} Wh on`);
 }
 
 /** The holes in attested series: energy that nobody vouches for any more. */

@@ -17,7 +17,7 @@ export function replayLineage({ subject, version }, entries, state) {
   if (subject.kind === "drecs") replay.ranges = [subject.range];
   if (subject.kind === "redemption") {
     const entry = replay.entries.get(subject.entry);
-    need(entry?.action === "redeem", `entry #${subject.entry} is no redemption`);
+    need(entry?.action === "redeem", `entry #${subject.entry} is not a redemption`);
     replay.ranges = ascending(entry.body.redeem.ranges);
   }
   if (subject.kind === "account") proveAccount(replay, state);
@@ -40,7 +40,7 @@ export function replayLineage({ subject, version }, entries, state) {
 }
 
 export function needLeavesUsed({ unused }) {
-  need(unused.size === 0, "a leaf that nothing asks for");
+  need(unused.size === 0, "a leaf that the proof does not need");
 }
 
 /** The lots of today tile the range; each part goes to the entry that its lot names. */
@@ -77,7 +77,7 @@ function explain(replay, part, entry) {
   const { place, action, consumed, created } = movementBehind(replay, entry, range, part.until);
   const lot = created.find((one) => covers(one.range, range));
   need(lot && lot.owner === part.owner && lot.status === part.status && lot.entry === entry.index,
-    `entry #${entry.index} left the D-RECs in other hands`);
+    `entry #${entry.index} left the D-RECs with a different owner`);
   for (const before of consumed) {
     const shared = common(before.range, range);
     if (shared === null) continue;
@@ -100,7 +100,7 @@ function noteRedemptions(replay, lots) {
   const indexes = new Set(lots.filter((lot) => lot.status === REDEEMED).map((lot) => lot.entry));
   for (const index of indexes) {
     const entry = replay.entries.get(index);
-    need(entry?.action === "redeem", `entry #${index} is no redemption`);
+    need(entry?.action === "redeem", `entry #${index} is not a redemption`);
     replay.redemptions.push(entry);
   }
 }

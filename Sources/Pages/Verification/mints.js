@@ -48,7 +48,7 @@ export function mintOf(replay, entry) {
   need(event !== null, `entry #${index} placed no energy`);
   need(placed === null ? body.issue?.verification === issued.verification
     : isOfBody(entry, placed),
-  `entry #${index}: its receipt tells of another action than was signed`);
+  `entry #${index}: the receipt does not match the signed action`);
   const isFor = placed === null
     ? ({ project, owner, reservation }) =>
       reservation === 0n && attestedProject(replay, project)?.owner === owner
@@ -77,8 +77,8 @@ function issuesIn(messages, entry, isFor) {
     const after = issue.end / 1000n;
     need(after > before ? issue.first === before + 1n && issue.last === after
       : issue.first === 0n && issue.last === 0n,
-    `entry #${entry.index} minted other D-RECs than its energy completed`);
-    need(isFor(issue), `entry #${entry.index} minted for another account than it may`);
+    `entry #${entry.index} minted D-RECs that do not match its energy`);
+    need(isFor(issue), `entry #${entry.index} minted for an account that it may not mint for`);
     issues.push(issue);
   }
   return issues;
@@ -96,7 +96,7 @@ function filledIn(messages, entry) {
   };
   need(places.every((place, at) => place.length > 0n && place.end < U64_LIMIT
     && (at === 0 || isAfter(place, places[at - 1]))),
-  `entry #${entry.index} filled places that are none`);
+  `entry #${entry.index} filled invalid positions`);
   return places;
 }
 
@@ -123,11 +123,12 @@ export function withdrawalOf(entry) {
   const action = body.withdraw_reads;
   const event = onlyEvent(entry, "readsWithdrawn");
   fails(event !== null && event.entry === action.entry && action.entry < index,
-    "it withdrew other readings than was signed");
+    "it withdrew readings other than those signed");
   const rows = numbersOf(action.rows);
   fails(rows.every((row, place) => place === 0 || rows[place - 1] < row)
     && (rows.length === 0 ? 0n : rows.at(-1)) < BigInt(body.readsCount)
-    && event.count === (rows.length || body.readsCount), "it withdrew other rows than was signed");
+    && event.count === (rows.length || body.readsCount),
+    "it withdrew rows other than those signed");
   const filled = issuesIn(event.filled, entry, ({ owner, reservation }) =>
     reservation === 0n && owner === body.account);
   fails(filled.every(({ length, end }) => length < 1000n && end % 1000n === 0n),

@@ -49,7 +49,7 @@ function checkedMovement(replay, entry, events, place) {
   const event = events[place];
   const [consumed, created] = [event.consumed, event.created].map(lotsOf);
   const rule = ruleOf(replay, entry, event, consumed, created);
-  fails(rule !== null, "its receipt tells of another action than was signed");
+  fails(rule !== null, "the receipt does not match the signed action");
   const whole = joinedRanges(consumed.map((lot) => lot.range));
   const after = joinedRanges(created.map((lot) => lot.range));
   fails(whole.length === after.length && whole.every(
@@ -59,7 +59,7 @@ function checkedMovement(replay, entry, events, place) {
     "it moved what was not consumed");
   const owner = rule.from ?? consumed[0].owner;
   fails(consumed.every((lot) => lot.owner === owner && rule.before.includes(lot.status)),
-    `A${owner} had not all of it, or it was spent`);
+    `A${owner} did not own all of it, or it was spent`);
   const earlier = events.slice(0, place).map((one) => lotsOf(one.created)).reverse();
   const own = consumed.filter((lot) => !isLeft(lot, earlier, index));
   fails(own.every((lot) => lot.entry === index)
@@ -72,7 +72,7 @@ function checkedMovement(replay, entry, events, place) {
   for (const { one: lot, other: last, range, moved } of pieces) {
     fails(moved === 0n || (lot.owner === (rule.to ?? owner)
       && lot.status === (rule.status ?? last.status) && lot.entry === index),
-    "what was moved has another owner or status than was signed");
+    "what was moved does not have the signed owner or status");
     fails(moved === count(range)
       || (lot.owner === owner && lot.status === last.status && lot.entry <= index),
     "what was not moved has another owner or status");
@@ -176,7 +176,7 @@ function soldRange(entry, { index, seller, terms, rule }) {
   const { account, buy } = entry.body;
   const sold = onlyEvent(entry, "sold");
   const fails = (condition) =>
-    need(condition, `entry #${entry.index}: it was sold otherwise than was signed`);
+    need(condition, `entry #${entry.index}: the sale does not match the signed terms`);
   fails(sold !== null && sold.offer === index && sold.seller === seller && sold.buyer === account
     && sold.gross === buy.units * terms.price && sold.gross + sold.buyerFee <= buy.atMost);
   const [range] = ascending([sold.range]);

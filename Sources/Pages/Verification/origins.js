@@ -27,7 +27,7 @@ export function proveDevice(replay, state) {
   replay.device = { ...leaf, details: detailsOf(leaf) };
   const entry = originOf(replay, leaf.entry);
   need(entry.body.account === leaf.owner && isMadeBy(entry, replay.device, number),
-    `entry #${entry.index} did not make device D${number} so`);
+    `entry #${entry.index} does not match the state of device D${number}`);
 }
 
 /** An entry that a leaf names, which is thereby of use. */

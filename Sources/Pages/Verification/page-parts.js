@@ -2,17 +2,17 @@
 
 // What each step says, for people.
 const MEANINGS = {
-  format: "The file is whole, and written in its one spelling.",
+  format: "The file is complete and in canonical form.",
   genesis: "It is about the network of the genesis document.",
-  authorities: "Each change of authorities was voted for by those before it.",
-  head: "The block it is as of was voted final by the authorities.",
+  authorities: "Each change of authorities was voted for by the previous authorities.",
+  head: "The block it refers to was finalized by the authorities.",
   log: "Every entry is in that block’s log.",
-  signatures: "Every entry was signed by exactly those whom it names.",
+  signatures: "Every entry was signed by exactly the signers it names.",
   state: "Every owner, status and key is in that block’s state.",
   keys: "The signers’ keys were in force, and permit what was done.",
-  lineage: "From the mints to the owners of today no step is missing.",
+  lineage: "No step is missing between the mints and the current owners.",
   energy: "Meter reads add up to the D-RECs, without a gap or an overlap.",
-  witnesses: "Authorities cosigned the log, and it goes on from earlier ones.",
+  witnesses: "Authorities cosigned the log, and it extends earlier ones.",
 };
 const MARKS = {
   holds: ["good", "✓", "holds"], fails: ["bad", "✗", "fails"],
@@ -150,8 +150,8 @@ function currentText({ levels: { current }, statement }) {
   const text = `as of block ${current.height}, ${current.time}`;
   if (!statement?.device) return text;
   const isAhead = Date.parse(statement.device.effective) > Date.parse(current.time);
-  return `this revision ${text}${isAhead ? ", not in force then" : ""}; later ones were not looked `
-    + "for";
+  return `this revision ${text}${isAhead ? ", not in force then" : ""}; later revisions were not `
+    + "searched for";
 }
 
 function level(name, verdict, text) {
@@ -207,7 +207,7 @@ export function statementTables(statement) {
     statement.steps.map((step) => [
       STEP_WORDS[step.kind] ?? step.kind, step.time, step.range, step.from ?? "–", step.to,
       `#${step.entry}`]));
-  add("Who has it", ["D-RECs", "Owner", "Status"],
+  add("Current owners", ["D-RECs", "Owner", "Status"],
     statement.lots.map((lot) => [lot.range, lot.owner, lot.status]));
   add("For whom it was redeemed",
     ["Beneficiary", "Place", "Purpose", "From", "Until", "By", "Entry"],
@@ -219,7 +219,7 @@ export function statementTables(statement) {
 /** Fields that came with the proof, of its subject’s profile. */
 export function shownFields(disclosed) {
   if (disclosed.length === 0) return [];
-  return [element("p", {}, "Shown of its profile, as it is registered:"),
+  return [element("p", {}, "Disclosed profile fields:"),
     facts(disclosed.map(({ name, value }) => [written(name), written(value)]))];
 }
 

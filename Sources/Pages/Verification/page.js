@@ -32,8 +32,8 @@ async function bytesOf(file, limit) {
 async function choose(kind, file) {
   const limit = kind === "genesis" ? GENESIS_LIMIT : FILE_LIMIT;
   if ((await file.slice(0, 5).text()) === "%PDF-") {
-    throw new Refused("A PDF is a picture of a statement and holds no proof. Type the statement’s "
-      + "number above, such as #46, or scan the code on it.");
+    throw new Refused("A PDF is only a copy of a statement and contains no proof. Type the "
+      + "statement’s number above, such as #46, or scan the code on it.");
   }
   chosen[kind] = { name: file.name, bytes: await bytesOf(file, limit), isOwn: true };
 }
@@ -66,7 +66,7 @@ function proofPath(id) {
   const entry = /^#?([0-9]+)$/.exec(id);
   if (entry) return `/v1/redemptions/${entry[1]}/proof`;
   throw new Refused(
-    "That is no id of D-RECs (DREC101-2021-42), of a redemption (#12), of an account (A4) or of a "
+    "That is not the id of a D-REC (DREC101-2021-42), a redemption (#12), an account (A4) or a "
       + "device (D7).");
 }
 
@@ -129,9 +129,9 @@ async function check() {
 /** What a file that does not hold lacks. */
 function failure(report) {
   const failed = report.steps.find((line) => line.verdict === "fails");
-  if (!failed) return "The fields that it shows of a profile are not the registered ones.";
-  return `This file proves nothing as a whole. It does not show this: “${meaning(failed.step)}” `
-    + "What it shows regardless is told apart.";
+  if (!failed) return "The disclosed profile fields do not match the registered ones.";
+  return `This file is not a valid proof. This check failed: “${meaning(failed.step)}” `
+    + "What it does establish is listed separately.";
 }
 
 function show(report, milliseconds, sources) {
@@ -143,8 +143,9 @@ function show(report, milliseconds, sources) {
     element("p", { class: "lead", id: "sentence" }, ...lead),
     ...(report.holds ? evidenceLines(report.statement) : []), ...shownFields(report.disclosed));
   result.replaceChildren(
-    ...(report.inPage ? [element("p", { class: "note" }, "The proof is a part of a page. What else "
-      + "that page says was not checked: compare it with what is proved here.")] : []),
+    ...(report.inPage ? [element("p", { class: "note" }, "The proof is embedded in a page. "
+      + "Anything else that page says was not checked: "
+      + "compare it with what is proved here.")] : []),
     levels(report), sources,
     ...(report.holds ? [element("details", { id: "proves" },
       element("summary", {}, "What it proves, in full"),
@@ -162,7 +163,7 @@ async function sourceFacts(milliseconds, demands) {
   try {
     hash = element("code", { id: "genesis-hash" }, hex((await readGenesis(genesis.bytes)).network));
   } catch {
-    hash = "none: it is no genesis document";
+    hash = "none: it is not a genesis document";
   }
   const command = ["drec verify", quoted(proof.name), "--genesis", quoted(genesis.name)];
   if (demands.witnesses > 0) command.push("--require-witness", demands.witnesses);
@@ -173,7 +174,7 @@ async function sourceFacts(milliseconds, demands) {
     ["Proof file", written(proof.name), `, ${proof.bytes.length.toLocaleString("en")} bytes`],
     ["Genesis document", ...origin],
     ["Its hash", hash],
-    ["The same elsewhere", element("code", { id: "command" }, command.join(" "))],
+    ["To check it elsewhere", element("code", { id: "command" }, command.join(" "))],
     ["Checked in", `${milliseconds.toFixed(0)} ms, in this browser`],
   ];
 }

@@ -21,7 +21,7 @@ export async function readProof(bytes) {
     "state", "sha256");
   need(MEDIA_TYPES.includes(kind), "another media type, perhaps of a newer program");
   need(isEqual(asBytes(canonical(root)), bytes), "not in canonical form");
-  need(typeof network === "string" && /^[0-9a-f]{64}$/.test(network), "network is no hash");
+  need(typeof network === "string" && /^[0-9a-f]{64}$/.test(network), "network is not a hash");
   const file = {
     version: MEDIA_TYPES.indexOf(kind) + 1, size: bytes.length, network: fromHex(network),
     subject: subjectOf(...members(subject, "kind", "id")),
@@ -32,7 +32,7 @@ export async function readProof(bytes) {
   });
   file.head = voted(...members(head, "header", "certificate"));
   const [checkpoint, earlier] = members(log, "checkpoint", "earlier");
-  need(checkpoint === null || typeof checkpoint === "string", "checkpoint is no note");
+  need(checkpoint === null || typeof checkpoint === "string", "checkpoint is not a note");
   file.checkpoint = checkpoint;
   file.earlier = earlier === null ? null : earlierLog(earlier);
   file.entries = items(entries).map((item) => {
@@ -93,7 +93,7 @@ function earlierLog(value) {
   const result = {
     size: number(size), root: fromBase64(root), consistency: hashes(consistency),
   };
-  need(result.root.length === 32, "earlier.root is no hash");
+  need(result.root.length === 32, "earlier.root is not a hash");
   return result;
 }
 
@@ -123,7 +123,7 @@ export function subjectOf(kind, id) {
   if (kind === "drecs") {
     const [project, vintage, first, last] = parts(
       `DREC${digits}-${digits}-${digits}(?:\\.\\.${digits})?`);
-    need(last === null || last > first, "subject: a range in another spelling");
+    need(last === null || last > first, "subject: a range in non-canonical form");
     return { kind, id, range: rangeOf({ project, vintage, first, last: last ?? first }) };
   }
   if (kind === "redemption") return { kind, id, entry: parts(`#${digits}`)[0] };
@@ -169,7 +169,7 @@ export async function readGenesis(bytes) {
 }
 
 function key(text) {
-  need(typeof text === "string" && /^[0-9a-fA-F]{64}$/.test(text), "a key that is none");
+  need(typeof text === "string" && /^[0-9a-fA-F]{64}$/.test(text), "an invalid key");
   return fromHex(text);
 }
 

@@ -58,7 +58,7 @@ class Reader {
     do {
       need(this.takes('"'), "no JSON: a key is missing");
       const key = this.string();
-      need(!members.has(key), "a key comes twice");
+      need(!members.has(key), "a duplicate key");
       // Others could be the same in one version of Unicode and differ in another.
       need(PLAIN_KEY.test(key), "a key that is not of ASCII alone");
       need(this.takes(":"), "no JSON: a colon is missing");
@@ -151,6 +151,6 @@ export function number(value) {
   need(typeof value === "string" && /^[1-9][0-9]{0,19}$/.test(value), "no number");
   const result = BigInt(value);
   need(result > BigInt(Number.MAX_SAFE_INTEGER) && result < 1n << 64n,
-    "a number of another spelling, or too large");
+    "a number in non-canonical form, or too large");
   return result;
 }

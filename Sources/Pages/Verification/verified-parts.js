@@ -38,8 +38,8 @@ function frozenLine(frozen, isSpent) {
   const since = day(Math.min(...frozen.map((part) => Date.parse(part.since))));
   return line("Frozen", "bad", `since ${since}: nobody vouches for `
     + `${frozenEnergy(frozen).toLocaleString("en")} kWh of it any more. `, isSpent
-    ? "It stays used, but is no evidence of solar energy until somebody does again."
-    : "Do not pay for it: it cannot be sold or used until somebody does again.");
+    ? "It stays used, but is not evidence of solar energy until it is attested again."
+    : "Do not pay for it: it cannot be sold or used until it is attested again.");
 }
 
 function verifiedLine(verifications) {

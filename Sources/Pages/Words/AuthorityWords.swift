@@ -17,7 +17,7 @@ enum AuthorityWords {
             (
                 "Not before",
                 proposal.effective == 0
-                    ? "The network’s minimum delay is over"
+                    ? "The network’s minimum delay has passed"
                     : HTML.time(seconds: proposal.effective)
             ),
         ])
@@ -34,7 +34,7 @@ enum AuthorityWords {
             """
         guard !change.seat.isEmpty else { return "New: \(holder)" }
         return change.seat == change.to.name
-            ? "Other keys: \(holder)" : "In the place of \(user: change.seat): \(holder)"
+            ? "New keys: \(holder)" : "In the place of \(user: change.seat): \(holder)"
     }
 
     static func sentence(_ moved: ProtoAuthorityChangeMoved) -> HTML {

@@ -24,7 +24,7 @@ struct EventSentences {
         case .devicesRegistered(let registered): devices(registered)
         case .projectCreated(let created):
             """
-            Project \(HTML.link(ProjectID(created.project))) came into being for \
+            Project \(HTML.link(ProjectID(created.project))) was created for \
             \(try await names.link(AccountID(created.owner))) in \
             \(CountryNames.name(of: created.country)).
             """
@@ -109,7 +109,7 @@ struct EventSentences {
         case .unitsMoved(let moved):
             let amount: HTML = "\(decimal: moved.micro.millionth) EDM"
             let to = try await names.link(AccountID(moved.to))
-            guard moved.from > 0 else { return "\(amount) came into being for \(to)." }
+            guard moved.from > 0 else { return "\(amount) was created for \(to)." }
             return """
                 \(amount) went from \(try await names.link(AccountID(moved.from))) to \(to).
                 """
@@ -136,7 +136,7 @@ struct EventSentences {
             """
             Readings of entry \
             \(HTML.link("/entries/\(reviewed.evidence)", "\(reviewed.evidence)")) of \
-            \(try await names.link(AccountID(reviewed.owner))) are more than the sun explains: \
+            \(try await names.link(AccountID(reviewed.owner))) exceed the expected generation: \
             \(HTML.badge(reviewed.status))
             """
         default: .empty

@@ -11,7 +11,7 @@ extension NodeStatus {
         guard let warning else { return .empty }
         return """
             <p>\(HTML.badge("Attention", .waiting)) \(user: warning). What is shown here is final \
-            and right.</p>
+            and correct.</p>
 
             """
     }

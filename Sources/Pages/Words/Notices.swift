@@ -23,9 +23,9 @@ enum Notices {
     /// What happened before the node's own history.
     static func notHeld(_ thing: String, after base: FinalHeader) -> Page {
         Page(
-            title: "Not held here", heading: "This node does not hold it",
+            title: "Not stored here", heading: "Not stored on this node",
             body: """
-                <p>\(thing) lies before the history that this node holds.</p>
+                <p>\(thing) predates the history that this node holds.</p>
                 \(HTML.history(after: base))
                 """, status: .notFound)
     }
@@ -46,7 +46,7 @@ enum Notices {
             title: "Nothing found", heading: "Nothing found",
             body: """
                 <p>No certificate, company or country here is called
-                “\(user: shortened(text))”. A name is found by the beginnings of its words.</p>
+                “\(user: shortened(text))”. Names are matched by the start of each word.</p>
                 \(help)
                 """, status: .notFound)
     }
@@ -80,7 +80,7 @@ enum Notices {
         return Page(
             title: "Too wide", heading: "That range is too wide",
             body: """
-                <p>\(error.range.description) exists and lies in more than \(error.lots) lots. Ask \
+                <p>\(error.range.description) exists and spans more than \(error.lots) lots. Ask \
                 for a smaller range, or see \(HTML.link("/lots", "the list of lots")) and \
                 \(HTML.link(project)).</p>
                 \(help)
@@ -106,7 +106,7 @@ enum Notices {
                 <p class="lead">The network has received this transaction and has not yet made it
                 final. Until then it has no effect.</p>
                 \(HTML.facts([("Id", .code(id.hex))]))
-                <p><a href="/transactions/\(id.hex)">Look again</a></p>
+                <p><a href="/transactions/\(id.hex)">Check again</a></p>
 
                 """, json: "/v1/transactions/\(id.hex)")
     }
@@ -123,7 +123,7 @@ enum Notices {
                     ("Refusal", "\(String(refusal.code.rawValue)), \(refusal.code.name)"),
                     ("Field", refusal.field.isEmpty ? .empty : .code(refusal.field)),
                 ]))
-                <p>It has no effect. This node remembers the reason for a while only.</p>
+                <p>It has no effect. This node remembers the reason for a limited time.</p>
 
                 """, json: "/v1/transactions/\(id.hex)")
     }
@@ -131,7 +131,7 @@ enum Notices {
     /// The node cannot answer now.
     static let unavailable = Page(
         title: "Busy", heading: "This node cannot answer now",
-        body: "<p>It has too much to do, or is stopping. Try again in a few seconds.</p>\n",
+        body: "<p>It is overloaded or shutting down. Try again in a few seconds.</p>\n",
         status: .serviceUnavailable)
 
     /// No such page.
@@ -141,8 +141,10 @@ enum Notices {
 
     /// An address that is there, with a method that is not.
     static let onlyReading = Page(
-        title: "Only reading", heading: "This address can only be read",
-        body: "<p>Nothing is written here. Open the address in a browser to see the page.</p>\n",
+        title: "Read-only", heading: "This address is read-only",
+        body: """
+            <p>Nothing can be submitted here. Open the address in a browser to see the page.</p>\n
+            """,
         status: .methodNotAllowed)
 
     /// The search box, empty.
@@ -156,11 +158,11 @@ enum Notices {
     static let help: HTML = """
         <form class="find" action="/search" method="get" role="search">
         <input name="q" type="search" maxlength="200" autocomplete="off" spellcheck="false"
-        aria-label="What you look for" placeholder="Certificate or company">
+        aria-label="Certificate number or company" placeholder="Certificate or company">
         <button type="submit">Check</button>
         </form>
         <p>A certificate’s number begins with DREC and is on the invoice or the statement. Companies
-        and countries are found by the beginnings of their names.</p>
+        and countries are matched by the start of their names.</p>
         <details><summary>Everything that can be found</summary>
         <ul>
         <li><code>DREC101-2021-42..99</code>: certificates of project 101, generated in 2021</li>

@@ -20,7 +20,7 @@ struct AttestationsPage: VisitorPage {
         var news: [HTML] = []
         if visitor.isAttestor, !(try await waiting(limit: 1)).isEmpty {
             news.append(
-                "<a href=\"\(AttestationsPage.place)\">Readings wait for your attestation</a>.")
+                "<a href=\"\(AttestationsPage.place)\">Readings are awaiting your attestation</a>.")
         }
         let own = "/v1/verifications?account=\(visitor.account)&status="
         if try await routes.client.all(own + "open", limit: 20).contains(where: \.hasTwoAttestors) {
@@ -32,8 +32,8 @@ struct AttestationsPage: VisitorPage {
         if !(try await routes.client.all(own + "frozen", limit: 1)).isEmpty {
             news.append(
                 """
-                <a href="/my/market">Certificates of yours are frozen</a>: somebody took back his
-                word for their readings.
+                <a href="/my/market">Some of your certificates are frozen</a>: somebody revoked an \
+                attestation of their readings.
                 """)
         }
         return news
@@ -82,11 +82,11 @@ struct AttestationsPage: VisitorPage {
         return .page(
             title: "Attestations", place: AttestationsPage.place,
             body: """
-                <p>These readings become certificates when an auditor and an operator of meters
-                have the same in their own records.</p>
+                <p>These readings become certificates when an auditor and a metering operator have \
+                confirmed them against their own records.</p>
                 \(HTML.section(
                     "For you to compare",
-                    waiting.isEmpty ? "<p>Nothing waits.</p>\n" : try await table(waiting)))\
+                    waiting.isEmpty ? "<p>Nothing is pending.</p>\n" : try await table(waiting)))\
                 \(own.isEmpty
                     ? .empty : HTML.section("You vouch for these", try await table(own)))
                 """)
@@ -111,7 +111,7 @@ struct AttestationsPage: VisitorPage {
             ])
         }
         return HTML.table(
-            "The latest first",
+            "Newest first",
             [
                 .text("Plant"), .text("Owner"), .text("From"), .text("Until"), .number("kWh"),
                 .text("Vouched for by"),
@@ -158,32 +158,33 @@ struct AttestationsPage: VisitorPage {
         if item.text("status") == "corrected" {
             let next = item.text("correctedBy")
             return """
-                <p>Others have taken their place: \
+                <p>They have been replaced: \
                 \(HTML.link("\(AttestationsPage.place)/\(next)", "see those")).</p>
 
                 """
         }
         if item.text("account") == "\(visitor.account)", visitor.roles.contains(.metering) {
             return """
-                <p>An auditor and an operator of meters compare them with their own. Were they
-                wrong? Send all readings of that time again: they take the place of these, whose
+                <p>An auditor and a metering operator compare them with their own. Were they
+                wrong? Send all readings of that time again: they replace these, whose \
                 certificates are frozen until the right ones are vouched for.</p>
                 \(HTML.form(
-                    "/my/upload", "Look at the difference", files: true,
+                    "/my/upload", "Preview the changes", files: true,
                     HTML.hidden("evidence", "\(entry)")
                         + HTML.field(
                             .init("file", "The right readings", .input("file"), problem: problem))))
                 """
         }
         guard visitor.isAttestor, item.text("account") != "\(visitor.account)" else {
-            return "<p>An auditor and an operator of meters compare them with their own.</p>\n"
+            return "<p>An auditor and a metering operator compare them with their own.</p>\n"
         }
         return isVouchedFor(item) ? withdrawal(entry) : upload(entry, problem)
     }
 
     private func upload(_ entry: UInt64, _ problem: String?) -> HTML {
         """
-        <p>Take your own meter’s file of that time, as your portal, logger or spreadsheet saves it:
+        <p>Upload your own meter’s file for that period, as your portal, logger or spreadsheet \
+        saves it:
         energy of the same times, or the counter. It is compared and not recorded.</p>
         \(HTML.form(
             "/my/upload", "Compare", files: true,
@@ -194,13 +195,13 @@ struct AttestationsPage: VisitorPage {
 
     private static let reasons: [(value: String, name: String)] = [
         ("", "Please choose"), ("dataMismatch", "the readings are wrong"),
-        ("clerical", "it was a slip of mine"),
-        ("fraud", "somebody has cheated"), ("keyCompromised", "somebody else had my key"),
+        ("clerical", "I made a clerical error"),
+        ("fraud", "fraud"), ("keyCompromised", "my key was compromised"),
     ]
 
     private func withdrawal(_ entry: UInt64) -> HTML {
         """
-        <p>You vouch for them. If you take that back, and nobody else stands in for you, their
+        <p>You vouch for them. If you revoke that and no other attestor covers them, their
         certificates are frozen, whoever has them.</p>
         \(HTML.form(
             "\(AttestationsPage.place)/\(entry)", "Revoke attestation", isGrave: true,
@@ -224,7 +225,7 @@ struct AttestationsPage: VisitorPage {
                 let effect: HTML =
                     receipt.event("energyFrozen") == nil
                     ? .empty : " Their certificates are frozen until somebody vouches again."
-                return .done("You took it back.\(effect)")
+                return .done("You revoked your attestation.\(effect)")
             }
             return try await page(of: id, notice: notice)
         } catch ClientFailure.refused(let reason) {

@@ -38,7 +38,7 @@ struct ComparisonPage: Sendable {
                 \(compared.differing.isEmpty
                     ? isOwner ? ComparisonPage.same : agreement(choices, of: names)
                     : differences(in: compared, file: names, isOwner ? choices : nil))\
-                <section><details><summary>Was your file read in the wrong way?</summary>
+                <section><details><summary>Was your file misread?</summary>
                 \(preview.ways())</details></section>
 
                 """
@@ -91,9 +91,9 @@ struct ComparisonPage: Sendable {
     private func agreement(_ choices: ReadChoices, of names: [String]) -> HTML {
         """
         <section><p class="lead">All readings agree.</p>
-        <p>Your file is of <strong>\(user: names.prefix(5).joined(separator: ", "))</strong>: that \
-        is this plant?</p>
-        <p>Your word is on the ledger, for all to see. You can take it back.</p>
+        <p>Your file covers <strong>\(user: names.prefix(5).joined(separator: ", "))</strong>: is \
+        that this plant?</p>
+        <p>Your decision is recorded publicly on the ledger. You can revoke it.</p>
         \(HTML.form(
             "/my/jobs/\(job.id)", "Vouch for them", PortalRoutes.number + choices.hidden))\
         </section>
@@ -132,18 +132,18 @@ struct ComparisonPage: Sendable {
         let advice: HTML =
             compared.rows.allSatisfy { $0.own == nil }
             ? """
-            <p>Your file has nothing of these devices and times. It covers \
-            \(user: names.prefix(5).joined(separator: ", ")): is it another plant’s, or of another
+            <p>Your file has no readings for these devices and times. It covers \
+            \(user: names.prefix(5).joined(separator: ", ")): is it for another plant or another \
             month?</p>
 
             """
             : correction.map { choices in
                 HTML.form(
-                    "/my/jobs/\(job.id)", "Send yours in their place",
+                    "/my/jobs/\(job.id)", "Replace them with yours",
                     PortalRoutes.number + choices.hidden)
             } ?? """
-                <p>Ask the owner to correct them, or look at your own: nothing is signed before all
-                agree.</p>
+                <p>Ask the owner to correct them, or check your own: nothing is signed until they \
+                all agree.</p>
 
                 """
         return """
@@ -164,7 +164,7 @@ struct ComparisonPage: Sendable {
             let (reads, compared, _) = try await compare(choices)
             if reads.owner == visitor.account {
                 guard compared.rows.contains(where: { $0.own != nil && !$0.agrees }) else {
-                    throw ClientFailure.refused("Your file corrects nothing of them.")
+                    throw ClientFailure.refused("Your file makes no corrections to them.")
                 }
                 try await routes.jobs.start(job.id, visitor.key, choices, replaces: false)
                 return .redirect("/my/jobs/\(job.id)")

@@ -21,9 +21,9 @@ struct CredentialFields {
             problems["login"] = "3 to 64 letters, digits or . _ - @, please."
         }
         if password.allSatisfy(\.isWhitespace) {
-            problems["password"] = "Blanks alone are no password."
+            problems["password"] = "A password cannot consist only of spaces."
         } else if !Entrance.passwordLength.contains(password.count) {
-            problems["password"] = "It has \(password.count) characters: take 15 to 256."
+            problems["password"] = "It has \(password.count) characters: use 15 to 256."
         }
     }
 
@@ -36,11 +36,11 @@ struct CredentialFields {
                 problem: problems["name"], completion: "name"),
             .init(
                 "login", "Name to log in with", value: values["login"],
-                hint: "3 to 64 letters, digits or . _ - @; your mail address is a good one.",
+                hint: "3 to 64 letters, digits or . _ - @; your email address works well.",
                 problem: problems["login"], completion: "username"),
             .init(
                 "password", "Password", .input("password"),
-                hint: "At least 15 characters; a few words do. Nobody can look it up.",
+                hint: "At least 15 characters; a few words will do. Nobody can look it up.",
                 problem: problems["password"], completion: "new-password"),
         ]
         return HTML.fields(fields)
@@ -49,7 +49,7 @@ struct CredentialFields {
     /// Where the login or the way in was refused.
     static func problem(_ refusal: Entrance.Refusal) -> [String: String] {
         switch refusal {
-        case .loginTaken: ["login": "Somebody has this name already."]
+        case .loginTaken: ["login": "This name is already taken."]
         case .busy: ["password": "The portal is busy. Try again."]
         case .codeUnknown: ["code": "That is not the code of this account’s newest sheet."]
         }

@@ -57,7 +57,10 @@ enum FormOwner {
             let number = account?.description ?? ""
             let now: HTML =
                 isOwn
-                ? "You work for \(user: visitor.accountName) (\(visitor.account.description)) now"
+                ? """
+                You are acting for \(user: visitor.accountName) \
+                (\(visitor.account.description)) now
+                """
                 : "\(user: visitor.name) is logged in now, for \(visitor.account.description)"
             let rest: HTML =
                 if case .file = target {
@@ -66,7 +69,7 @@ enum FormOwner {
             let back: HTML =
                 isOwn
                 ? HTML.form(
-                    "/my/act", "Work for \(user: name) again",
+                    "/my/act", "Act for \(user: name) again",
                     HTML.hidden("account", number) + kept) : .empty
             return PortalPage(
                 title: "Not for this account",
@@ -74,7 +77,7 @@ enum FormOwner {
                 body: """
                     <section class="narrow"><p>\(now), from another tab or window. Nothing was done.
                     \(rest)</p>
-                    \(back)<p><a href="/my">Leave it, and go on for
+                    \(back)<p><a href="/my">Discard it and continue as
                     \(visitor.account.description)</a></p></section>
 
                     """, status: .conflict)

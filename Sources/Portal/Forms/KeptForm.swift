@@ -48,8 +48,8 @@ struct KeptForm {
         PortalPage(
             title: "Go on", heading: "Go on",
             body: """
-                <section class="narrow"><p>What you had filled in is still here. Nothing of it was
-                done yet.</p>
+                <section class="narrow"><p>What you had filled in is still here. It has not been \
+                submitted yet.</p>
                 \(HTML.facts(shown))
                 \(HTML.$everyForm.withValue(.empty) {
                     // It has said for whom it is.

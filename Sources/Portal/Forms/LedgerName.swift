@@ -8,6 +8,6 @@ enum LedgerName {
         while short.utf8.count > LedgerLimits.nameBytes { short.removeLast() }
         let excess = name.count - short.count
         return excess == 0
-            ? nil : "It is too long for the ledger: make it \(excess) letters shorter."
+            ? nil : "It is too long for the ledger: make it \(excess) characters shorter."
     }
 }

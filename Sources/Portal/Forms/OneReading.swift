@@ -22,7 +22,7 @@ struct OneReading {
         if let from = days[0], let to = days[1], to < from {
             problems["to"] = "That is before the first day."
         } else if let to = days[1], to.rawValue + Timestamp.secondsPerDay > Entrance.now {
-            problems["to"] = "That day is not over yet."
+            problems["to"] = "That day has not ended yet."
         }
         let energy = Decimal(
             string: values["energy"].replacing(",", with: "."),
@@ -40,7 +40,7 @@ struct OneReading {
 
     func fields(_ names: [String]) -> HTML {
         let fields: [HTML.FormField] = [
-            .init("device", "Your name of the device", suggestions: names),
+            .init("device", "Your name for the device", suggestions: names),
             .init("from", "First day", .input("date")), .init("to", "Last day", .input("date")),
             .init("energy", "kWh"),
         ]

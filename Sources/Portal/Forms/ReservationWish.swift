@@ -37,7 +37,7 @@ struct ReservationWish {
         HTML.FormField(
             "amount", "How many kWh", .input("number"), hint: "0 for all that they generate."),
         HTML.FormField(
-            "frequency", "Readings at least", .choice(frequencies),
+            "frequency", "Minimum reading frequency", .choice(frequencies),
             hint: "Coarser readings do not count for you."),
         HTML.FormField(
             "allBy", "Only if every device is given by", .input("date"),
@@ -65,7 +65,8 @@ struct ReservationWish {
         }
         if problems["to"] == nil, let end = search.freeUntil?.rawValue {
             if end + ReservationWish.lateSeconds <= now {
-                problems["to"] = "That time is over: buy its certificates, or choose a later day."
+                problems["to"] =
+                    "That period has ended: buy its certificates, or choose a later day."
             } else if end > now + LedgerLimits.reservationSeconds {
                 problems["to"] = "At most ten years ahead, please."
             }
@@ -104,7 +105,7 @@ struct ReservationWish {
         let until: HTML =
             amount == 0
             ? "<strong>all of it</strong>"
-            : "until <strong>\(grouped: amount) kWh</strong> have come"
+            : "until <strong>\(grouped: amount) kWh</strong> have been delivered"
         sentence = """
             You ask \(found.owners) \(found.owners == 1 ? "owner" : "owners") for the energy of \
             <strong>\(count: found.count, "device", "devices")</strong>\(kinds) from \
@@ -114,7 +115,7 @@ struct ReservationWish {
             """
         if found.promised > 0 {
             sentence += """
-                 \(grouped: found.promised) more would fit, and are promised to others.
+                 \(grouped: found.promised) more would match but are promised to others.
                 """
         }
         if expected < amount {

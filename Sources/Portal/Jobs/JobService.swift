@@ -113,7 +113,7 @@ package final class JobService: Service {
     private func record(_ job: Job) async throws {
         guard let sealed = job.seed,
             let key = entrance.signingKey(sealed, at: Job.place(job.id))
-        else { throw ClientFailure.refused("the key of this job is not here any more") }
+        else { throw ClientFailure.refused("the key of this job is no longer available") }
         let signer = signer(job.account, key)
         switch job.kind {
         // A comparison by who has sent them: the file takes their place.

@@ -24,13 +24,14 @@ struct MachineRoutes: Sendable {
             try await answer(request) { machine in
                 let text = context.parameters.get("account") ?? ""
                 guard let account = AccountID(argument: text) else {
-                    throw MachineAnswer.problem(.notFound, "\(text) is no account such as A17.")
+                    throw MachineAnswer.problem(
+                        .notFound, "\(text) is not an account number. Example: A17")
                 }
                 let what = context.parameters.get("what") ?? ""
                 guard let (role, make) = things[what] else {
                     throw MachineAnswer.problem(
                         .notFound,
-                        "\(what) is none of \(things.keys.sorted().joined(separator: ", ")).")
+                        "\(what) must be one of \(things.keys.sorted().joined(separator: ", ")).")
                 }
                 guard try await routes.entrance.may(machine, role, for: account) else {
                     throw MachineAnswer.problem(
@@ -83,8 +84,10 @@ struct MachineRoutes: Sendable {
             guard let machine = try await machine(request) else {
                 throw MachineAnswer.problem(
                     .unauthorized,
-                    "Send a token: Authorization: Bearer drec_…. An administrator makes one below "
-                        + "People; a revoked token no longer works.")
+                    """
+                    Send a token: Authorization: Bearer drec_…. An administrator creates one under \
+                    People; a revoked token no longer works.
+                    """)
             }
             return try await make(machine).response
         } catch let answer as MachineAnswer {
@@ -116,7 +119,7 @@ struct MachineRoutes: Sendable {
         guard parts.count == 2, parts[0] == mark else {
             throw MachineAnswer.problem(
                 .unprocessableContent,
-                "This Idempotency-Key came with something else before; nothing was done now.")
+                "This Idempotency-Key was already used for a different request; nothing was done.")
         }
         return String(parts[1])
     }
@@ -131,7 +134,7 @@ struct MachineRoutes: Sendable {
         let known = (kind == .reads ? ReadChoices.names : []) + ["replace"]
         if let other = query.filled.first(where: { !known.contains($0.name) }) {
             throw MachineAnswer.problem(
-                .badRequest, "\(other.name) is none of \(known.joined(separator: ", ")).")
+                .badRequest, "\(other.name) must be one of \(known.joined(separator: ", ")).")
         }
         let upload = routes.jobs.folder + "/upload-" + Seal.random(16).hex
         defer { try? FileManager.default.removeItem(atPath: upload) }
@@ -170,7 +173,7 @@ struct MachineRoutes: Sendable {
         func write(_ bytes: some DataProtocol) throws {
             size += bytes.count
             guard size <= Upload.byteLimit else {
-                throw MachineAnswer.problem(.contentTooLarge, "A file has 100 MB at most.")
+                throw MachineAnswer.problem(.contentTooLarge, "A file can be at most 100 MB.")
             }
             hash.update(data: bytes)
             try handle.write(contentsOf: bytes)
@@ -179,7 +182,7 @@ struct MachineRoutes: Sendable {
             let body = try await request.body.collect(upTo: MachineRoutes.jsonLimit)
             guard let table = JSONTable.text(Data(body.readableBytesView)) else {
                 throw MachineAnswer.problem(
-                    .badRequest, "The body is no array of objects with texts and numbers.")
+                    .badRequest, "The body is not an array of objects with strings and numbers.")
             }
             try write(Array(table.utf8))
         } else {
@@ -268,16 +271,16 @@ struct MachineRoutes: Sendable {
         let body = try await request.body.collect(upTo: FormValues.byteLimit)
         let bytes = Data(body.readableBytesView)
         guard let object = try? JSONSerialization.jsonObject(with: bytes) as? [String: Any] else {
-            throw MachineAnswer.problem(.badRequest, "The body is no object in JSON.")
+            throw MachineAnswer.problem(.badRequest, "The body is not a JSON object.")
         }
         var values = FormValues()
         for (name, value) in object {
             guard let field = names[name] else {
                 let known = names.keys.sorted().joined(separator: ", ")
-                throw MachineAnswer.problem(.badRequest, "\(name) is none of \(known).")
+                throw MachineAnswer.problem(.badRequest, "\(name) must be one of \(known).")
             }
             guard value is String || value is NSNumber else {
-                throw MachineAnswer.problem(.badRequest, "\(name) is no text and no number.")
+                throw MachineAnswer.problem(.badRequest, "\(name) must be a string or a number.")
             }
             values.add("\(value)", as: field)
         }
@@ -299,7 +302,7 @@ struct MachineRoutes: Sendable {
                 fields[names.first { $0.value == field }?.key ?? field] = problem
             }
             throw MachineAnswer.problem(
-                .unprocessableContent, "Something is wrong with it; nothing was done.",
+                .unprocessableContent, "The request is invalid; nothing was done.",
                 fields: fields)
         }
         guard let entry = path.split(separator: "/").last.flatMap({ Int64($0) }) else {

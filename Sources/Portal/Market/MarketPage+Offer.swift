@@ -16,7 +16,7 @@ extension MarketPage {
             let bytes = try await routes.client.find("/v1/offers/\(entry)")
         else {
             return .page(
-                .problem("This offer is over", "<p>It was sold or withdrawn.</p>", .notFound))
+                .problem("This offer has ended", "<p>It was sold or withdrawn.</p>", .notFound))
         }
         let offer = try NodeClient.json(bytes, "offer")
         let left = offer.number("units") ?? 0
@@ -35,7 +35,7 @@ extension MarketPage {
                     each. The offer \(isOver ? "ran out" : "ends") on \
                     \(HTML.date(MarketPage.end(of: offer))).</p>
                     <p>\(HTML.link(
-                        "/offers/\(entry)", "From which plant it is, and who vouches for it"))</p>
+                        "/offers/\(entry)", "Its plant, and who vouches for it"))</p>
                     \(isOwn
                         ? sellersForms(entry, values, problems)
                         : isTrader && !isOver
@@ -60,7 +60,7 @@ extension MarketPage {
                 PortalRoutes.number + HTML.hidden("units", "\(units)")
                     + HTML.hidden("total", total) + HTML.hidden("do", "buy"))
             : """
-            <p class="notice bad">You have \(decimal: has) EDM: that is too little. Take fewer,
+            <p class="notice bad">You have \(decimal: has) EDM: that is not enough. Buy fewer,
             or ask the initiative for EDM.</p>
 
             """
@@ -118,7 +118,7 @@ extension MarketPage {
         return try await tried(values) {
             guard values["do"] == "buy" else {
                 try await signed(.withdrawOffer(.with { $0.offer = entry }))
-                return "The offer is over."
+                return "The offer has ended."
             }
             let receipt = try await signed(
                 .buy(

@@ -29,7 +29,7 @@ struct MarketPage: VisitorPage {
             title: "Market", place: MarketPage.place, problems: problems,
             body: """
                 \(notice)<p class="lead">You have \(decimal: balance.text("amount")) EDM to pay
-                with, the market’s own money. The initiative gives it out.</p>
+                with, the market’s own currency, issued by the initiative.</p>
                 <p><a href="\(OfficialPage.place)">Official certificates</a>: use those that you
                 have, and ask registries for more.</p>
                 \(HTML.section(
@@ -90,7 +90,7 @@ struct MarketPage: VisitorPage {
 
     private func list(_ evidence: [CanonicalJSON]) -> HTML {
         let words = [
-            "open": "waits for attestors", "issued": "issued", "frozen": "frozen",
+            "open": "waiting for attestors", "issued": "issued", "frozen": "frozen",
             "corrected": "replaced",
         ]
         let rows = evidence.map { item -> [HTML] in
@@ -156,8 +156,8 @@ struct MarketPage: VisitorPage {
                 isOpen: values["do"] == "sell" || values.filled("range") != nil,
                 """
                 <p class="note">Only energy that others vouch for is sold here: that of plants in a
-                registry’s programme. The initiative knows how a plant takes part. Others go to who
-                buys them <a href="/my/certificates">by a transfer</a>.</p>
+                registry’s programme. The initiative knows how a plant takes part. Other
+                certificates go to their buyer <a href="/my/certificates">by a transfer</a>.</p>
                 \(HTML.form(
                     MarketPage.place, "Offer them",
                     PortalRoutes.number + HTML.hidden("do", "sell")
@@ -201,7 +201,7 @@ struct MarketPage: VisitorPage {
         }
         return try await tried(values) {
             try await signed(.transferUnits(payment))
-            return "They are sent."
+            return "The payment was sent."
         }
     }
 

@@ -25,9 +25,9 @@ struct OfficialPage: VisitorPage {
         return .page(
             title: "Official certificates", place: "/my/market", problems: problems,
             body: """
-                \(notice)<p>A state’s registry issues them for verified energy, 1 MWh each. They
-                move only whole.</p>
-                \(due.isEmpty ? .empty : HTML.section("You can ask for these", table(due)))\
+                \(notice)<p>A state’s registry issues them for verified energy, 1 MWh each. They \
+                can only be transferred whole.</p>
+                \(due.isEmpty ? .empty : HTML.section("You can request these", table(due)))\
                 \(HTML.section(
                     "You have these",
                     held.isEmpty
@@ -85,7 +85,7 @@ struct OfficialPage: VisitorPage {
             rows.append([
                 HTML.link("/drecs/\(part.range.description)", HTML(part.name)),
                 "\(country?.name ?? ""), \("\(part.range.series.vintage)")",
-                part.number.map { "its number \($0)" } ?? "asked for, no answer yet", sell,
+                part.number.map { "its number \($0)" } ?? "requested, no answer yet", sell,
             ])
         }
         return HTML.table(
@@ -120,7 +120,7 @@ struct OfficialPage: VisitorPage {
                 HTML(name), "\(grouped: UInt64(run.eacs.count))",
                 HTML(user: run.programme.text("title")),
                 HTML.form(
-                    OfficialPage.place, "Ask for them",
+                    OfficialPage.place, "Request them",
                     HTML.hidden("programme", run.programme.text("number"))
                         + HTML.fields(
                             [.init("range", "Which, from the first one on", value: name)],

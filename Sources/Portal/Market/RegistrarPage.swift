@@ -22,7 +22,8 @@ struct RegistrarPage: VisitorPage {
         let waiting = try await RegistryWork(of: visitor.account, routes.client)
         var news: [HTML] = []
         if !waiting.asked.isEmpty {
-            news.append("<a href=\"\(RegistrarPage.place)\">The registry is asked</a>: answer.")
+            news.append(
+                "<a href=\"\(RegistrarPage.place)\">The registry has requests</a> to answer.")
         }
         if !waiting.used.isEmpty {
             news.append(
@@ -49,7 +50,7 @@ struct RegistrarPage: VisitorPage {
                 \(notice)\(HTML.section(
                     "Requests to the registry",
                     work.asked.isEmpty
-                        ? "<p>Nothing waits.</p>\n" : try await table(work.asked)))\(used)
+                        ? "<p>Nothing is pending.</p>\n" : try await table(work.asked)))\(used)
                 """)
     }
 
@@ -87,9 +88,9 @@ struct RegistrarPage: VisitorPage {
         let certificate = try await certificate(id)
         guard let certificate, let range = DRECRange(id) else {
             return .problem(
-                "Nothing waits here",
-                "<p>The registry is not asked for these certificates. "
-                    + "<a href=\"\(RegistrarPage.place)\">What waits</a></p>", .notFound)
+                "Nothing is pending here",
+                "<p>These certificates have not been requested from the registry. "
+                    + "<a href=\"\(RegistrarPage.place)\">Pending requests</a></p>", .notFound)
         }
         let programmes = try await RegistryWork.programmes(of: visitor.account, routes.client)
         guard programmes[certificate.number("programme") ?? 0] != nil else {
@@ -100,7 +101,7 @@ struct RegistrarPage: VisitorPage {
             title: range.shortName, place: RegistrarPage.place, problems: problems,
             body: """
                 \(notice)<section class="narrow">
-                <p>\(HTML.link("/drecs/\(range)", "Whose they are, and their readings"))</p>
+                <p>\(HTML.link("/drecs/\(range)", "Their owner and readings"))</p>
                 \(certificate["issued"] == .null ? forms.issue : forms.retirement)</section>
 
                 """)
@@ -122,7 +123,7 @@ struct RegistrarPage: VisitorPage {
             }
         } catch is MultipartReader.Problem {
             return try await page(
-                of: id, problems: ["file": "It did not arrive whole: 100 MB fit."])
+                of: id, problems: ["file": "The upload was incomplete. The limit is 100 MB."])
         }
     }
 

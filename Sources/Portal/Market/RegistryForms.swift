@@ -21,7 +21,7 @@ struct RegistryForms {
                 .init("day", "Issued on", .input("date")), document,
             ]))\
         \(HTML.folded(
-            "The registry says no", isOpen: values["do"] == "refused",
+            "The registry refused", isOpen: values["do"] == "refused",
             """
             <p>Their owner can sell or use them as other certificates then.</p>
             \(form("refused", "None are issued", [which("From the first one on.")]))
@@ -46,7 +46,7 @@ struct RegistryForms {
 
     private let document = HTML.FormField(
         "file", "The registry’s document", .input("file"),
-        hint: "Its hash is published, and shows later that it is the same.")
+        hint: "Its hash is published, so that the document can be verified later.")
 
     private func form(_ deed: String, _ button: HTML, _ fields: [HTML.FormField]) -> HTML {
         let all = values["do"] == deed ? values.filling(fields, problems) : fields

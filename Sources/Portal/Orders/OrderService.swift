@@ -73,7 +73,7 @@ package struct OrderService: Service {
         } catch let failure as ClientFailure {
             logger.warning("order", metadata: ["error": "\(failure)"])
             (note, next) = (
-                "the network did not answer; it is looked at again in an hour",
+                "the network did not answer; it will be retried in an hour",
                 Entrance.now + OrderService.retrySeconds
             )
         }
@@ -89,13 +89,13 @@ package struct OrderService: Service {
     private func act(_ order: StandingOrder, _ month: CivilMonth) async throws -> String? {
         let place = StandingOrder.place(order.publicKey)
         guard let key = entrance.signingKey(order.seed, at: place)
-        else { throw ClientFailure.refused("its key is not here any more; make it again") }
+        else { throw ClientFailure.refused("its key is no longer available; make it again") }
         let (amount, nonce) = try await plan(order)
         // Its key signs nothing else, so this shows what became of an answer that was lost.
         guard try await entrance.client.nextNonce(of: order.publicKey) <= nonce else {
             return "done; Activity has the details"
         }
-        guard amount > 0 else { return "there was nothing" }
+        guard amount > 0 else { return "there were no certificates" }
         var values = FormValues()
         for (name, value) in order.values { values.add(value, as: name) }
         values.add("\(amount)", as: "amount")

@@ -47,7 +47,7 @@ struct ActivityPage: VisitorPage {
         }
         let isNew = all.count < 5
         if !news.isEmpty {
-            return (HTML.section("Since you were here", try await list(news)), isNew)
+            return (HTML.section("Since your last visit", try await list(news)), isNew)
         }
         guard !all.isEmpty else { return (.empty, isNew) }
         return (HTML.section("Latest activity", try await list(Array(all.prefix(5)))), isNew)

@@ -22,7 +22,7 @@ struct CertificateDeed {
     static var fieldsOfUse: [HTML.FormField] {
         let lastYear = CivilDay(Timestamp(Entrance.now)).year - 1
         return [
-            HTML.FormField("beneficiary", "For whom", hint: "The company, as it is in its report."),
+            HTML.FormField("beneficiary", "For whom", hint: "The company, as named in its report."),
             HTML.FormField("location", "Country where it is used", hint: "Its code or name."),
             HTML.FormField("purpose", "What for", hint: "Such as: Scope 2 report \(lastYear)."),
             HTML.FormField(
@@ -60,7 +60,8 @@ struct CertificateDeed {
     private mutating func choose() async throws {
         let reviewed = values["drecs"].split(separator: " ").map { DRECRange(String($0)) }
         if reviewed.count > LedgerLimits.rangesPerAction {
-            problems["drecs"] = "At most \(LedgerLimits.rangesPerAction) runs go at once."
+            problems["drecs"] =
+                "At most \(LedgerLimits.rangesPerAction) ranges can be moved at once."
         } else if !reviewed.isEmpty {
             ranges = reviewed.compactMap { $0 }
             if reviewed.contains(nil) {
@@ -138,7 +139,7 @@ struct CertificateDeed {
     static func checkUse(_ values: FormValues, _ problems: inout [String: String]) -> Country? {
         for name in ["beneficiary", "purpose"] {
             problems[name] =
-                values[name].isEmpty ? "Please say it." : LedgerName.problem(values[name])
+                values[name].isEmpty ? "Please fill this in." : LedgerName.problem(values[name])
         }
         return values.country("location", &problems)
     }
@@ -155,7 +156,7 @@ struct CertificateDeed {
             : CivilDay(year: min(year, 9_998) + 1, month: 1, day: 1)?.start
         if start == nil { problems["period"] = "A year, such as 2025." }
         if year > CivilDay(Timestamp(Entrance.now)).year {
-            problems["period"] = "That year is still to come."
+            problems["period"] = "That year is in the future."
         }
         guard let start, let end, let country else { return }
         let vintages = Set(ranges.map(\.series.vintage))
@@ -176,7 +177,8 @@ struct CertificateDeed {
             """
         if isOther {
             sentence += """
-                </p><p class="notice bad">The energy was not generated in \(year). Most reports want
+                </p><p class="notice bad">The energy was not generated in \(year). Most reports \
+                require
                 both to be the same year: see “Generated in”.
                 """
         }

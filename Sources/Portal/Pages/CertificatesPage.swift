@@ -150,14 +150,14 @@ struct CertificatesPage: VisitorPage {
         return """
             <div class="grid">
             <section class="w6"><h2>Use them</h2>
-            <p class="note">For a company’s own electricity: a public statement, for good.</p>
+            <p class="note">For a company’s own electricity: a public, permanent statement.</p>
             \(form(.use, "Preview the statement", use))</section>
             <section class="w6"><h2>Transfer them</h2>
             <p class="note">To the buyer's account.</p>
             \(form(.transfer, "Preview the transfer", CertificateDeed.fieldsOfTransfer))
             \(HTML.folded(
                 "Take them out of circulation", isOpen: asked == .retire,
-                form(.retire, "Look at it", [])))</section></div>
+                form(.retire, "Preview", [])))</section></div>
 
             """
     }
@@ -188,8 +188,8 @@ struct CertificatesPage: VisitorPage {
         return LastLook.review(
             """
             <p class="lead">\(deed.sentence)</p>
-            <p>The certificates are of \(user: visitor.accountName).</p>
-            <p>This is for good: nobody can take it back.</p>
+            <p>The certificates belong to \(user: visitor.accountName).</p>
+            <p>This is permanent and cannot be undone.</p>
             """, values, sending: fields, to: "/my/certificates/sign", "Yes, sign it",
             place: "/my/certificates", back: again)
     }
@@ -215,7 +215,7 @@ struct CertificatesPage: VisitorPage {
                 return .redirect(parts.last == asked ? "\(path)" : "\(path)?before=yes")
             }
             return .problem(
-                "It was sent before",
+                "It was already sent",
                 """
                 <p>The outcome is not known yet. Look at
                 <a href="/my/certificates">what you hold</a> before you do it again.</p>

@@ -16,10 +16,10 @@ struct DeviceForms {
         \(form("meter", "It is in place", [
             field("meter", "Serial number", hint: "Only a hash of it is published.")
         ]))
-        <details><summary>Close it for good</summary>
-        <p>No reading of a later time is taken then.</p>
+        <details><summary>Close it permanently</summary>
+        <p>Later readings will be refused.</p>
         \(form("close", "Close it", [
-            day("end", "The first day without it; empty: now.")
+            day("end", "The first day out of service; empty: now.")
         ]))</details>
         </section></div>
 

@@ -23,7 +23,7 @@ struct DevicePage: VisitorPage {
     }
 
     private static let unknown = PortalAnswer.problem(
-        "No such device", "<p>It is not one of your account.</p>", .notFound)
+        "No such device", "<p>It does not belong to your account.</p>", .notFound)
 
     func page(
         _ text: String, _ values: FormValues = FormValues(), problems: [String: String] = [:],
@@ -97,7 +97,7 @@ struct DevicePage: VisitorPage {
         return """
             <details class="notice"><summary>Less than expected in \(weak.count) \
             \(weak.count == 1 ? "month" : "months")</summary>
-            \(HTML.lines(items))<p>Are all readings here? Else look at the panels.</p></details>
+            \(HTML.lines(items))<p>Are all readings here? If so, check the panels.</p></details>
 
             """
     }
@@ -129,7 +129,7 @@ struct DevicePage: VisitorPage {
                 let name = names[record.text("externalIdHash")].map { "\($0) (\(id))" } ?? "\(id)"
                 return LastLook.page(
                     """
-                    \(user: name) is closed for good: no later reading is taken.
+                    \(user: name) is permanently closed: later readings are refused.
                     """,
                     values, to: "/my/devices/\(id)", "Yes, close it", place: "/my/devices",
                     isGrave: true)
@@ -150,7 +150,7 @@ struct DevicePage: VisitorPage {
     ) async throws -> ProtoTransactionBody.OneOf_Action {
         if values["do"] == "meter" {
             guard let hash = DeviceNaming.hash(ofMeter: values["meter"]) else {
-                throw RowProblem(line: 1, column: "meter", message: "That is no serial number.")
+                throw RowProblem(line: 1, column: "meter", message: "That is not a serial number.")
             }
             return .handOverMeter(
                 .with {
@@ -166,7 +166,8 @@ struct DevicePage: VisitorPage {
         // No change of an earlier day can follow it, and nobody can take it back.
         guard effective < Entrance.now + 366 * 86_400 else {
             throw RowProblem(
-                line: 1, column: field, message: "That is more than a year ahead: is it the year?")
+                line: 1, column: field,
+                message: "That is more than a year ahead: is the year right?")
         }
         guard values["do"] == "change" else {
             return .closeDevice(
@@ -181,7 +182,8 @@ struct DevicePage: VisitorPage {
         revision.offTaker = values.filled("offTaker")
         let last = try await routes.client.json("/v1/devices/\(id)/revisions?limit=1")
         guard let last = last.items.first, let old = ProtoDeviceDetails(last) else {
-            throw ClientFailure.failed("the node's device is not one of this program's")
+            throw ClientFailure.failed(
+                "the node's device is not in a format that this program knows")
         }
         let details = try revision.applied(to: old)
         guard details != old else {

@@ -165,14 +165,14 @@ struct DevicesPage: VisitorPage {
         let id = answer.text("device")
         let what: HTML =
             switch answer.text("status") {
-            case "known": "was registered before"
+            case "known": "was already registered"
             case "updated": "is changed"
             default: "is registered"
             }
         let name = row.externalID.text
         let spelling: HTML =
             name == typed
-            ? .empty : " as “\(user: name)”: files may go on spelling it in your way"
+            ? .empty : " as “\(user: name)”: files may keep using your spelling"
         return .done("\(HTML.link("/devices/\(id)", HTML(id))) \(what)\(spelling).")
     }
 
@@ -189,7 +189,7 @@ struct DevicesPage: VisitorPage {
             fields += HTML.field(
                 .init(
                     "accept", "Is that right?",
-                    .choice([("no", "No, I correct it"), ("yes", "Yes, record it so")]),
+                    .choice([("no", "No, let me correct it"), ("yes", "Yes, record it as it is")]),
                     problem: doubt))
         }
         return fields

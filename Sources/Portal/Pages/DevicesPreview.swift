@@ -25,8 +25,8 @@ struct DevicesPreview: Sendable {
             unused.isEmpty
             ? .empty
             : """
-            <p class="notice">Not read: \(user: unused.joined(separator: ", ")). What a column is
-            called in <a href="/my/devices#more">the form or the table there</a> is understood.</p>
+            <p class="notice">Not read: \(user: unused.joined(separator: ", ")). Use the column \
+            names from <a href="/my/devices#more">the form or the table there</a>.</p>
 
             """
         let assumed = DevicesPage.labels(of: file.assumedColumns)
@@ -35,16 +35,16 @@ struct DevicesPreview: Sendable {
             ? .empty
             : """
             <p class="notice bad" role="alert">The file does not say \
-            \(assumed.joined(by: " and ")). What stands below was guessed, and everybody can
+            \(assumed.joined(by: " and ")). The values below were guessed, and everybody can
             read it: add a column of that name where it is wrong.</p>
 
             """
         return """
             \(left)\(guessed)\
             <p class="lead">\(items.count)\(more) \(items.count == 1 ? "row" : "rows"), \
-            \(wrong.count) of them with a question.</p>
+            \(wrong.count) of them to check.</p>
             \(wrong.isEmpty ? .empty : HTML.section("Is that right?", DevicesPreview.table(wrong)))\
-            \(HTML.section("The first ones, as understood", DevicesPreview.table(rows)))
+            \(HTML.section("Preview of the first rows", DevicesPreview.table(rows)))
             """
     }
 
@@ -66,7 +66,7 @@ struct DevicesPreview: Sendable {
 
     private static func table(_ wrong: [(line: Int, name: String, text: String)]) -> HTML {
         HTML.table(
-            wrong.count > shown ? "The first \(shown) of \(wrong.count)" : "Rows to look at",
+            wrong.count > shown ? "The first \(shown) of \(wrong.count)" : "Rows to check",
             [.number("Line"), .text("Name"), .text("What")],
             wrong.prefix(shown).map { row in
                 [

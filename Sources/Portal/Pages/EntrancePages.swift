@@ -28,7 +28,7 @@ struct EntrancePages: Sendable {
                     onward(values)
                         + HTML.field(
                             .init(
-                                "login", "Name or mail address", value: values["login"],
+                                "login", "Name or email address", value: values["login"],
                                 completion: "username"))
                         + HTML.field(
                             .init(
@@ -51,12 +51,14 @@ struct EntrancePages: Sendable {
             return .page(code(values), cookie: cookie, seen: entrance.mark(of: login))
         case .wrong:
             return .page(
-                self.login(values, problem: "That is not the right name and password."))
+                self.login(values, problem: "Incorrect name or password."))
         case .wait(let seconds):
             return .page(
                 self.login(values, problem: "Too many attempts. Wait \(seconds) s, and try again."))
         case .busy:
-            return .page(self.login(values, problem: "Many people log in now. Try again at once."))
+            return .page(
+                self.login(
+                    values, problem: "Too many people are logging in right now. Please try again."))
         }
     }
 
@@ -71,7 +73,7 @@ struct EntrancePages: Sendable {
                     onward(values)
                         + HTML.field(
                             .init("code", "Code", problem: problem, completion: "one-time-code"))))
-                <p class="note">Is your phone lost? A colleague can invite you again, below
+                <p class="note">Lost your phone? A colleague can invite you again, under \
                 People.</p></section>
 
                 """, status: problem == nil ? .ok : .unauthorized)
@@ -111,8 +113,8 @@ struct EntrancePages: Sendable {
             return .problem(
                 "This invitation does not work",
                 """
-                <p>Have you joined already? Then <a href="/my/login">log in</a>. Else the link
-                is not complete, or older than a week: who gave it to you can make another
+                <p>Have you already joined? Then <a href="/my/login">log in</a>. Otherwise the \
+                link is incomplete or more than a week old: ask the sender for a new
                 one.</p>
                 """, .notFound)
         }
@@ -120,8 +122,8 @@ struct EntrancePages: Sendable {
             return .problem(
                 "Not yet",
                 """
-                <p>The network has not confirmed this invitation. Open the link again in some
-                minutes; where an hour does not help, ask for another one.</p>
+                <p>The network has not confirmed this invitation. Open the link again in a few \
+                minutes; if it still fails after an hour, ask for another one.</p>
                 """, .notFound)
         }
         let account = invitation.key.account
@@ -130,7 +132,7 @@ struct EntrancePages: Sendable {
             title: "Welcome", heading: "Welcome to \(user: name)", problems: problems,
             body: """
                 <section class="narrow">
-                <p>Choose how you log in. From then on this page’s address is of no use.</p>
+                <p>Choose how you log in. After that, this link stops working.</p>
                 \(HTML.form(
                     "/my/join", "Begin",
                     HTML.hidden("code", values["code"])

@@ -59,7 +59,8 @@ enum FirstSteps {
         "<a href=\"/my/people\">Invite your colleagues</a>.",
         "<a href=\"/my/clients\">Let accounts in</a>, or register them yourself.",
         """
-        <a href="/my/network">Set the countries’ yields</a>: how much energy their sun can give.
+        <a href="/my/network">Set the countries’ yields</a>: how much energy a device there can \
+        generate.
         """,
     ]
 
@@ -67,14 +68,14 @@ enum FirstSteps {
         "<a href=\"/my/people\">Invite your colleagues</a>.",
         "Ask the initiative to name your account as the registrar of its programmes.",
         """
-        <a href="/my/registry">Answer</a> who asks for the registry’s certificates.
+        <a href="/my/registry">Answer</a> requests for the registry’s certificates.
         """,
     ]
 
     private static let checking: [HTML] = [
         "<a href=\"/my/people\">Invite your colleagues</a>.",
         """
-        <a href="/my/reviews">Reviews</a> has readings that are more than the sun explains.
+        <a href="/my/reviews">Reviews</a> has readings that exceed the expected generation.
         """,
         """
         <a href="/my/attestations">Attestations</a> has readings to compare with your own, and to

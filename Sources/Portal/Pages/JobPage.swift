@@ -16,7 +16,7 @@ struct JobPage: VisitorPage {
             "Newest first",
             [
                 .text("File"), .text("When"), .text("State"), .number("Recorded"),
-                .number("Known before"), .number("Refused"),
+                .number("Already known"), .number("Refused"),
             ],
             jobs.map { job in
                 [
@@ -32,7 +32,7 @@ struct JobPage: VisitorPage {
 
     private static func state(of job: Job) -> String {
         switch job.state {
-        case .preview: "only looked at"
+        case .preview: "previewed only"
         case .waiting: "in work"
         case .done: job.counts.refused == 0 ? "done" : "done, some rows refused"
         case .stopped: "stopped"
@@ -52,7 +52,7 @@ struct JobPage: VisitorPage {
     }
 
     private static let unknown = PortalAnswer.problem(
-        "No such file", "<p>It is not one of your account.</p>", .notFound)
+        "No such file", "<p>It does not belong to your account.</p>", .notFound)
 
     func page(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let job = try await job(id) else { return JobPage.unknown }
@@ -81,7 +81,7 @@ struct JobPage: VisitorPage {
         var body: HTML = """
             <section><h2>\(JobPage.state(of: job).beginningSentence)</h2>
             \(isOver ? .empty : "<progress max=\"\(total)\" value=\"\(job.done)\"></progress>\n")\
-            <p>\(job.counts.recorded) recorded, \(job.counts.known) known before, \
+            <p>\(job.counts.recorded) recorded, \(job.counts.known) already known, \
             \(job.counts.refused) refused.</p>
 
             """
@@ -98,7 +98,7 @@ struct JobPage: VisitorPage {
         if job.state == .done, job.kind == .reads, job.counts.recorded > 0 {
             body += "<p>\(try await outcome(job))</p>\n"
         }
-        if !isOver { body += "<p>You can close this page: the work goes on.</p>\n" }
+        if !isOver { body += "<p>You can close this page: processing continues.</p>\n" }
         return .page(
             PortalPage(
                 title: "File", heading: HTML(user: job.name), body: body + "</section>\n",
@@ -132,8 +132,8 @@ struct JobPage: VisitorPage {
         let open = try await routes.client.all("/v1/verifications?status=open" + own, limit: 1)
         if !open.isEmpty {
             return """
-                Readings of official plants become certificates when an auditor and an operator of
-                meters have vouched for them: see <a href="/my/market">how far they are</a>.
+                Readings of official plants become certificates when an auditor and a metering \
+                operator have vouched for them: see <a href="/my/market">their progress</a>.
                 """
         }
         let waiting = try await routes.client.all("/v1/reviews?status=held" + own, limit: 50)
@@ -186,8 +186,8 @@ struct JobPage: VisitorPage {
             let names = DevicesPage.labels(of: columns)
             return """
                 <div class="notice bad" role="alert"><p>No column is called \
-                \(names.joined(by: ", ")), or like it. Write these words above the \
-                columns that have it, and choose the file again.</p></div>
+                \(names.joined(by: ", ")), or anything similar. Add these headers to the matching \
+                columns, and choose the file again.</p></div>
                 <p><a class="button" href="/my/devices">Choose another file</a></p>
 
                 """
@@ -202,7 +202,7 @@ struct JobPage: VisitorPage {
                 "/my/jobs/\(job.id)", "Register these devices",
                 HTML.field(
                     .init(
-                        "replace", "Rows that differ from a device, or are unlikely",
+                        "replace", "Rows that differ from a device, or look implausible",
                         .choice([("", "refuse them"), ("yes", "record them as they are")]),
                         isRequired: false))))\(JobPage.forget(job))</section>
 

@@ -57,7 +57,8 @@ struct OrdersPage: VisitorPage {
     }
 
     private static let others: HTML = """
-        <p>An administrator of the account makes them, or who may use its certificates for it: an
+        <p>An administrator of the account can create them, as can a delegate who may use its \
+        certificates: an
         order has a key of its own.</p>
 
         """
@@ -70,7 +71,7 @@ struct OrdersPage: VisitorPage {
             isRequired: false),
         HTML.FormField(
             "beneficiary", "To use them: for whom",
-            hint: "Public for good. For a private home, write something like: a home in Kisumu.",
+            hint: "Permanently public. For a private home, write something like: a home in Kisumu.",
             isRequired: false),
         HTML.FormField(
             "location", "Country where they are used", hint: "Its code or name.",
@@ -86,7 +87,7 @@ struct OrdersPage: VisitorPage {
         let origin = values.filling(CertificatesPage.origin(of: Country.all), problems)
         return """
             <section><h2>New monthly order</h2>
-            <p class="note">On the fifth, with what the account holds then. It goes on until you end
+            <p class="note">On the fifth, with what the account holds then. It runs until you end
             it.</p>
             \(HTML.form(
                 "/my/orders/review", "Preview the order", isQuestion: true,
@@ -107,16 +108,16 @@ struct OrdersPage: VisitorPage {
         let now = try await OrderAmount(terms, of: visitor.account, routes.client).kilowattHours
         let isLater = try await !routes.store.orders(of: visitor.account).isEmpty
         let remarks = [
-            isLater ? "Older orders go first: it gets less where they leave less." : nil,
-            terms["deed"] == "use" ? "Everybody can read for whom and what for." : nil,
+            isLater ? "Older orders go first: this one gets what they leave." : nil,
+            terms["deed"] == "use" ? "Everybody can read the beneficiary and the purpose." : nil,
         ].compactMap(\.self)
         let fields = OrdersPage.names.map { HTML.hidden($0, terms[$0] ?? "") }
         return LastLook.review(
             """
             <p class="lead">On the fifth of each month:
             \(try await OrderWords(terms, routes.client).summary).</p>
-            <p>Today that would be <strong>\(grouped: now) kWh</strong>. What is done is for
-            good; you can end the order at any time. \(remarks.joined(separator: " "))</p>
+            <p>Today that would be <strong>\(grouped: now) kWh</strong>. Each run is permanent; \
+            you can end the order at any time. \(remarks.joined(separator: " "))</p>
             """, values, sending: fields, to: "/my/orders", "Yes, do it each month",
             place: "/my/certificates", back: values.address("/my/orders", OrdersPage.names))
     }
@@ -131,7 +132,7 @@ struct OrdersPage: VisitorPage {
                 terms, for: visitor.account, login: visitor.login, by: ownSigner)
             let when: HTML =
                 waits ? ", once the network has confirmed the order’s key" : " from now on"
-            return .done("It is done each month\(when).")
+            return .done("It runs each month\(when).")
         }
         return try await page(notice: notice)
     }
@@ -146,7 +147,8 @@ struct OrdersPage: VisitorPage {
             _ = try await ownSigner.submit(
                 .changeKeys(.with { $0.remove = [Data(key.bytes)] }), channel: .web)
         } else if visitor.account != visitor.own {
-            return try await page(notice: PortalPage.refusal("\(holder) has made it, and ends it."))
+            return try await page(
+                notice: PortalPage.refusal("\(holder) created it and can end it."))
         }
         try await routes.store.forget(key)
         return try await page(notice: .done("It has ended."))

@@ -33,19 +33,19 @@ struct ReadingsPage: VisitorPage {
             ? """
             <section><h2>Send readings</h2>
             <p>Take the file as your portal, logger or spreadsheet saves it: CSV, .xlsx, .gz or \
-            .zip. You see first what was understood; nothing is recorded before you say so.</p>
+            .zip. You see a preview first; nothing is recorded until you confirm.</p>
             \(HTML.form(
-                "/my/upload", "Look at it", files: true,
+                "/my/upload", "Preview", files: true,
                 HTML.hidden("kind", "reads")
                     + HTML.field(.init("file", "File", .input("file"), problem: problem))
                     + HTML.field(
                         .init(
-                            "device", "Your name of the device",
+                            "device", "Your name for the device",
                             hint: "Only where the file names none.", isRequired: false,
                             suggestions: names))))
             \(HTML.folded(
                 "Type one in", isOpen: !one.problems.isEmpty,
-                HTML.form("/my/readings", "Look at it", one.fields(names))))</section>
+                HTML.form("/my/readings", "Preview", one.fields(names))))</section>
 
             """
             : "<p>Your key may not send readings. An administrator can change that.</p>\n"

@@ -30,7 +30,7 @@ struct ReadsPreview: Sendable {
             body = unread(error, back: "/my/readings")
         }
         return PortalPage(
-            title: "What was understood", heading: HTML(user: job.name), body: body,
+            title: "Preview", heading: HTML(user: job.name), body: body,
             place: "/my/readings")
     }
 
@@ -67,13 +67,13 @@ struct ReadsPreview: Sendable {
                 "Nothing is recorded yet",
                 [
                     .text("Device"), .number("Rows"), .text("From"), .text("To"), .number("kWh"),
-                    .text("Recorded before"), .text("Unlikely"),
+                    .text("Already recorded"), .text("Unlikely"),
                 ], rows))\(rest > 0 ? "<p>and \(rest) more devices</p>\n" : .empty)</section>
             <div class="grid"><section class="w6"><h2>Is that right?</h2>
             \(doubts > 0 && !owned.isEmpty ? ReadsPreview.unlikely : .empty)\
             \(owned.isEmpty ? unknownDevices(series.count == 1) : record)\
             \(JobPage.forget(job))</section>
-            <section class="w6">\(HTML.folded("No: read it in another way", ways()))</section></div>
+            <section class="w6">\(HTML.folded("No: change how it is read", ways()))</section></div>
 
             """
     }
@@ -119,7 +119,8 @@ struct ReadsPreview: Sendable {
     }
 
     private static let unlikely: HTML = """
-        <p>Something is unlikely: see above. Wrong energy can be taken back only as long as none \
+        <p>Some values look implausible: see above. Wrong energy can be taken back only as long as \
+        none \
         of it is sold.</p>
 
         """
@@ -128,7 +129,7 @@ struct ReadsPreview: Sendable {
     func unread(_ error: IntakeError, back path: HTML) -> HTML {
         guard !error.isQuestion else { return question("\(error)") }
         if case .noDevice = error {
-            return question("The file names no device. Which one is it of?", at: "--device")
+            return question("The file names no device. Which device is it for?", at: "--device")
         }
         // Whose file it is knows its name, not its place here.
         let reason = "\(error)".replacing(routes.jobs.file(job.id), with: "This file")
@@ -146,7 +147,7 @@ struct ReadsPreview: Sendable {
     func question(_ text: String, at option: String = "") -> HTML {
         """
         <div class="notice bad" role="alert"><p>\(user: ReadsPreview.inWords(text))</p></div>
-        <section><h2>How is it meant?</h2>
+        <section><h2>How should it be read?</h2>
         \(ways(askedBy: text + option))</section>
 
         """
@@ -210,10 +211,10 @@ struct ReadsPreview: Sendable {
                 "kind", "Values",
                 [("aggregate", "a counter that only rises"), ("history", "energy of each time")]),
             text("column", "Column of energy", "The header of the generation column."),
-            text("device", "Device", "Where the file names none, or calls it otherwise."),
+            text("device", "Device", "Where the file names none, or uses another name."),
             text(
                 "time-zone", "Time zone",
-                "Of times without one: Africa/Nairobi, or +05:30; else UTC."),
+                "For times without a zone: Africa/Nairobi, or +05:30; default UTC."),
             text("interval", "Length of a row in seconds", "3600 for an hour."),
             text("only", "Only rows with", "COLUMN=TEXT, as Direction=export."),
         ]

@@ -23,10 +23,10 @@ struct ReceiptPages: VisitorPage {
         let place = isUse ? "/redemptions/\(entry)" : "/entries/\(entry)"
         let state: HTML =
             isOld
-            ? "It was signed before, and not again: for more, begin a new form."
+            ? "It was already signed and was not signed again. To repeat it, start a new form."
             : "It is signed, and final."
         return page(
-            isOld ? "This was done already" : "Done",
+            isOld ? "This was already done" : "Done",
             """
             <p class="lead">\(try await sentences.sentence(answer)).</p>
             <p>\(state)</p>
@@ -41,12 +41,12 @@ struct ReceiptPages: VisitorPage {
         guard let transaction = Digest(hex: id) else { return .redirect("/my") }
         guard let answer = try await routes.client.record("/v1/transactions/\(transaction)") else {
             return page(
-                "The ledger does not know it",
+                "Not found on the ledger",
                 """
                 <p class="lead">Nothing was done so far.</p>
-                <p>What waits for an hour is given up. Where this member’s machine was restarted in
-                the meantime, another one may still bring it until that hour is over: only then do
-                it again.</p>
+                <p>Pending transactions expire after an hour. If this member’s node was restarted \
+                in the meantime, another node may still submit it within that hour, so wait until \
+                then before you try again.</p>
 
                 """)
         }
@@ -56,8 +56,8 @@ struct ReceiptPages: VisitorPage {
                 "Received, not final",
                 """
                 <p class="lead">It is signed and on its way. Until the network confirms it, it does
-                not count.</p><p>Too few members are there to confirm it now. Do not do it again:
-                this page tells what comes of it, and you can close it meanwhile.</p>
+                not count.</p><p>Too few members are online to confirm it now. Do not do it again:
+                this page will show the result, and you can close it meanwhile.</p>
 
                 """, refresh: 3)
         case "refused":
@@ -65,7 +65,7 @@ struct ReceiptPages: VisitorPage {
             let reason = ["title", "detail"].map { problem?.text($0) ?? "" }
                 .joined(separator: " ")
             return .problem(
-                "The ledger said no", "<p>\(user: reason)</p><p>Nothing of it was done.</p>",
+                "Refused by the ledger", "<p>\(user: reason)</p><p>Nothing was changed.</p>",
                 .conflict)
         default: return .redirect("/my/receipts/\(answer.text("entry"))")
         }
@@ -77,7 +77,7 @@ struct ReceiptPages: VisitorPage {
                 title: title, heading: HTML(title),
                 body: """
                     <section class="narrow">\(body)\
-                    <p><a href="/my/activity">All that was done here</a></p></section>
+                    <p><a href="/my/activity">All activity</a></p></section>
 
                     """, refresh: refresh))
     }

@@ -30,13 +30,13 @@ struct ReservationPage: VisitorPage {
         let energy = months.reduce(0) { $0 + $1.wattHours }
         let open = energy - min(energy, came * WattHours.perDREC)
         let rest: HTML = """
-            <p class="note">\(grouped: open) Wh of these make no whole certificate: each country and
-            year counts by itself.</p>
+            <p class="note">\(grouped: open) Wh of these do not add up to a whole certificate: \
+            each country and year is counted separately.</p>
 
             """
         let deliveries = HTML.table(
             "By the month of generation. Late: delivered after the period",
-            [.text("Month"), .number("kWh"), .number("Of these late")],
+            [.text("Month"), .number("kWh"), .number("Of which late")],
             months.map { month in
                 [
                     HTML(month.text("month")),
@@ -52,7 +52,7 @@ struct ReservationPage: VisitorPage {
                 \(count: item.number("askedDevices") ?? 0, "device", "devices"), generated \
                 from \(item.day("start")) to \
                 \(ReservationsPage.last(item)).</p>
-                \(progress)<p>\(grouped: came) kWh have come, \
+                \(progress)<p>\(grouped: came) kWh have been delivered, \
                 \(count: value.given, "device was", "devices were") given. \
                 <strong>\(value.state(at: now))</strong></p>
                 <p>\(value.terms.conditions.joined(separator: " "))</p>
@@ -91,9 +91,9 @@ struct ReservationPage: VisitorPage {
         }
         guard !rows.isEmpty else { return .empty }
         return HTML.section(
-            "What the owners say",
+            "Owners’ answers",
             HTML.table(
-                "The latest first",
+                "Newest first",
                 [.text("Owner"), .text("Answer"), .text("Devices"), .text("Day")], rows))
     }
 
@@ -170,7 +170,7 @@ struct ReservationPage: VisitorPage {
         return """
             <section>\(HTML.folded("Add or release devices", devices))
             <details><summary>End it now</summary>
-            <p>What was generated until now is still due; nothing after it.</p>
+            <p>Energy generated so far is still delivered, but nothing after that.</p>
             \(HTML.button("End it", "/my/reservations/\(entry)", ["do": "end"]))</details></section>
 
             """

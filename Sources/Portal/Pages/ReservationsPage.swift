@@ -26,7 +26,7 @@ struct ReservationsPage: VisitorPage {
                 \(notice)\(problems[""].map { PortalPage.refusal($0) } ?? .empty)\
                 \(asked.isEmpty
                     ? visitor.ownKind.mayOwnDevices
-                        ? "<p>No buyer asks for your devices’ energy now.</p>\n" : .empty
+                        ? "<p>No buyer is currently asking for your devices’ energy.</p>\n" : .empty
                     : HTML.section("What buyers ask of your devices", table(asked)))\
                 \(own.isEmpty ? .empty : HTML.section("What you have asked for", table(own)))\
                 \(isTrader ? form(values, problems) : .empty)
@@ -80,7 +80,8 @@ struct ReservationsPage: VisitorPage {
         HTML.table(
             "Newest first",
             [
-                .text("Reservation"), .number("Wanted kWh"), .number("Came so far"), .text("From"),
+                .text("Reservation"), .number("Wanted kWh"), .number("Delivered so far"),
+                .text("From"),
                 .text("Until"), .text("Devices given"),
             ],
             items.map { item in
@@ -106,7 +107,7 @@ struct ReservationsPage: VisitorPage {
     private func form(_ values: FormValues, _ problems: [String: String]) -> HTML {
         let form: HTML = """
             <p class="note">Say which solar energy you want. Its owners decide; what they then
-            generate becomes yours by itself.</p>
+            generate becomes yours automatically.</p>
             \(HTML.form(
                 "/my/reservations/review", "Find devices", isQuestion: true,
                 PortalRoutes.number + values.html(ReservationWish.fields, problems)))

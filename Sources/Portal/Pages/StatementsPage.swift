@@ -44,7 +44,7 @@ struct StatementsPage: VisitorPage {
             : """
             <section>\(problem ? StatementsPage.none : .empty)\
             <form class="whole" action="/my/statements/sheet" method="get">
-            \(table)<div><button class="button" type="submit">Print the chosen ones
+            \(table)<div><button class="button" type="submit">Print the selected ones
             together</button></div></form></section>
 
             """

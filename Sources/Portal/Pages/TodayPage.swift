@@ -33,7 +33,7 @@ struct TodayPage: VisitorPage {
                     "\(count)\(more ? "+" : "")", "solar devices"))\
                 \(HTML.number(
                     HTML(visitor.account.description),
-                    "your account’s number, by which others find it"))\
+                    "your account’s number, which others use to find it"))\
                 </div>
                 \(sum == 0 && jobs.isEmpty && activity.isNew
                     ? FirstSteps.html(
@@ -138,8 +138,8 @@ struct TodayPage: VisitorPage {
             // What its program complained of may name hosts and logins: that is for the operator.
             news.append(
                 """
-                Readings from \(user: source.name) could not be fetched. It is tried again; if this
-                stays, tell the operator of this portal.
+                Readings from \(user: source.name) could not be fetched. It will be retried; if \
+                this persists, tell the operator of this portal.
                 """)
         }
         return news

@@ -18,11 +18,12 @@ struct YouPage: Sendable {
             HTML.hidden("do", "password")
                 + HTML.fields([
                     .init(
-                        "old", "Your password now", .input("password"), problem: problems["old"],
+                        "old", "Current password", .input("password"), problem: problems["old"],
                         completion: "current-password"),
                     .init(
-                        "new", "Your new one", .input("password"),
-                        hint: "At least 15 characters; a few words do.", problem: problems["new"],
+                        "new", "New password", .input("password"),
+                        hint: "At least 15 characters; a few words will do.",
+                        problem: problems["new"],
                         completion: "new-password"),
                 ]))
         return .page(
@@ -34,15 +35,15 @@ struct YouPage: Sendable {
                 \(password)</section>
                 <section class="w6"><h2>Two-factor login</h2>
                 \(visitor.hasSecond ? off : on(problems["code"], secret))</section></div>
-                <p class="note">This member’s machine can sign for whoever is logged in. Who
-                does not want that keeps a key file, and uses the command line.</p>
+                <p class="note">This member’s machine can sign for whoever is logged in. To avoid \
+                that, keep your own key file and use the command line.</p>
 
                 """)
     }
 
     private var off: HTML {
         """
-        <p>Each login asks for a code of your app.</p>
+        <p>Each login asks for a code from your app.</p>
         \(HTML.form("/my/you", "Turn off login codes", HTML.hidden("do", "off")))
         """
     }
@@ -52,8 +53,8 @@ struct YouPage: Sendable {
         let secret = read ?? Seal.random(SecondFactor.byteCount)
         let code = QRCode(SecondFactor.link(secret, login: visitor.login))
         return """
-            <p class="note">A stolen password is worth nothing then. Let an authenticator app read
-            this, and type the code that it shows.</p>
+            <p class="note">A stolen password alone is then useless. Scan this with an \
+            authenticator app and enter the code that it shows.</p>
             \(code?.svg ?? .empty)<p>Or type into the app: \
             <code>\(SecondFactor.text(of: secret))</code></p>
             \(HTML.form(
@@ -86,7 +87,7 @@ struct YouPage: Sendable {
     private func changePassword(_ values: FormValues) async throws -> PortalAnswer {
         let new = values.exact("new")
         guard Entrance.passwordLength.contains(new.count) else {
-            return page(["new": "It has \(new.count) characters: take 15 to 256."])
+            return page(["new": "It has \(new.count) characters: use 15 to 256."])
         }
         switch try await entrance.change(values.exact("old"), to: new, cookie) {
         case .right:

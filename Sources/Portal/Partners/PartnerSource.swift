@@ -57,7 +57,7 @@ package struct PartnerSourceFile: Sendable {
         do {
             return try JSONDecoder().decode([PartnerSource].self, from: Data(bytes))
         } catch {
-            throw ClientFailure.failed("\(path) is no list of sources")
+            throw ClientFailure.failed("\(path) is not a list of sources")
         }
     }
 

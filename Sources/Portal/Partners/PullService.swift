@@ -91,7 +91,7 @@ package final class PullService: Service {
             return "nothing new"
         }
         guard let key = entrance.signingKey(of: source) else {
-            throw ClientFailure.refused("its key is not here any more; add it again")
+            throw ClientFailure.refused("its key is no longer available; add it again")
         }
         let id = try await entrance.store.upload(
             "from \(source.name)", .reads, size: answer.size, for: source.account, key.publicKey,

@@ -17,15 +17,15 @@ struct ReviewsPage: VisitorPage {
         if visitor.isReviewer {
             let waiting = try await routes.client.all("/v1/reviews?status=held", limit: 1)
             if !waiting.isEmpty {
-                news.append("<a href=\"/my/reviews\">Readings wait for your review</a>.")
+                news.append("<a href=\"/my/reviews\">Readings are awaiting your review</a>.")
             }
         }
         let own = try await own("&status=held")
         if !own.isEmpty {
             news.append(
                 """
-                <a href="/my/reviews">Some of your readings</a> are more than the sun explains:
-                somebody looks at them before they become certificates.
+                <a href="/my/reviews">Some of your readings</a> exceed the expected generation:
+                they are reviewed before they become certificates.
                 """)
         }
         for item in try await self.own("&status=released") where item["mintedByEntry"] == .null {
@@ -34,7 +34,7 @@ struct ReviewsPage: VisitorPage {
         }
         if let item = try await rejected() {
             let link = HTML.link("/my/reviews/\(item.text("entry"))", "Readings were rejected")
-            news.append("\(link): send the right ones for that whole month.")
+            news.append("\(link): send corrected ones for that whole month.")
         }
         return news
     }
@@ -60,20 +60,20 @@ struct ReviewsPage: VisitorPage {
         if visitor.isReviewer {
             let waiting = try await routes.client.all("/v1/reviews?status=held", limit: 200)
             body += HTML.section(
-                "For you to judge",
+                "For you to review",
                 waiting.isEmpty
-                    ? "<p>Nothing waits.</p>\n" : try await list("The latest first", waiting))
+                    ? "<p>Nothing is pending.</p>\n" : try await list("Newest first", waiting))
         }
         let own = try await own()
         if !own.isEmpty {
-            body += HTML.section("Your own readings", try await list("The latest first", own))
+            body += HTML.section("Your own readings", try await list("Newest first", own))
         }
         return .page(
             title: "Reviews", place: "/my/reviews",
             body: """
                 <p>Readings that are far above what a device of their size and place is expected
-                to give wait here. They become certificates when somebody independent has looked
-                at them.</p>
+                to generate are held here. They become certificates when somebody independent has \
+                reviewed them.</p>
                 \(body)
                 """)
     }
@@ -136,11 +136,11 @@ struct ReviewsPage: VisitorPage {
 
     private static func state(_ item: CanonicalJSON) -> HTML {
         switch item.text("status") {
-        case "held": "They wait: no certificates come of them yet."
+        case "held": "They are on hold: no certificates have been issued for them yet."
         case "released" where item["mintedByEntry"] == .null:
             "They were released. Their owner can make the certificates now."
         case "released": "They were released and have become certificates."
-        default: "They were taken back: the right readings of that time can be sent."
+        default: "They were taken back: corrected readings for that period can be sent."
         }
     }
 
@@ -187,12 +187,12 @@ struct ReviewsPage: VisitorPage {
         return """
             <figure><svg class="area" viewBox="0 0 620 106" role="img" aria-label="Days of \
             \(month)">\(bars)</svg>
-            <figcaption><a href="/devices/\(device)">\(device)</a> gave \
+            <figcaption><a href="/devices/\(device)">\(device)</a> generated \
             \(grouped: found.wattHours / WattHours.perDREC) kWh on \
-            \(count: known, "day", "days") of \(month). By its size, place and past it is expected \
-            to give about \(kilowattHours("expectedFromWattHours")) to \
-            \(kilowattHours("expectedToWattHours")) kWh in that time. The band shows that \
-            for a day; days under review have another colour.\
+            \(count: known, "day", "days") of \(month). By its size, location and history it is \
+            expected to generate about \(kilowattHours("expectedFromWattHours")) to \
+            \(kilowattHours("expectedToWattHours")) kWh in that time. The band shows that for a \
+            day; days under review have another colour.\
             </figcaption></figure>
 
             """
@@ -223,7 +223,8 @@ struct ReviewsPage: VisitorPage {
             return "<p>You sponsor this account or act for it, so another reviewer decides.</p>\n"
         }
         return """
-            <p>Ask the owner, or look at the meter. Your word is on the ledger, for all to see.</p>
+            <p>Ask the owner, or look at the meter. Your decision is recorded publicly on the \
+            ledger.</p>
             \(form("release", "They are right"))\(form("free", "They are wrong"))
             """
     }

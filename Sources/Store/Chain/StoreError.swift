@@ -70,7 +70,7 @@ extension StoreError: CustomStringConvertible {
         case .full: "the disk is full"
         case .locked: "another process holds the file"
         case .otherNetwork: "the file belongs to another network"
-        case .otherKey(let path): "the votes in \(path) are another key's"
+        case .otherKey(let path): "the votes in \(path) belong to another key"
         case .missing(let path): "there is no chain at \(path)"
         case .exists(let path): "there is a chain at \(path) already"
         case .newer: "the file was written by a newer version of drec: install that one again"

@@ -15,7 +15,7 @@ extension PublicRoutes {
             TransactionRecord.self, by: .transactionAccount, "Its transactions, newest first.",
             to: &table)
         table.list(
-            "/v1/accounts/{id}/delegations", "Who may act for it, and who might once.",
+            "/v1/accounts/{id}/delegations", "Who may act for it, now or in the past.",
             of: DelegationRecord.fields, id: .account
         ) { asked in
             let id = try await account(asked).id
@@ -24,7 +24,8 @@ extension PublicRoutes {
             }
         }
         table.item(
-            "/v1/keys/{id}", "Whose key it is.", as: KeyRecord.fields, called: "key", by: .key
+            "/v1/keys/{id}", "The account that a key belongs to.", as: KeyRecord.fields,
+            called: "key", by: .key
         ) {
             try await gateway.key($0)
         }

@@ -24,7 +24,7 @@ extension PublicRoutes {
 
     private func operation(of id: Shape) -> OpenAPI.Operation {
         OpenAPI.Operation(
-            summary: "A proof of it that needs no node.", id: id, queries: ["after"],
+            summary: "A proof that can be verified offline.", id: id, queries: ["after"],
             answer: .either(ProofFile.Version.allCases.map(\.mediaType)))
     }
 

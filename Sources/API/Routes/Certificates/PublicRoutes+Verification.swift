@@ -12,14 +12,14 @@ extension PublicRoutes {
         table.list(OfferRecord.self, "What is for sale, newest first.")
         table.item(OfferRecord.self, "What is for sale.", called: "offer")
         table.read(
-            "/v1/offers/{id}/quote", "What some units of it cost.", as: QuoteRecord.fields,
+            "/v1/offers/{id}/quote", "The price of a number of units.", as: QuoteRecord.fields,
             id: .entry, taking: ["units"]
         ) { asked in
             try await asked.found("offer of so many units", by: .entry) {
                 try await gateway.quote(of: $0, units: asked.value("units", .number) ?? 1)
             }
         }
-        table.list(CertificateRecord.self, "Certificates that official registries were asked for.")
+        table.list(CertificateRecord.self, "Certificates requested from official registries.")
         table.list(
             "/v1/programmes", "Programmes of official registries.", of: ProgrammeRecord.fields
         ) { _ in
@@ -30,7 +30,7 @@ extension PublicRoutes {
             }
         }
         table.item(
-            "/v1/eacs/{id}", "What 1 MWh is made of.", as: EnergyAnswers.eac, called: "EAC",
+            "/v1/eacs/{id}", "The readings behind 1 MWh.", as: EnergyAnswers.eac, called: "EAC",
             by: .drecs
         ) { range in
             let records = try await gateway.granules(of: range, limit: 1_000)
@@ -38,7 +38,7 @@ extension PublicRoutes {
             return (range, records, try await gateway.verifiedEnergy(of: range))
         }
         table.read(
-            "/v1/accounts/{id}/balance", "What it has in units of account.",
+            "/v1/accounts/{id}/balance", "Its balance in units of account.",
             as: BalanceRecord.fields, id: .account
         ) { asked in
             let id = try await account(asked).id

@@ -29,7 +29,7 @@ extension PublicRoutes {
         table.read(
             "/v1/transactions/{id}",
             OpenAPI.Operation(
-                summary: "A transaction, also while it waits.", id: .hash,
+                summary: "A transaction, pending or final.", id: .hash,
                 answer: .json(.anyOf(["FinalTransaction", "PendingTransaction"])))
         ) { try await transaction($0) }
         table.read(

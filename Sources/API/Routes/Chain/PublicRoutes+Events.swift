@@ -14,7 +14,8 @@ extension PublicRoutes {
             summary: "Final blocks and what happened in them, as server-sent events.",
             queries: ["after", "kind", "account", "device"],
             answer: .bytes(type: PublicRoutes.eventType), further: ["404": .problem],
-            headers: [EventStart.header: "The `id` after which to go on; it goes before `after`."])
+            headers: [EventStart.header: "The `id` to resume after; takes precedence over `after`."]
+        )
         table.add(.get, PublicRoutes.eventsPath, operation) { request, context in
             let asked = try RequestParameters(request, context, taking: operation.queries)
             let filter = EventFilter(
@@ -35,7 +36,7 @@ extension PublicRoutes {
     }
 
     private static let eventKinds =
-        "kinds of events with commas between: "
+        "kinds of events separated by commas: "
         + EventKind.allCases.map(\.rawValue).joined(separator: ", ")
 
     private static let eventHeaders: HTTPFields = {
@@ -54,12 +55,12 @@ extension Problem {
         let detail =
             "'\(name)' is an id of another network's events. Those of this one begin after B0."
         return Problem(
-            status: .badRequest, code: "otherNetwork", title: "The id is of another network.",
+            status: .badRequest, code: "otherNetwork", title: "The id belongs to another network.",
             detail: detail, places: [Place(key: "parameter", value: name, detail: detail)])
     }
 
     static let tooManyListeners = Problem(
         status: .serviceUnavailable, code: "tooManyListeners",
-        title: "As many listen to events already as this node has room for.",
+        title: "This node has reached its limit of event streams.",
         headers: [.retryAfter: "10"])
 }

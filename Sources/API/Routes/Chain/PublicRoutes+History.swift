@@ -51,21 +51,21 @@ extension Problem {
     /// History from before the node's own.
     static func notHeld(_ thing: String, _ id: String, _ base: FinalHeader) -> Problem {
         Problem(
-            status: .notFound, code: "notHeld", title: "This node does not hold it.",
-            detail: "The \(thing) \(id) lies before the history of this node. "
+            status: .notFound, code: "notHeld", title: "Not stored on this node.",
+            detail: "The \(thing) \(id) predates this node's history. "
                 + history(base), members: ["history": .history(after: base)])
     }
 
     /// What is not among the history that the node holds.
     static func unknownHere(_ thing: String, _ id: String, _ base: FinalHeader) -> Problem {
         Problem(
-            status: .notFound, code: "unknown", title: "This node does not know it.",
-            detail: "This node holds no \(thing) \(id). " + history(base),
+            status: .notFound, code: "unknown", title: "Not known to this node.",
+            detail: "This node does not store \(thing) \(id). " + history(base),
             members: ["history": .history(after: base)])
     }
 
     private static func history(_ base: FinalHeader) -> String {
         "History up to block \(base.height), which ends before entry "
-            + "\(LogIndex(base.header.logSize)), is not held by this node."
+            + "\(LogIndex(base.header.logSize)), is not stored on this node."
     }
 }

@@ -8,7 +8,7 @@ extension PublicRoutes {
         table.read(
             "/v1/search",
             OpenAPI.Operation(
-                summary: "Where any id is found.", queries: ["q"], answer: .json(.ref("Found")),
+                summary: "Look up an identifier.", queries: ["q"], answer: .json(.ref("Found")),
                 further: ["404": .problem])
         ) { asked in
             let text = asked.parameter("q") ?? ""
@@ -22,7 +22,7 @@ extension PublicRoutes {
         }
         table.read(
             "/v1/names",
-            "Accounts with words in their names that begin as those of a text, 20 at most.",
+            "Up to 20 accounts whose names match the given word prefixes.",
             as: ChainAnswers.names, taking: ["q"]
         ) { asked in
             try await gateway.named(asked.parameter("q") ?? "", limit: 20)

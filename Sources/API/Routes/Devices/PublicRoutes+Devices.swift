@@ -27,7 +27,7 @@ extension PublicRoutes {
             }
         }
         table.list(
-            "/v1/devices/{id}/revisions", "Its changes: past, present and to come.",
+            "/v1/devices/{id}/revisions", "Its changes: past, current and scheduled.",
             of: DeviceRecord.fields, id: .device
         ) { asked in
             let id = try await device(asked).id
@@ -37,7 +37,7 @@ extension PublicRoutes {
         }
         table.list(
             "/v1/devices/{id}/reservations",
-            "Open reservations that it is given to, earliest first.", of: DevicePromise.fields,
+            "Open reservations that it is committed to, earliest first.", of: DevicePromise.fields,
             id: .device
         ) { asked in
             let id = try await device(asked).id

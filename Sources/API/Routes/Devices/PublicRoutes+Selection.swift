@@ -7,7 +7,8 @@ import Wire
 extension PublicRoutes {
     func addSelection(to table: inout RouteTable) {
         table.read(
-            "/v1/selection", "Devices by what they are now, as one reservation can ask for them.",
+            "/v1/selection",
+            "Devices by their current properties, as many as one reservation can request.",
             as: DeviceSelection.fields,
             taking: [
                 "country", "kind", "offTaker", "owner", "leastWatts", "mostWatts",

@@ -34,7 +34,7 @@ extension PublicRoutes {
             }
         }
         table.list(
-            "/v1/authority-joins", "Keys that accounts have shown for seats.",
+            "/v1/authority-joins", "Keys that accounts have presented for seats.",
             of: AuthorityJoinsRecord.fields
         ) { _ in
             ListSource("authority-joins", .text(TextForm.account.read), by: \.account) {

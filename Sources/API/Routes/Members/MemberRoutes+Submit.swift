@@ -105,11 +105,11 @@ extension MemberRoutes {
                 jsonUTF8Data: Data(json.canonicalBytes), options: options)
         else { throw notATransaction }
         guard envelope.reads.hasKindsOf32Bits else {
-            throw Problem.badBody("#/reads/kind", "A kind is beyond 32 bits.")
+            throw Problem.badBody("#/reads/kind", "A kind exceeds 32 bits.")
         }
         return Array(envelope.canonicalBytes)
     }
 
     private static let notATransaction = Problem.badBody(
-        "#", "It is not a SignedTransaction in Protobuf's JSON, or it has doubled names.")
+        "#", "It is not a SignedTransaction in Protobuf's JSON, or it has duplicate names.")
 }

@@ -32,7 +32,7 @@ struct MemberRoutes: Sendable {
     func add(to table: inout RouteTable) {
         table.tag = .members
         table.add(
-            .get, "/v1/operation", .json("How the network is, for its operator.", "Operation")
+            .get, "/v1/operation", .json("The network's health, for operators.", "Operation")
         ) { request, _ in
             let operation = try await gateway.operation()
             let troubles = NodeTrouble.all(try await gateway.status(), operation)
@@ -46,7 +46,7 @@ struct MemberRoutes: Sendable {
     private func addSubmissions(to table: inout RouteTable) {
         let preferences = """
             `wait=N`: up to N seconds, at most \(Preferences.longestWaitSeconds), until it is \
-            final. `return=minimal`: where it became final, not what it did.
+            final. `return=minimal`: only where it became final, without its effects.
             """
         table.add(
             .post, "/v1/transactions",
@@ -81,7 +81,7 @@ struct MemberRoutes: Sendable {
         table.add(
             .put, "/v1/profiles",
             OpenAPI.Operation(
-                summary: "Keeps a profile that an account has committed to.", answer: .nothing,
+                summary: "Stores a profile that an account has committed to.", answer: .nothing,
                 status: "204", takes: ["application/json": .ref("Profile")])
         ) { request, _ in
             try await gateway.storeProfile(MemberRoutes.json(of: request, limit: Profile.byteLimit))

@@ -6,15 +6,15 @@ import Wire
 extension PublicRoutes {
     /// Energy that was asked for before it is generated.
     func addReservations(to table: inout RouteTable) {
-        table.list(ReviewRecord.self, "Readings that are more than the sun explains, newest first.")
+        table.list(ReviewRecord.self, "Readings that exceed the expected generation, newest first.")
         table.item(
-            ReviewRecord.self, "Readings that are more than the sun explains.", called: "review")
+            ReviewRecord.self, "Readings that exceed the expected generation.", called: "review")
         table.list(ReservationRecord.self, "Reservations, newest first.")
         table.item(
-            ReservationRecord.self, "Energy that a buyer has asked for.", called: "reservation")
+            ReservationRecord.self, "Energy that a buyer has requested.", called: "reservation")
         table.list(
             "/v1/reservations/{id}/months",
-            "What came to it by the month of its generation, latest first.",
+            "Deliveries by month of generation, latest first.",
             of: ReservedMonth.fields, id: .entry
         ) { asked in
             let projects = try await reservation(asked).value.projects.map { ProjectID($0) }
@@ -23,7 +23,8 @@ extension PublicRoutes {
             }
         }
         table.list(
-            "/v1/reservations/{id}/devices", "Devices that it asks for.", of: ReservedDevice.fields,
+            "/v1/reservations/{id}/devices", "The devices that it requests.",
+            of: ReservedDevice.fields,
             id: .entry, taking: ["owner"]
         ) { asked in
             let entry = try await reservation(asked).entry

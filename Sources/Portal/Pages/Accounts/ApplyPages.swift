@@ -29,17 +29,17 @@ struct ApplyPages: Sendable {
         guard let sponsor = routes.sponsor else {
             return .problem(
                 "Ask the member who runs this portal",
-                "<p>Accounts are not given by form here.</p>", .notFound)
+                "<p>This portal does not accept account applications.</p>", .notFound)
         }
         let name = try await routes.client.name(of: "\(sponsor)")
         return .page(
             title: "Open an account", problems: problems,
             body: """
-                <section class="narrow"><p>\(user: name) looks at
-                it and lets you in, or tells you why not. The name of a company is public, yours
+                <section class="narrow"><p>\(user: name) reviews your application and approves it, \
+                or tells you why not. The name of a company is public, yours
                 is not.</p>
                 \(HTML.form(
-                    "/my/register", "Ask for it",
+                    "/my/register", "Apply",
                     ApplyPages.wish(values, problems)
                         + CredentialFields.html(values, problems)))</section>
 
@@ -104,17 +104,17 @@ struct ApplyPages: Sendable {
             return .problem(
                 "Your account was declined",
                 """
-                <p>\(user: name), asked for on \(day): \(user: reason)</p>
+                <p>\(user: name), requested on \(day): \(user: reason)</p>
                 \(HTML.button("Reapply", "/my/leave", ["again": "yes"], isMain: true))\
                 \(HTML.button("Log out", "/my/leave"))
                 """, .ok)
         }
         return .page(
-            title: "Waiting", heading: "Your account is on its way",
+            title: "Waiting", heading: "Your account is awaiting approval",
             body: """
-                <section class="narrow"><p class="lead">\(user: name), asked for on \(day).</p>
-                <p>The member who runs this portal looks at it. Log in again later: what there
-                is to do is here then.</p>
+                <section class="narrow"><p class="lead">\(user: name), requested on \(day).</p>
+                <p>The member who runs this portal is reviewing it. Log in again later to see your \
+                next steps.</p>
                 \(HTML.button("Log out", "/my/leave"))</section>
 
                 """)

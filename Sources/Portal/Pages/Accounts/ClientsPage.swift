@@ -50,9 +50,10 @@ struct ClientsPage: VisitorPage {
 
     private func work(_ values: FormValues, _ problems: [String: String]) -> HTML {
         """
-        <section class="w6"><h2>Work for another account</h2>
-        <p class="note">One that has let \(visitor.own.description) act for it.</p>
-        \(HTML.form("/my/act", "Work for it", values.html([.account()], problems)))</section>
+        <section class="w6"><h2>Act for another account</h2>
+        <p class="note">The account must have authorised \(visitor.own.description) to act for \
+        it.</p>
+        \(HTML.form("/my/act", "Act for it", values.html([.account()], problems)))</section>
 
         """
     }
@@ -66,8 +67,8 @@ struct ClientsPage: VisitorPage {
             return """
                 <section class="w6"><h2>\(user: application.name)</h2>
                 <p>\(user: application.applicant) asks for an account: \(application.kind.label),
-                \(country), \(HTML.ago(Timestamp(application.made))). You answer for whom you let
-                in.</p>
+                \(country), \(HTML.ago(Timestamp(application.made))). You are responsible for the \
+                accounts you admit.</p>
                 \(HTML.form(
                     "/my/clients", "Let them in", id + HTML.hidden("answer", "accept")))
                 <details><summary>Decline</summary>
@@ -90,7 +91,8 @@ struct ClientsPage: VisitorPage {
         var news: [HTML] = []
         for id in try await lending() {
             let name = try await routes.client.name(of: id)
-            news.append("<a href=\"/my/clients\">Work for \(user: name)</a>, which lets you.")
+            news.append(
+                "<a href=\"/my/clients\">Act for \(user: name)</a>, which has authorised you.")
         }
         return news
     }
@@ -151,7 +153,7 @@ struct ClientsPage: VisitorPage {
     private func work(for account: CanonicalJSON, _ id: String) async throws -> HTML {
         var forms = HTML.empty
         if account.texts("delegates").contains("\(visitor.own)") {
-            forms += HTML.button("Work for it", "/my/act", ["account": id])
+            forms += HTML.button("Act for it", "/my/act", ["account": id])
         }
         for key in account.texts("keys") {
             guard let key = PublicKey(hex: key), try await routes.store.firstPerson(key) != nil
@@ -166,14 +168,14 @@ struct ClientsPage: VisitorPage {
     func change(_ values: FormValues) async throws -> PortalAnswer {
         guard visitor.maySponsor else {
             return .problem(
-                "Your account registers no others",
+                "Your account cannot register others",
                 "<p>The member who runs this portal does.</p>", .forbidden)
         }
         if let id = Int64(values["application"]) { return try await answer(id, values) }
         if let key = PublicKey(hex: values["link"]) {
             guard let (name, code) = try await routes.entrance.newLink(key, for: visitor.own) else {
                 return try await page(
-                    notice: "<p class=\"notice\">That person has joined already.</p>\n")
+                    notice: "<p class=\"notice\">That person has already joined.</p>\n")
             }
             return try await page(notice: link(name, code))
         }
@@ -215,7 +217,7 @@ struct ClientsPage: VisitorPage {
             application.declined == nil
         else {
             return .problem(
-                "Somebody has answered already",
+                "Somebody has already answered",
                 "<p><a href=\"/my/clients\">Other requests</a></p>", .conflict)
         }
         if values["answer"] == "accept" {
@@ -223,11 +225,16 @@ struct ClientsPage: VisitorPage {
             await tell(application, "Your account is ready")
             return try await page(
                 notice: .done(
-                    "\(user: application.applicant) can work now, as \(account.description)."))
+                    """
+                    \(user: application.applicant) can now start working, as \(account.description).
+                    """))
         }
         guard values["answer"] == "decline", let reason = values.filled("reason") else {
             return try await page(
-                notice: "<p class=\"notice bad\" role=\"alert\">Say why: they read it.</p>\n")
+                notice: """
+                    <p class=\"notice bad\" role=\"alert\">Give a reason: the applicant will see \
+                    it.</p>\n
+                    """)
         }
         try await routes.store.decline(id, because: String(reason.prefix(500)))
         await tell(application, "Your account was declined")

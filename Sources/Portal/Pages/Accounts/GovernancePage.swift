@@ -19,7 +19,8 @@ struct GovernancePage: VisitorPage {
     ) async throws -> PortalAnswer {
         guard visitor.isInitiative else {
             return .problem(
-                "The initiative decides that", "<p>Your account is another one.</p>", .forbidden)
+                "The initiative decides that", "<p>Your account is not the initiative.</p>",
+                .forbidden)
         }
         return .page(
             title: "Network", place: "/my/network", problems: problems,
@@ -45,12 +46,12 @@ struct GovernancePage: VisitorPage {
             ]
         }
         return HTML.section(
-            "Accounts that wait for you",
+            "Accounts awaiting your approval",
             HTML.table(
-                "They can do nothing before you approve them",
+                "They can do nothing until you approve them",
                 [
                     .text("Account"), .text("Name"), .text("Kind"), .text("Country"),
-                    .text("Brought by"), .text("Answer"),
+                    .text("Submitted by"), .text("Answer"),
                 ], rows))
     }
 
@@ -76,7 +77,8 @@ struct GovernancePage: VisitorPage {
             HTML.table(
                 "By their country, the latest first",
                 [
-                    .text("Country"), .number("kWh a kWp and year"), .text("Source"), .text("From"),
+                    .text("Country"), .number("kWh per kWp per year"), .text("Source"),
+                    .text("From"),
                     .text("Change"),
                 ], rows))
     }
@@ -109,7 +111,7 @@ struct GovernancePage: VisitorPage {
         let what = HTML.FormField(
             "do", "What",
             .choice([
-                ("suspend", "Suspend it at once: it can do nothing"),
+                ("suspend", "Suspend it immediately"),
                 ("approve", "Let it act again"),
             ]))
         let fields = values.html([.account()], problems) + HTML.field(what)
@@ -177,7 +179,7 @@ struct GovernancePage: VisitorPage {
             problems["yield"] =
                 "A whole number from \(limits.lowerBound) to \(limits.upperBound), please."
         }
-        if values["source"].isEmpty { problems["source"] = "Please say it." }
+        if values["source"].isEmpty { problems["source"] = "Please fill this in." }
         let effective = values.filled("effective").map { Moment(argument: $0) }
         if case .some(.none) = effective { problems["effective"] = "A day, such as 2027-01-01." }
         guard let country, let yield else { return nil }

@@ -83,8 +83,8 @@ struct PeoplePage: VisitorPage {
     private func ask(about key: PublicKey, _ values: FormValues) async throws -> PortalAnswer {
         let name = try await routes.store.names(in: visitor.account)[key]
         let whose: HTML =
-            name.map { "\(user: $0) can do nothing more for this account, from now on" }
-            ?? "Whoever uses this key file, programs too, can do nothing more with it"
+            name.map { "\(user: $0) will no longer be able to act for this account" }
+            ?? "This key file will stop working for everyone, including programs"
         return LastLook.page(
             "\(whose).", values, to: "/my/people", "Yes, end it", place: "/my/people",
             title: "End this access?", isGrave: true)
@@ -93,7 +93,8 @@ struct PeoplePage: VisitorPage {
     func change(_ values: FormValues) async throws -> PortalAnswer {
         guard isAdmin else {
             return .problem(
-                "Only administrators do that", "<p>Ask one of your account.</p>", .forbidden)
+                "Only administrators do that", "<p>Ask an administrator of your account.</p>",
+                .forbidden)
         }
         if let key = PublicKey(hex: values["remove"]) {
             guard LastLook.isTaken(values) else { return try await ask(about: key, values) }
@@ -118,7 +119,7 @@ struct PeoplePage: VisitorPage {
         let name = values["name"]
         guard !name.isEmpty, name.count <= 100,
             let role = PeoplePage.roles.first(where: { $0.value == values["role"] })
-        else { return try await page(problems: ["name": "Whom do you invite?"]) }
+        else { return try await page(problems: ["name": "Who are you inviting?"]) }
         let notice = try await routes.once(values) {
             let granted = try await routes.entrance.invite(
                 name, role.roles, by: signer, channel: .web)

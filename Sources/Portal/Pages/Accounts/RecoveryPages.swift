@@ -18,7 +18,7 @@ struct RecoveryPages: Sendable {
                 "There is no sheet to print",
                 """
                 <p>It was put away, or whoever registered the account has its takeover key. Each
-                sheet is shown until somebody says that it is on paper.</p>
+                sheet is shown until somebody confirms that it has been printed.</p>
                 """, .notFound)
         }
         return .page(
@@ -26,10 +26,10 @@ struct RecoveryPages: Sendable {
             body: """
                 <section class="narrow">
                 <p class="lead">Print this page, and keep it where you keep contracts.</p>
-                <p>If nobody of your account can log in any more, this code lets you in:</p>
+                <p>If nobody in your account can log in any more, this code lets you in:</p>
                 <p><code>\(RecoveryCode.text(of: seed))</code></p>
-                <p>Whoever has it can take the account over: by “Password lost” on the page to
-                log in, with the number \(visitor.own.description) and the code.</p>
+                <p>Whoever has it can take the account over: with “Password lost” on the login \
+                page, with the number \(visitor.own.description) and the code.</p>
                 <p class="note">Without this sheet, what the account holds can never be moved
                 again once all its passwords are lost.</p>
                 <p class="screen"><button type="button" data-print hidden>Print it</button></p>
@@ -52,10 +52,10 @@ struct RecoveryPages: Sendable {
             title: "Password lost", problems: problems,
             body: """
                 <section class="narrow">
-                <p>An administrator of your account can invite you again, below People. That is
+                <p>An administrator of your account can invite you again, under People. That is
                 the quick way.</p>
-                <p>Is nobody left who can log in? Then take the recovery sheet. All other keys
-                of the account end, and you get a new sheet.</p>
+                <p>Is nobody left who can log in? Then use the recovery sheet. All the account’s \
+                other keys are revoked, and you get a new sheet.</p>
                 \(HTML.form(
                     "/my/recover", "Take the account over",
                     values.html(RecoveryPages.fields, problems)
