@@ -53,7 +53,8 @@ enum VerificationPage {
     private static let script = joined([
         PackageResources.bytes_js, PackageResources.strict_json_js, PackageResources.fields_js,
         PackageResources.kinds_js, PackageResources.messages_js, PackageResources.trees_js,
-        PackageResources.proof_file_js, PackageResources.disclosure_js, PackageResources.authorities_js,
+        PackageResources.proof_file_js, PackageResources.disclosure_js,
+        PackageResources.authorities_js,
         PackageResources.entries_js, PackageResources.ranges_js, PackageResources.mints_js,
         PackageResources.movements_js,
         PackageResources.origins_js, PackageResources.certificates_js,

@@ -25,9 +25,9 @@ struct ClientsPage: VisitorPage {
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
         notice: HTML = .empty
     ) async throws -> PortalAnswer {
-        let fields: [HTML.FormField] = [
-            .init("person", "Who logs in first"),
-            .init(
+        let fields = [
+            HTML.FormField("person", "Who logs in first"),
+            HTML.FormField(
                 "lent", "What \(visitor.own.description) may do for it",
                 .choice(ClientsPage.lent.map { ($0.value, $0.name) }), isRequired: false),
         ]
