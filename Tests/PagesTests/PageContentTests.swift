@@ -151,7 +151,7 @@ struct PageContentTests {
             range: range, sources: whole.sources, steps: whole.steps, lots: whole.lots,
             redemptions: whole.redemptions, truncation: [.sources])
         let page = try await fetch(path, from: gateway)
-        #expect(page.body.contains("there are more sources than one"))
+        #expect(page.body.contains("there are more sources than fit in one"))
         #expect(page.body.contains("from at least 3 devices in India</p>"))
     }
 
