@@ -127,6 +127,20 @@ import Testing
         }
     }
 
+    @Test func `a client that has closed its side gets all of a large answer`() async throws {
+        var gateway = SampleGateway()
+        gateway.bytes = [UInt8](repeating: 7, count: 4 * 1_024 * 1_024)
+        let path = "/v1/transactions/\(SampleRecords.digest(0x10))/bytes"
+        try await serving(gateway: gateway) { _ in
+        } _: { port in
+            let connection = try Connection(port: port, buffer: 16 * 1_024)
+            connection.send("GET \(path) HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n")
+            connection.finish()
+            let count = await connection.countSlowly(pausing: 50, forSeconds: 1)
+            #expect(count ?? 0 > 4 * 1_024 * 1_024)
+        }
+    }
+
     @Test(arguments: ["", "{", "{}"])
     func `a refusal that does not wait for the rest of a request leaves room for the next one`(
         beginning: String

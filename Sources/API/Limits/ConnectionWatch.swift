@@ -31,6 +31,8 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     private var taken: (bytes: Int64, at: NIODeadline) = (0, .now())
     private var stopsAt: NIODeadline?
     private let queue = RequestQueue()
+    /// Done when the system has taken the end of the latest answer.
+    private var lastAnswer: EventLoopFuture<Void>?
 
     init(_ table: ConnectionTable) { self.table = table }
 
@@ -145,8 +147,20 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
         case .end:
             unanswered = max(0, unanswered - 1)
             if isClientsTurn { wait(true) }
+            let promise = promise ?? context.eventLoop.makePromise()
+            lastAnswer = promise.futureResult
             context.write(data, promise: promise)
             passNext(context)
+        }
+    }
+
+    /// Where the client has closed its side, NIO takes the end of the output for the end of the
+    /// connection, and drops what the client has not taken yet.
+    func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
+        guard mode == .output, let lastAnswer else {
+            return context.close(mode: mode, promise: promise)
+        }
+        lastAnswer.assumeIsolated().whenComplete { _ in context.close(mode: mode, promise: promise)
         }
     }
 
