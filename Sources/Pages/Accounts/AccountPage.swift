@@ -17,20 +17,20 @@ struct AccountPage: Sendable {
         guard let record = try await gateway.account(id) else {
             return Notices.notFound("Account \(id)")
         }
-        var teller = ItemTeller(gateway, for: id)
+        var renderer = ListRenderer(gateway, for: id)
         let uses: [RedemptionRecord] = try await items(of: id, .redemptionAccount, limit: 5)
         let lots: [LotRecord] = try await items(of: id, .lotOwner)
         let devices: [DeviceRecord] = try await items(of: id, .deviceOwner)
         let entries: [TransactionRecord] = try await items(of: id, .transactionAccount)
         let sections = [
-            try await teller.section(
+            try await renderer.section(
                 "Latest statements of use", uses,
                 all("/redemptions?account=\(id)", "All its statements") + sheet(uses)),
-            try await teller.section(
+            try await renderer.section(
                 "Certificates", lots, all("/lots?owner=\(id)", "All its certificates")),
-            try await teller.section(
+            try await renderer.section(
                 "Solar devices", devices, all("/devices?owner=\(id)", "All its devices")),
-            try await teller.section(
+            try await renderer.section(
                 "Latest activity", entries,
                 all("/transactions?account=\(id)", "All its entries in the ledger")),
         ]
@@ -47,7 +47,7 @@ struct AccountPage: Sendable {
                 \(sections)\
                 \(HTML.folded(
                     "Who may act for it, keys and proof",
-                    try await facts(record, &teller.feed.names)))
+                    try await facts(record, &renderer.feed.names)))
                 """,
             json: "/v1/accounts/\(id)", path: "/accounts/\(id)", commands: ["drec show \(id)"])
     }

@@ -41,8 +41,8 @@ struct BlockPage: Sendable {
         let height = record.height
         let set = try await authorities(of: record)
         let count = record.transactionCount
-        var teller = ItemTeller(gateway)
-        var list = try await teller.list(try await transactions(of: record))
+        var renderer = ListRenderer(gateway)
+        var list = try await renderer.list(try await transactions(of: record))
         if count > BlockPage.maximumRows {
             list += "<p>These are the first \(BlockPage.maximumRows) of \(grouped: count).</p>\n"
         }

@@ -38,8 +38,8 @@ struct FindPage: Sendable {
         for id in found?.devices.prefix(FindPage.shownDevices) ?? [] {
             if let device = try await gateway.device(id) { devices.append(device) }
         }
-        var teller = ItemTeller(gateway)
-        let list = try await teller.section(
+        var renderer = ListRenderer(gateway)
+        let list = try await renderer.section(
             devices.count == found?.devices.count ? "The devices" : "The first of them", devices)
         let form = HTML.form(FindPage.path, "Find devices", isQuestion: true, HTML.fields(fields))
         return Page(

@@ -20,7 +20,7 @@ struct HomePage: Sendable {
         let transactions = try await gateway.list(
             ListQuery<TransactionRecord>(), behind: nil, limit: 16
         ).items.filter(ActivityFeed.isNews).prefix(4)
-        var teller = ItemTeller(gateway)
+        var renderer = ListRenderer(gateway)
         let used = redemptions.lazy.flatMap(\.value.ranges).compactMap { DRECRange($0) }.first
         let notice = status.notice
         return Page(
@@ -32,9 +32,9 @@ struct HomePage: Sendable {
                 \(notice.isEmpty ? .empty : "<div class=\"card\">\(notice)</div>\n")\
                 \(totals.issuedWattHours == 0 ? HomePage.firstSteps : charts(statistics))\
                 <div class="grid">
-                \(try await uses(redemptions, &teller))\
+                \(try await uses(redemptions, &renderer))\
                 <section class="w6"><h2>Latest activity</h2>
-                \(try await teller.list(Array(transactions)))\
+                \(try await renderer.list(Array(transactions)))\
                 <p><a href="/transactions">Whole ledger</a> · <a href="/network">Who keeps it</a>
                 </p></section></div></div>
 
@@ -113,11 +113,11 @@ struct HomePage: Sendable {
     }
 
     private func uses(
-        _ redemptions: [RedemptionRecord], _ teller: inout ItemTeller
+        _ redemptions: [RedemptionRecord], _ renderer: inout ListRenderer
     ) async throws -> HTML {
         let list: HTML =
             redemptions.isEmpty
-            ? "<p>Nothing has been used yet.</p>\n" : try await teller.list(redemptions)
+            ? "<p>Nothing has been used yet.</p>\n" : try await renderer.list(redemptions)
         return """
             <section class="w6"><h2>Latest statements of use</h2>
             \(list)<p><a href="/redemptions">All statements</a></p></section>

@@ -4,7 +4,7 @@ import Markup
 /// Lists that somebody on one of them may look for: they share an entry of the menu.
 enum ListNeighbours {
     /// Every list that has a page.
-    static let groups: [[any Told.Type]] = [
+    static let groups: [[any ListItem.Type]] = [
         [LotRecord.self, OfferRecord.self, CertificateRecord.self],
         [RedemptionRecord.self, RetirementRecord.self, ReservationRecord.self],
         [DeviceRecord.self, ProjectRecord.self, ReviewRecord.self, VerificationRecord.self],

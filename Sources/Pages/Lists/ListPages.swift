@@ -15,7 +15,7 @@ struct ListPages: Sendable {
     let gateway: any LedgerGateway
 
     /// A list as the catalogue describes it.
-    func page<Item: Told>(of type: Item.Type, _ asked: PageRequest) async throws -> Page {
+    func page<Item: ListItem>(of type: Item.Type, _ asked: PageRequest) async throws -> Page {
         let description = Item.list
         let asked = try await withNumbers(asked, of: Item.self)
         var list = ListView(
@@ -28,14 +28,14 @@ struct ListPages: Sendable {
         let place = Item.isDescending ? "before" : "after"
         let position = try list.position(place, "a place in the list") { Item.position($0) }
         let found = try await gateway.list(query, behind: position, limit: ListPages.size)
-        var teller = ItemTeller(gateway)
+        var renderer = ListRenderer(gateway)
         if description.isHistory { list.end = try await end(found.next == nil) }
         // Counted for the first page alone.
         let count =
             list.isLater
             ? nil : try await gateway.count(query, upTo: ListPages.countLimit)
         return list.page(
-            try await teller.list(found.items), found, count: count, next: (place, \.description))
+            try await renderer.list(found.items), found, count: count, next: (place, \.description))
     }
 
     /// Participants that are asked for by a name which one alone has, by their numbers.

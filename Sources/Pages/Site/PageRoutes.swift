@@ -90,7 +90,7 @@ package struct PageRoutes: Sendable {
         page("/blocks", router) { try await ListPages(gateway: gateway).blocks($0) }
     }
 
-    private func list<Item: Told>(_ type: Item.Type, _ router: Router<some RequestContext>) {
+    private func list<Item: ListItem>(_ type: Item.Type, _ router: Router<some RequestContext>) {
         page("/" + Item.list.name, router) {
             try await ListPages(gateway: gateway).page(of: type, $0)
         }

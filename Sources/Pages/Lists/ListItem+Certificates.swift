@@ -4,21 +4,21 @@ import Markup
 import Primitives
 import Wire
 
-extension LotRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+extension LotRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         HTML.item(
             status == .retired ? .cross : status.isSpent ? .document : .sun,
             tone: status == .retired ? "waiting" : status.isSpent ? "spent" : .empty,
             HTML.link(
                 "/drecs/\(range)",
-                "\(grouped: range.count) kWh \(try await teller.origin(of: range.series))"),
-            [try await teller.other(owner.rawValue), HTML(range.description)],
+                "\(grouped: range.count) kWh \(try await renderer.origin(of: range.series))"),
+            [try await renderer.other(owner.rawValue), HTML(range.description)],
             HTML.badge(status))
     }
 }
 
-extension ProjectRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+extension ProjectRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         let issued = series.reduce(UInt64(0)) { $0 &+ $1.value.issuedWattHours }
         let years = series.map { String($0.id.vintage) }
         return HTML.item(
@@ -26,7 +26,7 @@ extension ProjectRecord: Told {
             HTML.link(
                 "/projects/\(id)",
                 """
-                \(try await teller.name(value.owner)) in \(CountryNames.name(of: value.country))
+                \(try await renderer.name(value.owner)) in \(CountryNames.name(of: value.country))
                 """),
             [
                 HTML(
@@ -37,23 +37,23 @@ extension ProjectRecord: Told {
     }
 }
 
-extension OfferRecord: Told {
+extension OfferRecord: ListItem {
     /// How much a unit has: a whole official certificate, or a kWh.
     var unit: (one: String, many: String) {
         value.whole ? ("official certificate", "official certificates") : ("kWh", "kWh")
     }
     var kilowattHours: UInt64 { DRECRange(value.terms.range)?.count ?? 0 }
 
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         let range = value.terms.range
         let series = SeriesID(project: ProjectID(range.project), vintage: range.vintage)
         return HTML.item(
             .transfer,
             HTML.link(
                 "/offers/\(entry.rawValue)",
-                "\(grouped: kilowattHours) kWh \(try await teller.origin(of: series))"),
+                "\(grouped: kilowattHours) kWh \(try await renderer.origin(of: series))"),
             [
-                try await teller.other(value.seller),
+                try await renderer.other(value.seller),
                 value.whole ? HTML(Digits.count(value.units, unit.one, unit.many)) : .empty,
             ],
             """
@@ -63,8 +63,8 @@ extension OfferRecord: Told {
     }
 }
 
-extension CertificateRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+extension CertificateRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         let count = value.last - first + 1
         let numbers =
             count == 1
@@ -77,10 +77,10 @@ extension CertificateRecord: Told {
                 DRECRange(range).map { "/drecs/\($0)" } ?? "/eacs",
                 """
                 \(Digits.count(count, "official certificate", "official certificates")) \
-                \(try await teller.origin(of: series))
+                \(try await renderer.origin(of: series))
                 """),
             [
-                try await teller.programme(value.programme),
+                try await renderer.programme(value.programme),
                 value.issued > 0 ? HTML(numbers) : .empty,
                 HTML(series.name(of: first...value.last)),
             ],
@@ -91,15 +91,15 @@ extension CertificateRecord: Told {
     }
 }
 
-extension ReservationRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+extension ReservationRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         let terms = value.terms
         let target: HTML = terms.target == 0 ? "all energy" : "\(grouped: terms.target) kWh"
         return HTML.item(
             .clock,
             HTML.link(
                 "/reservations/\(entry.rawValue)",
-                "\(try await teller.name(value.buyer)) wants \(target)"),
+                "\(try await renderer.name(value.buyer)) wants \(target)"),
             [
                 "generated \(Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end)))",
                 """
@@ -110,19 +110,19 @@ extension ReservationRecord: Told {
     }
 }
 
-extension RedemptionRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
-        try await teller.feed.use(self)
+extension RedemptionRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
+        try await renderer.feed.use(self)
     }
 }
 
-extension RetirementRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+extension RetirementRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         let ranges = value.ranges.prefix(3).map { HTML.link($0) }
         return HTML.event(
             .cross, "spent",
             """
-            <strong>\(try await teller.name(value.account)) retired \(grouped: count) kWh</strong>
+            <strong>\(try await renderer.name(value.account)) retired \(grouped: count) kWh</strong>
             """,
             """
             \(value.reason.label) · \(Array(ranges).joined(by: ", ")) · \

@@ -4,31 +4,31 @@ import Markup
 import Primitives
 import Wire
 
-extension AccountRecord: Told {
+extension AccountRecord: ListItem {
     /// `Buyer in Germany`
     var inWords: HTML {
         let country = value.country.isEmpty ? "" : " in \(CountryNames.name(of: value.country))"
         return "\(value.kind.label)\(country)"
     }
 
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         HTML.item(
-            .people, HTML.link("/accounts/\(id)", try await teller.name(id.rawValue)),
+            .people, HTML.link("/accounts/\(id)", try await renderer.name(id.rawValue)),
             [inWords, HTML(id.description)],
             value.status == .active ? .empty : HTML.badge(value.status))
     }
 }
 
-extension AttestorRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+extension AttestorRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         HTML.item(
-            .check, HTML.link("/accounts/\(id)", try await teller.name(id.rawValue)),
+            .check, HTML.link("/accounts/\(id)", try await renderer.name(id.rawValue)),
             ["may vouch for readings until \(HTML.date(Timestamp(value.until)))"],
             value.bannedAt == 0 ? .empty : HTML.badge("Banned", .bad))
     }
 }
 
-extension DeviceRecord: Told {
+extension DeviceRecord: ListItem {
     /// `Rooftop of 240 kW in Kenya`
     var inWords: HTML {
         let details = value.details
@@ -38,7 +38,7 @@ extension DeviceRecord: Told {
             """
     }
 
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         let details = value.details
         let since = String(CivilDay(Timestamp(details.commissioned)).year)
         return HTML.item(
@@ -46,25 +46,25 @@ extension DeviceRecord: Told {
             HTML.link("/devices/\(id)", inWords),
             [
                 HTML(details.offTaker.label), "since \(since)",
-                try await teller.other(value.owner), HTML(id.description),
+                try await renderer.other(value.owner), HTML(id.description),
                 value.status == .active ? .empty : HTML.badge(value.status),
             ], HTML(Words.about(energy.rawValue)))
     }
 }
 
-extension TransactionRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
-        try await teller.feed.entry(self)
+extension TransactionRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
+        try await renderer.feed.entry(self)
     }
 }
 
-extension ReviewRecord: Told {
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+extension ReviewRecord: ListItem {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         HTML.item(
             .clock, tone: value.review == .held ? "waiting" : .empty,
             HTML.link(
                 "/entries/\(entry.rawValue)",
-                "Readings of \(try await teller.name(value.account))"),
+                "Readings of \(try await renderer.name(value.account))"),
             [
                 HTML(Digits.count(UInt64(value.count), "reading", "readings")),
                 "sent on \(HTML.date(Timestamp(value.time)))",
@@ -72,7 +72,7 @@ extension ReviewRecord: Told {
     }
 }
 
-extension VerificationRecord: Told {
+extension VerificationRecord: ListItem {
     /// How far they are, in a word.
     var badge: HTML {
         switch status {
@@ -83,10 +83,10 @@ extension VerificationRecord: Told {
         }
     }
 
-    func told(by teller: inout ItemTeller) async throws -> HTML {
+    func html(by renderer: inout ListRenderer) async throws -> HTML {
         var names: [HTML] = []
         for attestation in value.attestations where attestation.revokedAt == 0 {
-            names.append(try await teller.name(attestation.account))
+            names.append(try await renderer.name(attestation.account))
         }
         let energy = Words.about(value.wattHours)
         return HTML.item(
@@ -94,7 +94,7 @@ extension VerificationRecord: Told {
             tone: status == .frozen ? "bad" : status == .open ? "waiting" : .empty,
             HTML.link(
                 "/verifications/\(entry.rawValue)",
-                "\(energy) of \(try await teller.name(value.account))"),
+                "\(energy) of \(try await renderer.name(value.account))"),
             [
                 "sent on \(HTML.date(Timestamp(value.time)))",
                 names.isEmpty

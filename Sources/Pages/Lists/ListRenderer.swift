@@ -5,16 +5,16 @@ import Markup
 import Primitives
 import Wire
 
-/// Items that lists tell as people would: what each one is, and more about it.
-protocol Told: Listed {
+/// A record as a list shows it: a line that says what it is, and details below.
+protocol ListItem: Listed {
     /// An item of a list in HTML.
-    func told(by teller: inout ItemTeller) async throws -> HTML
+    func html(by renderer: inout ListRenderer) async throws -> HTML
 }
 
-/// Tells lists of items, and asks once for each account, project and programme that they name.
-struct ItemTeller {
+/// Renders lists of items, and asks once for each account, project and programme that they name.
+struct ListRenderer {
     private let gateway: any LedgerGateway
-    /// Whose page it is: he is not named in each item.
+    /// The account whose page it is, which is not named in each item.
     private let host: AccountID?
     var feed: ActivityFeed
     private var projects: [ProjectID: ProtoProjectValue] = [:]
@@ -26,16 +26,16 @@ struct ItemTeller {
         feed = ActivityFeed(gateway)
     }
 
-    mutating func list(_ items: [some Told]) async throws -> HTML {
+    mutating func list(_ items: [some ListItem]) async throws -> HTML {
         feed.names.know(items)
-        var told: [HTML] = []
-        for item in items { told.append(try await item.told(by: &self)) }
-        return HTML.feed(told)
+        var rows: [HTML] = []
+        for item in items { rows.append(try await item.html(by: &self)) }
+        return HTML.feed(rows)
     }
 
     /// Items under a heading, and what stands below them; nothing where there are none.
     mutating func section(
-        _ heading: HTML, _ items: [some Told], _ below: HTML = .empty
+        _ heading: HTML, _ items: [some ListItem], _ below: HTML = .empty
     ) async throws -> HTML {
         items.isEmpty ? .empty : HTML.section(heading, try await list(items) + below)
     }
