@@ -78,7 +78,7 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("cost 173.4 EDM", page)
         self.assertIn("Your verified readings", seller.ask("GET", "/my/market")[2])
         bought = client.ask("POST", place, {"do": "buy", "units": "2", "total": "173.399999"})[2]
-        self.assertIn("price exceeds the buyer", bought)
+        self.assertIn("including the fee, exceeds the buyer", bought)
         bought = client.ask("POST", place, {"do": "buy", "units": "2", "total": "173.4"})[2]
         self.assertIn("They are yours", bought)
         self.assertIn("You have 26.6 EDM", bought)

@@ -30,7 +30,7 @@ extension OpenAPI {
         "leastWatts": "Not smaller.",
         "mostWatts": "Not larger.",
         "commissionedFrom": "Not older: a second of Unix time.",
-        "freeFrom": "With `freeUntil`, seconds of Unix time: not reserved in between.",
+        "freeFrom": "With `freeUntil`, seconds of Unix time: not committed in between.",
         "freeUntil": "The end of that time.",
         "kilowattHours": "The maximum number.",
         "units": "How many are wanted; 1 if omitted.",

@@ -29,7 +29,7 @@ extension ProtoLotsAction: Labelled {
         case .redeem: "Redeemed"
         case .retire: "Retired"
         case .offer: "Offered"
-        case .withdrawOffer: "Offer ended"
+        case .withdrawOffer: "Taken off the market"
         case .sell: "Sold"
         case .request: "Requested from a registry"
         case .release: "Refused by the registry"

@@ -64,8 +64,8 @@ extension LotRecord: Listed {
     package static let list = ListDescription<LotRecord>(
         "lots", "Certificates", one: "lot", many: "lots",
         note: """
-            Each certificate is 1 kWh. Consecutive certificates with one owner and status form a \
-            lot.
+            Each certificate is 1 kWh. Consecutive certificates that one owner received together \
+            form a lot.
             """,
         filters: [
             Filter(.lotStatus, "status", "Status", .choice(ProtoLotStatus.self)) {

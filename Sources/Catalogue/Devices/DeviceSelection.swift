@@ -89,7 +89,7 @@ package struct DeviceSelection: Sendable {
                 "country": "in other countries", "kind": "of other kinds",
                 "offTaker": "for other users",
                 "size": "of other sizes", "commissionedFrom": "that are older",
-                "free": "whose energy is already reserved in that period", "buyer": "of your own",
+                "free": "whose energy is already committed in that period", "buyer": "of your own",
             ]
             return "\(isCut ? "over " : "")\(count) \(others[without] ?? without)"
         }

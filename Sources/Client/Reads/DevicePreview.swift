@@ -43,7 +43,7 @@ package struct DevicePreview {
             let when = kind == .energy ? "on " + DevicePreview.text(series.bestDay) : "in a day"
             return """
                 \(best.thousandth) kWh \(when) \
-                exceed the expected generation: is one row wrong, or the unit (--unit)?
+                are more than the device can generate: is one row wrong, or the unit (--unit)?
                 """
         }
         if isUTC, let east = device.json["longitudeHundredths"]?.integer, kind == .energy,

@@ -75,7 +75,7 @@ extension DeviceCommand {
             }
             let device = try await options.node.client.json("/v1/devices/\(id)")
             if device.text("dataSource") == "paymentEvent" {
-                Output.note("\(id) has no meter: its energy is derived from payments.")
+                Output.note("\(id) is not metered: its energy is derived from payments.")
             }
         }
     }

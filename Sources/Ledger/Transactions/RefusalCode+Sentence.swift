@@ -55,7 +55,7 @@ extension RefusalCode {
         case .delegateInvalid: "The delegate must be another active account, with roles to act in."
         case .takeoverKeyMissing: "The takeover key did not sign, or the account has none."
         case .commitmentInvalid: "A commitment must be 32 bytes, or absent."
-        case .alreadySo: "The account already has this status."
+        case .alreadySo: "This would change nothing."
         case .tooManyKeys: "The account has reached its limit of keys or delegates."
         default: "Accounts of this kind cannot do this."
         }

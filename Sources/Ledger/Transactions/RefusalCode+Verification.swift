@@ -47,7 +47,7 @@ extension RefusalCode {
         case .offerOver: "The offer has ended."
         case .quantityInvalid: "The quantity is more than the offer has left, or below its minimum."
         case .ownOffer: "The offer is the account's own."
-        case .aboveLimit: "The price exceeds the buyer's maximum."
+        case .aboveLimit: "The total, including the fee, exceeds the buyer's maximum."
         case .unitsMissing: "The account has too few units of account."
         default: "The units of account already exist; no more can be created."
         }

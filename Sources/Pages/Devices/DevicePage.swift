@@ -103,7 +103,7 @@ struct DevicePage: Sendable {
 
     private func derived(_ details: ProtoDeviceDetails) -> HTML {
         details.source == .paymentEvent
-            ? " It has no meter: its energy is derived from payments, half of what is expected."
+            ? " It is not metered: its energy is derived from payments, half of what is expected."
             : .empty
     }
 

@@ -26,7 +26,7 @@ const STATUS_WORDS = {
 
 // What an action does to D-RECs, where its name does not say it.
 const STEP_WORDS = {
-  offer: "offer for sale", withdrawOffer: "end the offer", sell: "sell",
+  offer: "offer for sale", withdrawOffer: "take off the market", sell: "sell",
   request: "ask a registry for certificates", release: "refuse, by the registry",
 };
 
