@@ -48,7 +48,7 @@ class FindingTests(RunningNetwork):
         # What is already reserved is not asked for again.
         second = self.json(*ask)["events"][0]["reservation"]
         self.assertEqual(self.json("reservation", "show", str(second))["askedDevices"], 1)
-        self.drec(*ask, "--from-kw", "20", code=1, says="2 whose energy is already reserved")
+        self.drec(*ask, "--from-kw", "20", code=1, says="2 whose energy is already committed")
 
 
 if __name__ == "__main__":
