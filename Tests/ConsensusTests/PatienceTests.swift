@@ -160,8 +160,7 @@ import Testing
         let abandoned = node.members.certificate(node.members.nullify(2), by: [0, 1, 2])
         try node.show(abandoned, from: 1)
         #expect(node.machine.leader == 3)
-        let timeout = UInt64(2_000) << UInt64(node.machine.timerDoublings)
-        #expect(node.wait(timeout / 2 - 1).builds.isEmpty)
+        #expect(node.wait(499).builds.isEmpty)
         #expect(node.wait(1).builds.map(\.mayBeEmpty) == [true])
     }
 
