@@ -414,6 +414,7 @@ class PortalWalkTests(PortalWalk):
             self.fill(page.locator("form:has([value=yield])"), country="Kenya",
                       source="Global Solar Atlas", effective="2033-01-01", **{"yield": "1650"})
             page.click("text=Set it")
+            page.click("text=Yes, set it")
             page.wait_for_selector("text=The yield is set")
             self.look(page)
             page.click("button:text('Cancel')")

@@ -143,6 +143,7 @@ class PortalAccountTests(PortalNetwork):
         order = {"deed": "use", "share": "50", "beneficiary": "The Otieno family", "location": "KEN",
                  "purpose": "Our own electricity", "number": "1f" * 16}
         for changes, says in (({"beneficiary": ""}, "Please fill this in"), ({"location": "Atlantis"}, "No country"),
+                              ({"to": "A2"}, "Leave this empty"),
                               ({"deed": "transfer", "to": "Nobody"}, "No account has")):
             answer = home.ask("POST", "/my/orders", {**order, **changes})
             self.assertEqual(answer[0], 422)
@@ -150,6 +151,8 @@ class PortalAccountTests(PortalNetwork):
         seen = home.ask("GET", "/my/orders/review?" + urllib.parse.urlencode({**order, "deed": "transfer", "to": "a2"}))
         self.assertIn("to <bdi>Aggregator</bdi> (<bdi>A2</bdi>)", seen[2])
         self.assertIn("Today that would be", seen[2])
+        self.assertRegex(home.ask("GET", "/my/orders/review?" + urllib.parse.urlencode(order))[2],
+                         "<dd>Kenya</dd>.*\n.*<dd><bdi>Our own electricity")
         self.assertIn("account itself", home.ask("POST", "/my/orders", {**order, "deed": "transfer", "to": "A4"})[2])
         for says in ("each month from now on", "already done"):
             self.assertIn(says, home.ask("POST", "/my/orders", order)[2])
@@ -254,6 +257,10 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual(self.json("show", account)["status"], "active")
         values = {"do": "yield", "country": "Kenya", "yield": "1650", "source": "A <table>",
                   "effective": "2033-01-01"}
+        self.assertRegex(staff.ask("POST", "/my/network", values)[2],
+                         r"Kenya becomes <strong>1\D?650 kWh.* the default of [1-9]")
+        self.assertNotIn("A &lt;table&gt;", staff.ask("GET", "/my/network")[2])
+        values["sure"] = "yes"
         for changes in ({"country": "?"}, {"yield": "much"}, {"source": ""},
                         {"effective": "tomorrow"}, {"effective": "2020-01-01"}):
             answer = staff.ask("POST", "/my/network", {**values, **changes})

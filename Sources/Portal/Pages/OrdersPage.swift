@@ -107,15 +107,21 @@ struct OrdersPage: VisitorPage {
         guard problems.isEmpty else { return try await page(values, problems: problems) }
         let now = try await OrderAmount(terms, of: visitor.account, routes.client).kilowattHours
         let isLater = try await !routes.store.orders(of: visitor.account).isEmpty
+        let isUse = terms["deed"] == "use"
+        let use = HTML.facts([
+            ("Used in", HTML(Country.named(values["location"])?.name ?? "")),
+            ("Purpose", HTML(user: values["purpose"])),
+        ])
         let remarks = [
             isLater ? "Older orders go first: this one gets what they leave." : nil,
-            terms["deed"] == "use" ? "Everybody can read the beneficiary and the purpose." : nil,
+            isUse ? "Everybody can read the beneficiary, the country and the purpose." : nil,
         ].compactMap(\.self)
         let fields = OrdersPage.names.map { HTML.hidden($0, terms[$0] ?? "") }
         return LastLook.review(
             """
             <p class="lead">On the fifth of each month:
             \(try await OrderWords(terms, routes.client).summary).</p>
+            \(isUse ? use : .empty)\
             <p>Today that would be <strong>\(grouped: now) kWh</strong>. Each run is permanent; \
             you can end the order at any time. \(remarks.joined(separator: " "))</p>
             """, values, sending: fields, to: "/my/orders", "Yes, do it each month",
@@ -166,6 +172,9 @@ struct OrdersPage: VisitorPage {
         }
         if values["deed"] == "use" {
             _ = CertificateDeed.checkUse(values, &problems)
+            if terms["to"] != nil {
+                problems["to"] = "Leave this empty to use them, or choose to transfer them above."
+            }
         } else if let to = try await values.account("to", routes.client, &problems) {
             terms["to"] = "\(to)"
             if to == visitor.account { problems["to"] = "That is this account itself." }

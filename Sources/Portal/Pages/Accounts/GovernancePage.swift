@@ -59,17 +59,24 @@ struct GovernancePage: VisitorPage {
     private func yields() async throws -> HTML {
         let yields = try await routes.client.all("/v1/yields")
         guard !yields.isEmpty else { return .empty }
-        let rows = yields.map { item -> [HTML] in
+        let sorted = yields.sorted {
+            ($0.countryName, $1.text("effective")) < ($1.countryName, $0.text("effective"))
+        }
+        let rows = sorted.map { item -> [HTML] in
             let (country, effective) = (item.text("country"), item.text("effective"))
+            let cancel = HTML.button(
+                "Cancel", "/my/network",
+                ["do": "cancel", "country": country, "effective": effective])
+            let state: HTML =
+                switch GovernanceStatus(rawValue: item.text("status")) {
+                case .inForce: "<strong>In force</strong>"
+                case .pending: "Pending \(cancel)"
+                case .past, nil: "Replaced"
+                }
             return [
                 HTML(Country.named(country)?.name ?? country),
                 HTML(item.text("kilowattHoursPerKilowattPeak")), HTML(user: item.text("source")),
-                HTML.time(item.time("effective")),
-                item.text("status") != "pending"
-                    ? .empty
-                    : HTML.button(
-                        "Cancel", "/my/network",
-                        ["do": "cancel", "country": country, "effective": effective]),
+                HTML.time(item.time("effective")), state,
             ]
         }
         return HTML.section(
@@ -78,8 +85,7 @@ struct GovernancePage: VisitorPage {
                 "By their country, the latest first",
                 [
                     .text("Country"), .number("kWh per kWp per year"), .text("Source"),
-                    .text("From"),
-                    .text("Change"),
+                    .text("From"), .text("State"),
                 ], rows))
     }
 
@@ -155,6 +161,9 @@ struct GovernancePage: VisitorPage {
             done = "The change is cancelled."
         default:
             action = yield(from: values, &problems)
+            if problems.isEmpty, case .setYield(let change)? = action, !LastLook.isTaken(values) {
+                return try await lastLook(change, values)
+            }
             done = "The yield is set."
         }
         guard problems.isEmpty, let action else {
@@ -167,6 +176,32 @@ struct GovernancePage: VisitorPage {
             return try await page(values, problems: [field: reason])
         }
         return try await page(notice: .done("\(done)"))
+    }
+
+    /// A wrong digit would hold back a whole country's readings.
+    private func lastLook(_ change: ProtoSetYield, _ values: FormValues) async throws
+        -> PortalAnswer
+    {
+        func inForce(_ path: String) async throws -> CanonicalJSON? {
+            try await routes.client.all(path).first { $0.text("status") == "inForce" }
+        }
+        let old: HTML
+        if let own = try await inForce("/v1/yields?country=\(change.country)") {
+            old = "it is \(grouped: own.number("kilowattHoursPerKilowattPeak") ?? 0)"
+        } else {
+            let parameters = try await inForce("/v1/parameters")?["parameters"]
+            let usual = parameters?.number("defaultYieldKilowattHoursPerKilowattPeak") ?? 0
+            old = "it has the default of \(grouped: usual)"
+        }
+        let when: HTML =
+            change.effective == 0
+            ? "as soon as the network permits" : "from \(HTML.day(Timestamp(change.effective)))"
+        return LastLook.page(
+            """
+            The yield of \(Country.named(change.country)?.name ?? change.country) becomes \
+            <strong>\(grouped: change.yield.kwhPerKwp) kWh</strong> per kWp a year, \(when). \
+            Now \(old) kWh.
+            """, values, to: "/my/network", "Yes, set it", place: "/my/network")
     }
 
     private func yield(
