@@ -33,8 +33,9 @@ class PaymentTests(PortalNetwork):
                         "--year", "2022", *self.owner)
         visitor = self.member("lights", self.owner)
         for path in (f"/devices/{device}", f"/devices/{device}/reads", f"/drecs/{lot['range']}",
-                     f"/redemptions/{use['entry']}"):
+                     f"/redemptions/{use['entry']}", f"/devices?owner={self.account}"):
             self.assertIn("derived from payments", visitor.ask("GET", path)[2], path)
+        self.assertNotRegex(visitor.ask("GET", f"/my/devices/{device}")[2], "A new meter|Less than expected")
         self.assertIn("derived from 2 payments", visitor.ask("GET", f"/entries/{lot['entry']}")[2])
         self.drec("provenance", lot["range"], "--proof", self.path("proof.json"))
         for verb in (["provenance", lot["range"]], ["device", "reads", device],

@@ -41,6 +41,7 @@ extension DeviceRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         let details = value.details
         let since = String(CivilDay(Timestamp(details.commissioned)).year)
+        let how: HTML = details.source == .paymentEvent ? "derived from payments" : "generated"
         return HTML.item(
             .device, tone: value.status == .active ? .empty : "spent",
             HTML.link("/devices/\(id)", inWords),
@@ -48,7 +49,7 @@ extension DeviceRecord: ListItem {
                 HTML(details.offTaker.label), "since \(since)",
                 try await renderer.other(value.owner), HTML(id.description),
                 value.status == .active ? .empty : HTML.badge(value.status),
-            ], HTML(Words.about(energy.rawValue)))
+            ], "\(Words.about(energy.rawValue)) <small>\(how) so far</small>")
     }
 }
 

@@ -100,12 +100,14 @@ export function sentence({ subject, account, device, kilowattHours: total, sourc
       + "place is not shown."];
   }
   const origin = `${Number(total).toLocaleString("en")} kWh ${originOfReads(sources)}`;
+  const derived = sources.some((source) => source.derived)
+    ? " It includes energy derived from payments, not measured." : "";
   if (subject.kind === "redemption" || (lots.every((lot) => lot.status === "redeemed")
     && redemptions.length === 1)) {
     const [{ account: by, beneficiary, start, end }] = redemptions;
     const whom = beneficiary === "" ? [] : [" on behalf of ", written(beneficiary)];
     return [`${origin}, redeemed by ${by}`, ...whom,
-      ` for the use of electricity ${days([start], [end])}.`];
+      ` for the use of electricity ${days([start], [end])}.${derived}`];
   }
   const parts = new Map();
   for (const { range, owner, status } of lots) {
@@ -121,8 +123,6 @@ export function sentence({ subject, account, device, kilowattHours: total, sourc
   });
   const doubt = sources.some((source) => source.withdrawn)
     ? " Readings behind them were withdrawn later." : "";
-  const derived = sources.some((source) => source.derived)
-    ? " It includes energy derived from payments, not measured." : "";
   return [`${origin}, ${clauses.join("; ")}.${doubt}${derived}`];
 }
 

@@ -3,6 +3,7 @@ import Markup
 /// What can be changed of a device, by form.
 struct DeviceForms {
     let path: String
+    let isMetered: Bool
     let values: FormValues
     let problems: [String: String]
 
@@ -11,11 +12,7 @@ struct DeviceForms {
         <div class="grid">
         <section class="w6"><h2>Change it</h2>
         \(form("change", "Change it", changes))</section>
-        <section class="w6"><h2>A new meter</h2>
-        <p class="note">Its counter restarts.</p>
-        \(form("meter", "It is in place", [
-            field("meter", "Serial number", hint: "Only a hash of it is published.")
-        ]))
+        <section class="w6">\(isMetered ? meter : .empty)
         <details><summary>Close it permanently</summary>
         <p>Later readings will be refused.</p>
         \(form("close", "Close it", [
@@ -23,6 +20,16 @@ struct DeviceForms {
         ]))</details>
         </section></div>
 
+        """
+    }
+
+    private var meter: HTML {
+        """
+        <h2>A new meter</h2>
+        <p class="note">Its counter restarts.</p>
+        \(form("meter", "It is in place", [
+            field("meter", "Serial number", hint: "Only a hash of it is published.")
+        ]))
         """
     }
 

@@ -33,6 +33,7 @@ struct DevicePage: VisitorPage {
         let names = try await routes.store.deviceNames(of: visitor.account)
         let name = names[device.text("externalIdHash")] ?? "\(id)"
         let isOpen = device.text("status") == "active"
+        let isMetered = device.text("dataSource") != "paymentEvent"
         let coming = try await coming(id)
         let facts = HTML.facts([
             ("Number", HTML(id.description)),
@@ -42,20 +43,21 @@ struct DevicePage: VisitorPage {
             ("Size", "\((device.number("capacityWatts") ?? 0).thousandth) kW"),
             ("Works since", HTML(device.day("commissioned"))),
             (
-                device.text("dataSource") == "paymentEvent"
-                    ? "Derived from payments" : "Generated",
+                isMetered ? "Generated" : "Derived from payments",
                 "\(grouped: device.wattHours / 1_000) kWh"
             ),
         ])
         let forms: HTML =
             isOpen && visitor.roles.contains(.devices)
-            ? DeviceForms(path: "/my/devices/\(id)", values: values, problems: problems).html
+            ? DeviceForms(
+                path: "/my/devices/\(id)", isMetered: isMetered, values: values, problems: problems
+            ).html
             : .empty
         return .page(
             title: name, heading: HTML(user: name), place: "/my/devices", problems: problems,
             body: """
                 \(notice)\(isOpen ? .empty : "<p class=\"notice\">It is closed.</p>\n")\
-                \(coming)\(try await promises(id))\(try await weakMonths(id))\
+                \(coming)\(try await promises(id))\(isMetered ? try await weakMonths(id) : .empty)\
                 <section>\(facts)<p><a href="/devices/\(id.description)">Its months, and what
                 others see of it</a></p></section>
                 \(forms)
