@@ -87,7 +87,7 @@ struct PageContentTests {
             "/redemptions/6",
             [
                 "Statement of use #6", "100\u{A0}kWh of solar energy</strong> from India",
-                "in 2021.", "Germany", "commissioned 1\u{A0}January 2020",
+                "in 2021.", "Germany", "(school), commissioned 1\u{A0}January 2020",
                 "Office &amp; branches", "class=\"statement\"", "<svg class=\"code\"",
                 "<a href=\"http://localhost/redemptions/6\">", "data-print hidden",
                 "drec provenance &#39;#6&#39; --proof statement.proof.json",

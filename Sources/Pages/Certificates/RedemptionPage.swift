@@ -181,9 +181,11 @@ struct RedemptionPage: Sendable {
         var lines: [HTML] = []
         for id in all.prefix(RedemptionPage.shownDevices) {
             guard let details = try await gateway.device(id)?.value.details else { continue }
+            let user = details.offTaker.label.lowercased()
             lines.append(
                 """
-                \(details.kind.label) of \(Words.power(details.capacityWatts)), commissioned \
+                \(details.kind.label) of \(Words.power(details.capacityWatts))\
+                \(user.isEmpty ? "" : " (\(user))"), commissioned \
                 \(Words.day(CivilDay(Timestamp(details.commissioned)))) (\(HTML.link(id)))
                 """)
         }
