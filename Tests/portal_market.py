@@ -73,7 +73,9 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn(extend["until"], client.ask("GET", place)[2])
         reduce = {"do": "reduce", "offer": extend["offer"], "units": "some"}
         self.assertEqual(seller.ask("POST", place, reduce)[0], 422)
-        self.assertIn("2 are left", seller.ask("POST", place, {**reduce, "units": "3"})[2])
+        for units in "0", "3":
+            self.assertRegex(seller.ask("POST", place, {**reduce, "units": units})[2],
+                             'id="f-units-problem">.*' + ("2 are left" if units == "3" else ""))
         page = client.ask("GET", place)[2]
         self.assertIn("cost 173.4 EDM", page)
         self.assertIn("Your verified readings", seller.ask("GET", "/my/market")[2])

@@ -36,12 +36,10 @@ extension MarketPage {
                     \(HTML.date(MarketPage.end(of: offer))).</p>
                     <p>\(HTML.link(
                         "/offers/\(entry)", "Its plant, and who vouches for it"))</p>
-                    \(isOwn
-                        ? sellersForms(entry, values, problems)
-                        : isTrader && !isOver
-                            ? try await purchase(entry, units, left, quote) : .empty)\
+                    \(!isOwn && isTrader && !isOver
+                        ? try await purchase(entry, units, left, quote) : .empty)\
                     </section>
-
+                    \(isOwn ? sellersForms(entry, values, problems) : .empty)
                     """, status: problems.isEmpty ? .ok : .unprocessableContent,
                 place: MarketPage.place))
     }
@@ -88,15 +86,33 @@ extension MarketPage {
             let shown = values.html(Array(fields.dropFirst()), problems)
             return HTML.form(place, button, PortalRoutes.number + hidden + shown)
         }
-        return form("extend", "Extend it", MarketActions.extend.formFields)
-            + form("reduce", "Take these back", MarketActions.reduce.formFields)
-            + HTML.button("End this offer", place, ["do": "withdraw"])
+        return """
+            <section class="narrow"><h2>Offer it for longer</h2>
+            \(form("extend", "Extend it", MarketActions.extend.formFields))</section>
+            <section class="narrow"><h2>Offer fewer</h2>
+            \(form("reduce", "Take these back", MarketActions.reduce.formFields))</section>
+            <section class="narrow"><h2>Take all of them back</h2>
+            \(HTML.button("End this offer", place, ["do": "withdraw"], isGrave: true))</section>
+
+            """
+    }
+
+    /// A refusal stays on the offer's page, beside the field that it is about.
+    private func tried(
+        _ id: String, _ values: FormValues, field: String, _ body: () async throws -> HTML
+    ) async throws -> PortalAnswer {
+        do {
+            let notice = try await routes.once(values) { .done(try await body()) }
+            return try await page(notice: notice)
+        } catch ClientFailure.refused(let reason) {
+            return try await page(of: id, values, problems: [field: reason])
+        }
     }
 
     private func extend(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         let (action, problems) = try await MarketActions.extend.read(values, routes.client)
         guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
-        return try await tried(values) {
+        return try await tried(id, values, field: "until") {
             try await signed(.extendOffer(action))
             return "The offer now ends on \(HTML.date(Timestamp(action.until)))."
         }
@@ -105,7 +121,7 @@ extension MarketPage {
     private func reduce(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         let (action, problems) = try await MarketActions.reduce.read(values, routes.client)
         guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
-        return try await tried(values) {
+        return try await tried(id, values, field: "units") {
             try await signed(.reduceOffer(action))
             return "You took \(grouped: action.units) back from the offer."
         }
