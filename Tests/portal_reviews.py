@@ -47,6 +47,8 @@ class PortalReviewTests(PortalNetwork):
         page = judge.ask("GET", place)[2]
         for words in ("expected to generate", "2023-09-07", ">150<", "They are right"):
             self.assertIn(words, page)
+        self.assertLess(page.index("They are right"), page.index("<table"))
+        self.assertRegex(judge.ask("GET", "/my/reviews")[2], place + r'">#\d+<.*>D\d+<.*>150<')
         self.assertIn("on the ledger", judge.ask("POST", place, {"do": "release"})[2])
         processes.poll("its certificates come by themselves",
                        lambda: self.active(account) == 62 * 30 + 6 * 45 + 150)

@@ -8,6 +8,11 @@ import Wire
 /// Readings that are more than the sun explains: a reviewer lets them pass or not, and their owner
 /// takes wrong ones back.
 struct ReviewsPage: VisitorPage {
+    /// Rows of a list whose readings are looked up, each by a request of its own.
+    private static let describedRows = 20
+    /// Readings of one entry that are looked at.
+    private static let readLimit = 400
+
     let routes: PortalRoutes
     let visitor: Visitor
 
@@ -83,15 +88,39 @@ struct ReviewsPage: VisitorPage {
         for account in Set(items.map { $0.text("account") }) {
             names[account] = try await routes.client.name(of: account)
         }
-        let rows = items.map { item -> [HTML] in
-            [
-                HTML.link("/my/reviews/\(item.text("entry"))", HTML(item.day("submitted"))),
-                HTML(user: names[item.text("account")] ?? ""), HTML(item.text("readsCount")),
-                ReviewsPage.word(item.text("status")),
-            ]
+        var rows: [[HTML]] = []
+        for item in items {
+            let entry = item.text("entry")
+            let (devices, energy) =
+                rows.count < ReviewsPage.describedRows ? try await content(item) : (.empty, .empty)
+            rows.append([
+                HTML.link("/my/reviews/\(entry)", "#\(entry)"), HTML(item.day("submitted")),
+                HTML(user: names[item.text("account")] ?? ""), devices,
+                HTML(item.text("readsCount")), energy, ReviewsPage.word(item.text("status")),
+            ])
         }
         return HTML.table(
-            caption, [.text("Sent"), .text("By"), .number("Readings"), .text("Review")], rows)
+            caption,
+            [
+                .text("Entry"), .text("Sent"), .text("By"), .text("Device"), .number("Readings"),
+                .number("kWh"), .text("Review"),
+            ], rows)
+    }
+
+    /// Whose readings they are, and their kWh; nothing unless all of them can be had.
+    private func content(_ item: CanonicalJSON) async throws -> (devices: HTML, energy: HTML) {
+        guard let count = item.number("readsCount"), count <= ReviewsPage.readLimit else {
+            return (.empty, .empty)
+        }
+        let reads = try await routes.client.all(
+            "/v1/entries/\(item.text("entry"))/reads", limit: ReviewsPage.readLimit)
+        guard reads.count == count, let first = reads.first else { return (.empty, .empty) }
+        let devices = UInt64(Set(reads.map { $0.text("device") }).count)
+        let energy: UInt64 = reads.reduce(0) { $0 &+ $1.wattHours }
+        return (
+            devices == 1 ? HTML(first.text("device")) : "\(grouped: devices) devices",
+            "\(decimal: energy.thousandth)"
+        )
     }
 
     private static func word(_ status: String) -> HTML {
@@ -106,7 +135,8 @@ struct ReviewsPage: VisitorPage {
         else {
             return .problem("No such review", "<p>It is not on the ledger.</p>", .notFound)
         }
-        let reads = try await routes.client.all("/v1/entries/\(entry)/reads", limit: 400)
+        let reads = try await routes.client.all(
+            "/v1/entries/\(entry)/reads", limit: ReviewsPage.readLimit)
         let account = item.text("account")
         let name = try await routes.client.name(of: account)
         let rows = reads.prefix(31).map { read -> [HTML] in
@@ -125,10 +155,9 @@ struct ReviewsPage: VisitorPage {
             place: "/my/reviews",
             body: """
                 \(notice)<section><p class="lead">\(ReviewsPage.state(item))</p>
-                \(charts)\(HTML.table(
+                \(charts)\(try await buttons(entry, item))\(HTML.table(
                     "\(count: UInt64(reads.count), "reading", "readings")",
-                    [.text("From"), .text("To"), .number("kWh")], Array(rows)))
-                \(try await buttons(entry, item))\
+                    [.text("From"), .text("To"), .number("kWh")], Array(rows)))\
                 </section>
 
                 """)
