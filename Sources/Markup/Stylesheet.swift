@@ -35,6 +35,7 @@ package enum Stylesheet {
         h2{font-size:1.05rem;font-weight:650;margin:0 0 .75rem}
         h3{font-size:1rem;margin:1rem 0 .25rem}
         code{font:.9em ui-monospace,Menlo,Consolas,monospace}pre{white-space:pre-wrap}
+        time{white-space:nowrap}
         :focus-visible{outline:3px solid var(--link);outline-offset:2px}
         main:focus{outline:none}
         .skip{position:absolute;left:-99rem;background:var(--card);padding:.5rem 1rem}

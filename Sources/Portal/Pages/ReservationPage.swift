@@ -9,6 +9,9 @@ import Wire
 
 /// One reservation: its terms and deliveries, and what its buyer or an owner can do.
 struct ReservationPage: VisitorPage {
+    /// Devices whose names are looked up, each by a request of its own.
+    private static let namedDevices = 20
+
     let routes: PortalRoutes
     let visitor: Visitor
 
@@ -50,8 +53,8 @@ struct ReservationPage: VisitorPage {
                 \(notice)<section><p class="lead">\(user: name) wants \
                 \(target == 0 ? "all energy" : "\(grouped: target) kWh") of \
                 \(count: item.number("askedDevices") ?? 0, "device", "devices"), generated \
-                from \(item.day("start")) to \
-                \(ReservationsPage.last(item)).</p>
+                from <time>\(item.day("start"))</time> to \
+                <time>\(ReservationsPage.last(item))</time>.</p>
                 \(progress)<p>\(grouped: came) kWh have been delivered, \
                 \(count: value.given, "device was", "devices were") given. \
                 <strong>\(value.state(at: now))</strong></p>
@@ -117,12 +120,15 @@ struct ReservationPage: VisitorPage {
             return declined.contains { $0.contains(id) }
                 ? "declined" : isOpen ? "not yet" : "not given"
         }
+        let names = try await names(of: devices)
         let rows = devices.prefix(100).map { device -> [HTML] in
             let id = device.text("device")
+            let name: HTML = names[id].map { " \(user: $0)" } ?? .empty
             return [
-                HTML.link("/my/devices/\(id)", HTML(id)), state(device),
+                HTML.link("/my/devices/\(id)", HTML(id)) + name, state(device),
                 HTML(ProtoDeviceKind(word: device.text("kind"))?.label ?? ""),
                 HTML(device.countryName),
+                "\(decimal: (device.number("capacityWatts") ?? 0).thousandth) kW",
             ]
         }
         let free = DeviceRanges(open.filter { $0["promised"] != true }, named: "device")
@@ -135,10 +141,23 @@ struct ReservationPage: VisitorPage {
             \(open.isEmpty || !isTrader || !isOpen ? .empty : buttons)\
             \(HTML.table(
                 "\(devices.count) in all",
-                [.text("Device"), .text("State"), .text("Kind"), .text("Country")], rows))\
+                [.text("Device"), .text("State"), .text("Kind"), .text("Country"), .number("Size")],
+                rows))\
             </section>
 
             """
+    }
+
+    /// What the account calls the first of its devices, by their numbers.
+    private func names(of devices: [CanonicalJSON]) async throws -> [String: String] {
+        let known = try await routes.store.deviceNames(of: visitor.account)
+        guard !known.isEmpty else { return [:] }
+        var names: [String: String] = [:]
+        for id in devices.prefix(ReservationPage.namedDevices).map({ $0.text("device") }) {
+            let device = try await routes.client.json("/v1/devices/\(id)")
+            names[id] = known[device.text("externalIdHash")]
+        }
+        return names
     }
 
     private func form(
