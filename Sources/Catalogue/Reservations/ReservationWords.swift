@@ -28,7 +28,7 @@ extension ProtoReserve {
         }
         return [
             "Readings count if they are \(frequency.label.lowercased()) or finer, and sent by "
-                + "\(lastDay(end &+ lateSeconds)). The energy of others stays with the owner.",
+                + "\(lastDay(end &+ lateSeconds)). Other energy stays with the owner.",
             answerBy > 0 ? "Owners can answer through \(lastDay(answerBy))." : nil,
             allOrNone ? "Nothing is delivered unless every device is given." : nil,
         ].compactMap(\.self)
