@@ -58,7 +58,10 @@ class PortalReviewTests(PortalNetwork):
         more = self.write("more.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 150_000)]))
         row = self.rows("reads", "submit", more, *developer)["held"][0]
         self.assertIn(str(row["entry"]), self.drec("reads", "review").stdout)
+        self.drec("reads", "submit", more, "--replace", *developer,
+                  says=("still held for a review: 1 row already recorded (150000 Wh)", f"'#{row['entry']}' --free"))
         self.drec("reads", "review", str(row["entry"]), "--free", *developer)
+        self.assertIn("are held again", owner.ask("GET", f"/my/reviews/{row['entry']}")[2])
         self.drec("mint", str(row["entry"]), *developer, code=1, says="no such")
         self.assertEqual(self.json("reads", "deferred", "--account", account)["items"], [])
         right = self.write("right.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 10_000)]))

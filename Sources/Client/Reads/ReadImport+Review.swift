@@ -5,6 +5,9 @@ import Wire
 
 /// Readings that are recorded now and become certificates when others have looked at them.
 extension ReadImport {
+    /// Most held entries of an account that are looked through.
+    private static let heldLimit = 10_000
+
     static func isAboveExpected(_ refusal: [String: Any]) -> Bool {
         NodeClient.number(refusal["refusal"]) == UInt64(RefusalCode.aboveExpected.rawValue)
     }
@@ -36,6 +39,15 @@ extension ReadImport {
             _ = try await review.mint(signer, channel: recorded.channel)
             report.accept(whole, receipt, isDeferred: false)
         }
+    }
+
+    /// “Already recorded” alone would let one believe that such rows are certificates.
+    mutating func countKnownThatWait() async throws {
+        guard !report.knownOfBatch.isEmpty else { return }
+        let held = try await signer.client.all(
+            "/v1/reviews?status=held&account=\(signer.account)", limit: ReadImport.heldLimit)
+        let entries = held.compactMap { $0.number("entry") }.map { LogIndex($0) }
+        report.countKnown(waitingIn: Set(entries))
     }
 
     /// Attestors compare each device's readings with their own.

@@ -89,6 +89,7 @@ package struct ReadImport {
         try await submit(repeated)
         try await submitExceptional()
         try await submitEvidence()
+        try await countKnownThatWait()
     }
 
     mutating func submit(_ records: [Intake.ReadRecord]) async throws {

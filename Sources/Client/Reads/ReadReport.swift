@@ -18,6 +18,10 @@ package struct ReadReport {
     private var codes: [UInt64: Int] = [:]
     private var accepted = 0
     private var known = 0
+    /// Those of the last batch, by the entry that has them.
+    private(set) var knownOfBatch: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
+    /// Those that an earlier import left waiting for a review, likewise.
+    private var stillHeld: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
     private var held = 0
     /// Those of them that attestors look at.
     private var unattested = 0
@@ -69,6 +73,10 @@ package struct ReadReport {
     /// A row that the ledger has already.
     mutating func recognise(_ record: Intake.ReadRecord, _ match: RecordedReads.Match) {
         known += 1
+        if let read = match.read {
+            knownOfBatch[read.entry, default: (0, 0)].rows += 1
+            knownOfBatch[read.entry, default: (0, 0)].wattHours &+= read.row.energy.rawValue
+        }
         guard !quiet else { return }
         let place = match.read.map { "entry \($0.entry)" } ?? "the counter's first value"
         say(
@@ -79,6 +87,15 @@ package struct ReadReport {
                 "device": .string(record.externalID.text),
                 "entry": match.read.map { .unsigned($0.entry.rawValue) } ?? .null,
             ])
+    }
+
+    /// Counts the known rows of the last batch that are in entries which wait for a review.
+    mutating func countKnown(waitingIn entries: Set<LogIndex>) {
+        let waiting = entries.subtracting(heldEntries)
+        stillHeld.merge(knownOfBatch.filter { waiting.contains($0.key) }) {
+            ($0.rows + $1.rows, $0.wattHours &+ $1.wattHours)
+        }
+        knownOfBatch = [:]
     }
 
     /// A row that the node refused, by its answer.
@@ -211,12 +228,20 @@ package struct ReadReport {
         if !replaces, codes[UInt64(RefusalCode.windowsOverlap.rawValue)] != nil {
             text += "\n--replace records rows in place of others of the same time"
         }
+        for (entry, part) in stillHeld.sorted(by: { $0.key < $1.key }) {
+            text +=
+                "\nstill held for a review: \(ReadSummary.count(part.rows, "row")) already "
+                + "recorded (\(part.wattHours) Wh). Wait for a reviewer, or take them back and "
+                + "submit again: drec reads review '\(entry)' --free"
+        }
         var summary: [String: CanonicalJSON] = [
             "status": "summary", "accepted": .integer(Int64(accepted)),
             "wattHours": .unsigned(wattHours), "known": .integer(Int64(known)),
             "refused": .integer(Int64(refused)), "blank": .integer(Int64(blankRows)),
         ]
         if held > 0 { summary["held"] = .integer(Int64(held)) }
+        let waiting = stillHeld.values.reduce(0) { $0 + $1.rows }
+        if waiting > 0 { summary["knownHeld"] = .integer(Int64(waiting)) }
         tell.row(text + (accepted == 0 ? "\nnothing changed" : ""), .object(summary))
         return refused == 0
     }

@@ -98,6 +98,9 @@ struct JobPage: VisitorPage {
         if job.state == .done, job.kind == .reads, job.counts.recorded > 0 {
             body += "<p>\(try await outcome(job))</p>\n"
         }
+        if job.state == .done, job.kind == .reads, job.counts.known > 0 {
+            body += try await stillHeld(before: job)
+        }
         if !isOver { body += "<p>You can close this page: processing continues.</p>\n" }
         return .page(
             PortalPage(
@@ -124,6 +127,21 @@ struct JobPage: VisitorPage {
     private func isOwn(_ evidence: LogIndex) async throws -> Bool {
         try await routes.client.json("/v1/verifications/\(evidence.rawValue)").text("account")
             == "\(visitor.account)"
+    }
+
+    /// Rows that are already known need not be certificates.
+    private func stillHeld(before job: Job) async throws -> HTML {
+        let path = "/v1/reviews?status=held&account=\(visitor.account)"
+        let waiting = try await routes.client.all(path, limit: 50)
+            .filter { $0.time("submitted").rawValue < job.made }
+            .reduce(0) { $0 + ($1.number("readsCount") ?? 0) }
+        guard waiting > 0 else { return .empty }
+        return """
+            <p>Of what you sent earlier, \(count: waiting, "reading is", "readings are") still \
+            held for a <a href="/my/reviews">review</a>. Sending them again does not release \
+            them: wait for a reviewer, or take them back there first.</p>
+
+            """
     }
 
     /// What comes of readings; some wait for others' eyes.

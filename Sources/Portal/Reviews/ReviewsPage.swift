@@ -169,7 +169,13 @@ struct ReviewsPage: VisitorPage {
         case "released" where item["mintedByEntry"] == .null:
             "They were released. Their owner can make the certificates now."
         case "released": "They were released and have become certificates."
-        default: "They were taken back: corrected readings for that period can be sent."
+        default:
+            """
+            They were taken back: corrected readings for that period can be sent. If days of that \
+            month that already have certificates were wrong too, send the whole month and choose \
+            “take them back”; otherwise they keep the month too high, and the corrected readings \
+            are held again.
+            """
         }
     }
 
