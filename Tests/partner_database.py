@@ -139,6 +139,11 @@ class PartnerDatabaseTests(PortalNetwork):
         processes.poll("the last is there", lambda: self.total() == 32)
         self.assertEqual(self.total(), 32)
 
+        # A row that is refused is told as a failure is.
+        self.insert(9, 900_000_000)
+        processes.poll("a refused row is told", lambda: self.source("ask", "meters") and "/my/jobs/" in self.note())
+        self.assertIn("were refused", self.member("rita", self.developer).ask("GET", "/my")[2])
+
         sources = pathlib.Path(self.path("net/node-0/portal/sources.json"))
         self.assertEqual(sources.stat().st_mode & 0o777, 0o600)
         key = json.loads(sources.read_text())[0]["publicKey"]

@@ -134,7 +134,12 @@ struct TodayPage: VisitorPage {
         // A file that cannot be read is in the operator's log, and no reason to fail this page.
         let sources = (try? PartnerSourceFile(folder: routes.jobs.folder).load()) ?? []
         for source in sources where source.account == visitor.account {
-            guard try await routes.store.state(ofSource: source.name).hasFailed else { continue }
+            let state = try await routes.store.state(ofSource: source.name)
+            if let job = state.jobWithRefusals {
+                let link = HTML.link("/my/jobs/\(job)", "see which, and why")
+                news.append("Some readings from \(user: source.name) were refused: \(link).")
+            }
+            guard state.hasFailed else { continue }
             // What its program complained of may name hosts and logins: that is for the operator.
             news.append(
                 """

@@ -14,6 +14,12 @@ extension PartnerSource {
 
         static let failure = "failed: "
         var hasFailed: Bool { note.hasPrefix(State.failure) }
+
+        /// Ends the note of a run with refused rows, before the number of its job.
+        static let jobMark = " and in the portal at /my/jobs/"
+        var jobWithRefusals: Int64? {
+            note.firstRange(of: State.jobMark).flatMap { Int64(note[$0.upperBound...]) }
+        }
     }
 }
 

@@ -113,8 +113,11 @@ package final class PullService: Service {
                     // Hourly files that said nothing new would hide the others.
                     try await entrance.store.forget(job: id)
                 }
-                return "\(counts.recorded) recorded, \(counts.known) known, "
-                    + "\(counts.refused) refused"
+                let note =
+                    "\(counts.recorded) recorded, \(counts.known) known, \(counts.refused) refused"
+                guard counts.refused > 0 else { return note }
+                return note + "; the reasons are in \(jobs.refusals(id))"
+                    + PartnerSource.State.jobMark + "\(id)"
             }
         }
     }
