@@ -8,7 +8,8 @@ package struct ReadSummary {
 
     package init(_ reads: ReadFile) { self.reads = reads }
 
-    private var rows: Int { reads.series.values.reduce(0) { $0 + $1.rows } }
+    /// Those that can be read and have a value.
+    package var rows: Int { reads.series.values.reduce(0) { $0 + $1.rows } }
 
     private var energy: UInt64 {
         reads.series.values.reduce(0) { $0 &+ $1.energy(reads.kind).rawValue }

@@ -52,7 +52,12 @@ struct PreviewReadsCommand: AsyncParsableCommand {
                 isUTC: reads.isUTC, double: reads.doubles[id])
             if member.node.json { told.append(line.json) } else { Output.line(line.sentence) }
         }
-        if member.node.json { return Output.json(summary.json(devices: told)) }
+        if member.node.json { Output.json(summary.json(devices: told)) }
+        if summary.rows == 0, reads.problemRows > 0 {
+            throw ClientFailure.refused("no row of \(file) can be read")
+        }
+        guard !member.node.json else { return }
+        guard summary.rows > 0 else { return Output.line("There is nothing to record.") }
         if devices.count > Self.shownDevices {
             Output.line("and \(devices.count - Self.shownDevices) more devices")
         }
