@@ -73,10 +73,7 @@ extension DeviceCommand {
                 "\(item.text("start"))  \(item.text("end"))  \(item.text("wattHours")) Wh  "
                     + "\(item.text("kind"))  (entry #\(item.text("entry")))"
             }
-            let device = try await options.node.client.json("/v1/devices/\(id)")
-            if device.text("dataSource") == "paymentEvent" {
-                Output.note("\(id) is not metered: its energy is derived from payments.")
-            }
+            try await DeviceCommand.noteIfDerived(id, options.node.client)
         }
     }
 
@@ -97,6 +94,13 @@ extension DeviceCommand {
                         + "\(item.text("monthLimitWattHours")), each day "
                         + item.text("dayLimitWattHours"))
             }
+            try await DeviceCommand.noteIfDerived(id, node.client)
+        }
+    }
+
+    private static func noteIfDerived(_ id: DeviceID, _ client: NodeClient) async throws {
+        if try await client.json("/v1/devices/\(id)").text("dataSource") == "paymentEvent" {
+            Output.note("\(id) is not metered: its energy is derived from payments.")
         }
     }
 }
