@@ -10,11 +10,11 @@ HEADER = "deviceExternalId,paidAt,paidDays\n"
 
 
 class PaymentTests(PortalNetwork):
-    def lantern(self, kilowatts):
+    def lantern(self, kilowatts, country="NGA"):
         """A new account with the device LANTERN."""
         self.account, self.owner = self.register("developer")
         return self.rows(
-            "device", "register", "--external-id", "LANTERN", "--capacity-kw", kilowatts, "--country", "NGA",
+            "device", "register", "--external-id", "LANTERN", "--capacity-kw", kilowatts, "--country", country,
             "--commissioned", "2022-10-01", "--latitude", "6.5", "--longitude", "3.5", "--kind", "Solar Lantern",
             "--off-taker", "Residential", "--source", "payment-event", *self.owner)["registered"][0]["device"]
 
@@ -38,7 +38,7 @@ class PaymentTests(PortalNetwork):
         self.assertNotRegex(visitor.ask("GET", f"/my/devices/{device}")[2], "A new meter|Less than expected")
         self.assertIn("derived from 2 payments", visitor.ask("GET", f"/entries/{lot['entry']}")[2])
         self.drec("provenance", lot["range"], "--proof", self.path("proof.json"))
-        for verb in (["provenance", lot["range"]], ["device", "reads", device],
+        for verb in (["provenance", lot["range"]], ["device", "reads", device], ["device", "months", device],
                      ["verify", self.path("proof.json"), "--genesis", self.path("net/genesis.json")],
                      ["reads", "preview", self.path("payments.csv"), "--account", self.account]):
             self.drec(*verb, says="derived from payments")
@@ -91,6 +91,9 @@ class PaymentTests(PortalNetwork):
     def test_a_wrong_row_is_named_and_comes_back_as_it_was(self):
         self.lantern("0.005")
         self.device(self.owner, "METERED")
+        told = self.drec("reads", "preview", self.write("none.csv", HEADER + "LANTERN,2023-02-01,400\n"),
+                         "--account", self.account, code=1, says="no row of")
+        self.assertNotIn("To record it", told.stdout)
         wrong = {"LANTERN,2023-02-01,400": "366 days", "METERED,2023-02-01,3": "measures what it generates",
                  "NOBODY,2023-02-01,3": "NOBODY", "LANTERN,soon,3": "paidAt", "LANTERN,2023-03-01,9": "line 3"}
         text = "\n".join(["Title", HEADER + "LANTERN,2023-03-01,5", *wrong, f"LANTERN,{datetime.date.today()},9"])
@@ -104,7 +107,7 @@ class PaymentTests(PortalNetwork):
             self.assertIn(row, left)
 
     def test_long_payments_for_a_small_lantern_pass_the_ceiling_of_their_last_day(self):
-        self.lantern("0.005")
+        self.lantern("0.005", "GHA")
         time, text = datetime.datetime(2023, 1, 15, 9, 30), HEADER
         for days in 60, 90, 31, 90, 366, 45, 90, 180:
             text += f"LANTERN,{time},{days}\n"
@@ -113,6 +116,10 @@ class PaymentTests(PortalNetwork):
         self.assertEqual(len(rows), 8)
         self.assertGreater(rows[4]["wattHours"], 366 * 9)
         self.assertEqual(len(self.submit(text)["known"]), 8)
+        # What is recorded stays so under another yield; the next payment is derived by the new one.
+        self.drec("yield", "set", "GHA", "1600", "--source", "A test", *self.initiative)
+        rows = self.submit(text + f"LANTERN,{time},7\n")
+        self.assertEqual((len(rows["known"]), len(rows["accepted"])), (8, 1))
 
     def test_a_payment_that_was_missing_replaces_the_one_before(self):
         device = self.lantern("0.05")

@@ -26,32 +26,51 @@ struct PaymentEnergy {
 
     func derive(_ file: inout PaymentFile, _ recorded: inout RecordedReads) async throws {
         let now = SystemClock.now
-        for payment in file.payments {
-            guard let device = try await recorded.device(payment.device),
-                let details = ProtoDeviceDetails(device.json)
+        for (id, payments) in Dictionary(grouping: file.payments, by: \.device) {
+            guard let device = try await recorded.device(id),
+                let first = payments.first, let last = payments.last
             else {
-                // The importer refuses it as it does any row of an unknown device.
-                file.derive(.zero, from: payment)
+                // The importer refuses them as it does any row of an unknown device.
+                for payment in payments { file.derive(.zero, from: payment) }
                 continue
             }
-            if details.source != .paymentEvent {
-                file.refuse(
-                    payment, "\(device.id) measures what it generates: send its readings instead")
-            } else if payment.end > now {
-                file.derive(nil, from: payment)
-            } else {
-                file.derive(
-                    try await energy(payment, device.id, details, recorded.client), from: payment)
+            var revisions = [device.json]
+            if !PaymentEnergy.holds(device.json, at: first.start) {
+                revisions = try await recorded.client.all("/v1/devices/\(device.id)/revisions")
+            }
+            let reads = try await RecordedNear.reads(
+                of: device.id, between: first.start, and: last.end, recorded.client)
+            let known = Dictionary(reads.map { ($0.row.start, $0.row) }) { one, _ in one }
+            for payment in payments {
+                // The ledger judges a window by the revision at its start (L2).
+                let revision = revisions.first { PaymentEnergy.holds($0, at: payment.start) }
+                guard let details = ProtoDeviceDetails(revision ?? device.json) else {
+                    file.derive(.zero, from: payment)
+                    continue
+                }
+                if details.source != .paymentEvent {
+                    file.refuse(
+                        payment,
+                        "\(device.id) measures what it generates: send its readings instead")
+                } else if let row = known[payment.start], row.end == payment.end {
+                    // It was derived by the yield and the parameters of its day.
+                    file.derive(row.energy, from: payment)
+                } else {
+                    file.derive(payment.end > now ? nil : energy(payment, details), from: payment)
+                }
             }
         }
+    }
+
+    private static func holds(_ revision: CanonicalJSON, at moment: Timestamp) -> Bool {
+        revision.time("effective").map { $0 <= moment } ?? false
     }
 
     /// The ledger spreads a window's energy over its days and gives the remainder to the last
     /// one. For a lantern and a long time that is more than a day's ceiling, so less is claimed.
     private func energy(
-        _ payment: PaymentFile.Payment, _ device: DeviceID, _ details: ProtoDeviceDetails,
-        _ client: NodeClient
-    ) async throws -> WattHours {
+        _ payment: PaymentFile.Payment, _ details: ProtoDeviceDetails
+    ) -> WattHours {
         let (start, end, day) = (
             payment.start.rawValue, payment.end.rawValue, Timestamp.secondsPerDay
         )
@@ -74,13 +93,6 @@ struct PaymentEnergy {
             return energy - days * (energy * day / (end - start)) - energy * rest / (end - start)
                 <= room
         }
-        guard let fitting, fitting < most else { return WattHours(most) }
-        // What the ledger has taken in full is no other read when it is sent again.
-        let known = try await RecordedNear.reads(
-            of: device, between: payment.start, and: payment.end, client)
-        let isWhole = known.contains {
-            $0.row.start == payment.start && $0.row.energy == WattHours(most)
-        }
-        return WattHours(isWhole ? most : fitting)
+        return WattHours(fitting ?? most)
     }
 }
