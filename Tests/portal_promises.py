@@ -35,6 +35,8 @@ class PromiseTests(PortalNetwork):
         first, second = self.ask(devices[:2]), self.ask(devices)
         self.drec("reservation", "give", first, *owner)
         self.drec("reservation", "decline", first, "--devices", devices[0], *owner, code=1, says="already given")
+        self.drec("reservation", "decline", first, *owner, code=1, says="that it asks for are already given")
+        self.drec("reservation", "give", first, *self.register("developer")[1], code=1, says="asks for no device of")
         self.drec("reservation", "give", second, *owner, code=1, says=f"You can give {devices[2]}")
         person, place = self.member("uma", owner), f"/my/reservations/{second}"
         page = person.ask("GET", place)[2]

@@ -28,7 +28,8 @@ package struct ReservationAnswers: Sendable {
     package func checked(_ entry: LogIndex, _ chosen: DeviceRanges?, declined: Bool) async throws
         -> DeviceRanges
     {
-        let meant = try await asked(by: entry).filter { item in
+        let all = try await asked(by: entry)
+        let meant = all.filter { item in
             guard let chosen else { return item["given"] != true }
             return DeviceID(argument: item.text("device")).map(chosen.contains) ?? false
         }
@@ -37,7 +38,10 @@ package struct ReservationAnswers: Sendable {
         }
         guard chosen != nil || !meant.isEmpty else {
             throw ClientFailure.refused(
-                "it asks for no device of \(signer.account) that was not given already")
+                all.isEmpty
+                    ? "it asks for no device of \(signer.account)"
+                    : "all devices of \(signer.account) that it asks for are already given"
+                        + (declined ? ", and only the buyer can release them" : ""))
         }
         if let others = chosen?.removing(DeviceRanges(meant, named: "device")), others.count > 0 {
             throw ClientFailure.refused("not yours, or not asked for: \(others.text)")
