@@ -25,6 +25,8 @@ class FindingTests(RunningNetwork):
         self.assertEqual([item["range"].split("-")[-1] for item in lots], ["1..5", "13..16"])
         self.drec("trade", "--to", buyer[-1], "--made-by", "mini-grid", *owner, "1kWh", code=1,
                   says="holds 0 kWh")
+        self.drec("trade", "--to", buyer[-1], "--made-by", "solar lantern", *owner, "1kWh", code=1,
+                  says="holds 0 kWh")
         self.drec("redeem", "6kWh", "--made-for", "health-facility", "--made-in", "Kenya", "--beneficiary",
                   "Acme", "--location", "DEU", "--purpose", "Light", "--year", "2023", *owner)
         self.assertTrue(account)

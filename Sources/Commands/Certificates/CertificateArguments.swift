@@ -2,6 +2,7 @@ import ArgumentParser
 import Catalogue
 import Client
 import Foundation
+import Intake
 import Primitives
 import Wire
 
@@ -40,7 +41,9 @@ struct CertificateArguments: ParsableArguments {
         var origin = EnergyOrigin()
         (origin.country, origin.vintage) = (country, vintage)
         origin.offTaker = try madeFor.map { try Choice.named($0, "--made-for") }
-        origin.kind = try madeBy.map { try Choice.named($0, "--made-by") }
+        origin.kind = try madeBy.map {
+            try ProtoDeviceKind(written: $0) ?? Choice.named($0, "--made-by")
+        }
         return try await Holdings.matching(
             origin, of: try signing.account(), count, signing.client)
     }
