@@ -1,9 +1,13 @@
 #!/usr/bin/env python3
 """Verbs where the world says no: one line, an exit code, and nothing of the program's inside."""
 
+import contextlib
 import gzip
 import os
+import socket
+import struct
 import subprocess
+import threading
 import unittest
 
 import processes
@@ -61,6 +65,20 @@ class FailureTests(RunningNetwork):
                          "http://127.0.0.1:99999", *self.developer, code=FAILED,
                          says="http://127.0.0.1:99999")
         self.assertIn("--member", told.stderr)
+
+    def test_a_node_that_is_killed_while_it_is_asked(self):
+        server = socket.create_server(("127.0.0.1", 0))
+        self.addCleanup(server.close)
+
+        def reset():
+            with contextlib.suppress(OSError):
+                while True:
+                    with server.accept()[0] as connection:
+                        connection.recv(1)
+                        connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        threading.Thread(target=reset, daemon=True).start()
+        self.drec("account", "list", "--public", f"http://127.0.0.1:{server.getsockname()[1]}",
+                  code=FAILED, says="it closed the connection")
 
     def test_a_port_without_http(self):
         self.drec("account", "list", "--public", f"https://127.0.0.1:{self.network.public}",

@@ -27,6 +27,13 @@ extension NodeClient {
                 + "accepted the request. See “drec transaction list” before you do it again")
     }
 
+    /// Whether the other side ended the connection; a node that is killed resets it.
+    static func isHangUp(_ error: any Error) -> Bool {
+        ["remoteConnectionClosed", "reset by peer", "Broken pipe"].contains {
+            "\(error)".contains($0)
+        }
+    }
+
     private static func reason(of error: any Error) -> String {
         let text = "\(error)"
         func says(_ word: String) -> Bool { text.localizedCaseInsensitiveContains(word) }
@@ -40,7 +47,7 @@ extension NodeClient {
             "the proxy does not let it through"
         } else if text.contains("SSL") {
             "it does not speak TLS as https:// requires"
-        } else if text.contains("remoteConnectionClosed") {
+        } else if isHangUp(error) {
             "it closed the connection"
         } else if text.contains("redirect") {
             "it redirects endlessly"

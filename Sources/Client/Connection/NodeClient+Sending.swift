@@ -55,8 +55,7 @@ extension NodeClient {
             throw failure
         } catch {
             // What arrived may have been taken, although nobody said so.
-            let mayBeTaken =
-                request.method == .POST && "\(error)".contains("remoteConnectionClosed")
+            let mayBeTaken = request.method == .POST && NodeClient.isHangUp(error)
             guard !mayBeTaken else { throw cutOff(address) }
             throw await unreachable(address, error)
         }
