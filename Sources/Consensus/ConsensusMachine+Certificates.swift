@@ -63,10 +63,16 @@ extension ConsensusMachine {
     }
 
     /// Takes a checked certificate of any view in; those made here are shared.
+    ///
+    /// So is a finalization of a block that was notarized here: a liar may have completed it with a
+    /// vote that nobody else got, and who may not vote yet has no timer to notice.
     mutating func add(_ certificate: Certificate, isOurs: Bool) {
         guard isWanted(certificate) else { return }
         persist(.certificate(certificate))
-        if isOurs { share(certificate) }
+        let endsOwnRound =
+            certificate.kind == .finalize && ownIndex != nil && !isReplaying
+            && rounds.round(certificate.view)?.notarization != nil
+        if isOurs || endsOwnRound { share(certificate) }
         switch certificate.statement {
         case .notarize: notarized(certificate)
         case .nullify: nullified(certificate)
