@@ -118,7 +118,7 @@ class PaymentTests(PortalNetwork):
         self.assertEqual(len(self.submit(text)["known"]), 8)
         # What is recorded stays so under another yield; the next payment is derived by the new one.
         self.drec("yield", "set", "GHA", "1600", "--source", "A test", *self.initiative)
-        rows = self.submit(text + f"LANTERN,{time},7\n")
+        rows = self.submit(text + f"LANTERN,{time + datetime.timedelta(1)},7\n")
         self.assertEqual((len(rows["known"]), len(rows["accepted"])), (8, 1))
 
     def test_a_payment_that_was_missing_replaces_the_one_before(self):

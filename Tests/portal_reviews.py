@@ -37,7 +37,7 @@ class PortalReviewTests(PortalNetwork):
         self.assertEqual(owner.ask("POST", job, {})[0], 303)
         processes.poll("the file is recorded", lambda: self.active(account) == 62 * 30 + 6 * 45)
         processes.poll("its owner is told what waits",
-                       lambda: "exceeds the expected generation" in owner.ask("GET", "/my")[2])
+                       lambda: "Some of your readings</a> exceed" in owner.ask("GET", "/my")[2])
         place = re.search(r'/my/reviews/\d+', owner.ask("GET", "/my/reviews")[2]).group(0)
         # Who has an interest in it has no say.
         self.assertIn("must be an auditor", owner.ask("POST", place, {"do": "release"})[2])

@@ -212,7 +212,10 @@ package struct ReadImport {
             }
             let repeated = refused.compactMap { record, refusal in
                 let code = NodeClient.number(refusal["refusal"]) ?? 0
-                return ReadImport.repetitions.contains(code) ? record : nil
+                // Under a lower yield that is said of a recorded payment before its overlap is.
+                let isOldPayment =
+                    recorded.payments != nil && code == RefusalCode.aboveDerived.rawValue
+                return ReadImport.repetitions.contains(code) || isOldPayment ? record : nil
             }
             let matches = try await recorded.find(repeated)
             let freed = try await replace(repeated, matches)
