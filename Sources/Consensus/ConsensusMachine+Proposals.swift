@@ -113,12 +113,13 @@ extension ConsensusMachine {
     /// Twice as long as the latest views took is long enough for what follows on a certificate,
     /// however long messages take; but the view must not end over it.
     ///
-    /// Where the view before was given up, only a new block can end the work, and waiting is a
-    /// risk: the others may have entered earlier, or have shorter timers than this node.
+    /// Where the view before did, half of the time is left for the proposal: the others may have
+    /// entered earlier, and would give up just before it comes, and again in the next view, which
+    /// is twice as long.
     private func settledTime(_ busySince: Instant) -> Instant {
-        let limit = patience.stretched(parameters.leaderTimeoutMilliseconds)
-        let followsLostView = rounds.round(View(current.rawValue &- 1))?.nullification != nil
-        let ways = followsLostView ? 0 : min(2 &* patience.pace, limit)
+        var limit = patience.stretched(parameters.leaderTimeoutMilliseconds)
+        if rounds.round(View(current.rawValue &- 1))?.nullification != nil { limit /= 2 }
+        let ways = min(2 &* patience.pace, limit)
         return busySince.advanced(byMilliseconds: max(parameters.settlingMilliseconds, ways))
     }
 

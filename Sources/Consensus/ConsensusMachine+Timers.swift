@@ -74,6 +74,12 @@ extension ConsensusMachine {
             if leader != ownIndex, round.nullifies.vote(of: leader) != nil {
                 return .leaderGaveUp
             }
+            // Its block would come too late for a quorum of honest votes.
+            if leader == ownIndex, round.ownNotarize == nil,
+                round.nullifies.count > committee.faults
+            {
+                return .leaderTimeout
+            }
         }
         guard timers.isBusy else { return nil }
         if lacksVoters, round?.notarization == nil { return .votesForgotten }

@@ -160,8 +160,22 @@ import Testing
         let abandoned = node.members.certificate(node.members.nullify(2), by: [0, 1, 2])
         try node.show(abandoned, from: 1)
         #expect(node.machine.leader == 3)
-        #expect(node.wait(499).builds.isEmpty)
+        let timeout = UInt64(2_000) << UInt64(node.machine.timerDoublings)
+        #expect(node.wait(timeout / 2 - 1).builds.isEmpty)
         #expect(node.wait(1).builds.map(\.mayBeEmpty) == [true])
+    }
+
+    @Test("A leader that waits with an empty block gives up when more than f others have")
+    func settlingTooLate() throws {
+        var node = DrivenMachine(Members(4), 3)
+        let abandoned = node.members.certificate(node.members.nullify(2), by: [0, 1, 2])
+        try node.show(abandoned, from: 1)
+        #expect(node.machine.leader == 3)
+        try node.hear(0, node.members.nullify(3))
+        #expect(node.machine.current == View(3))
+        // Its own vote is the third one.
+        try node.hear(1, node.members.nullify(3))
+        #expect(node.machine.current == View(4))
     }
 
     @Test("A view whose block is final before it is certified here brings the timers back too")
