@@ -158,7 +158,9 @@ class UpgradeTests(unittest.TestCase):
         unknown = network.set_rules(99)
         self.assertEqual(unknown.returncode, 1, unknown.stderr)
         self.assertIn(f"this program knows rules up to {rules}", unknown.stderr)
+        # A node remembers what a peer last ran, until it is started again.
         network.stop(3)
+        network.replace(0, DREC)
         network.await_connected(3)
         refused = network.set_rules(rules)
         self.assertEqual(refused.returncode, 1, refused.stderr)
