@@ -86,7 +86,7 @@ package struct Mutant: Sendable {
             members: 4, rules: ["S4"], change: Mutant.storm),
         Mutant(
             name: "parent without nullification", deviations: .skipsWithoutNullification,
-            members: 4, seeds: 768...800, rules: ["S1", "S2", "S7"],
+            members: 4, seeds: 17...50, rules: ["S1", "S2", "S7"],
             change: {
                 $0.liars = [1: .parentSkipper]
                 $0.sharesAtOnce = true
