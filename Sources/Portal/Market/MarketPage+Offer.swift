@@ -13,12 +13,10 @@ extension MarketPage {
         -> PortalAnswer
     {
         guard let entry = UInt64(decimal: id),
-            let bytes = try await routes.client.find("/v1/offers/\(entry)")
+            let offer = try await routes.client.record("/v1/offers/\(entry)")
         else {
-            return .page(
-                .problem("This offer has ended", "<p>It was sold or withdrawn.</p>", .notFound))
+            return .problem("This offer has ended", "<p>It was sold or withdrawn.</p>", .notFound)
         }
-        let offer = try NodeClient.json(bytes, "offer")
         let left = offer.number("units") ?? 0
         let units = min(left, max(1, UInt64(decimal: values["units"]) ?? left))
         let quote = try await routes.client.json("/v1/offers/\(entry)/quote?units=\(units)")
@@ -97,10 +95,12 @@ extension MarketPage {
             """
     }
 
-    /// A refusal stays on the offer's page, beside the field that it is about.
+    /// A form's problems stay on the offer's page, and so does a refusal, beside `field`.
     private func tried(
-        _ id: String, _ values: FormValues, field: String, _ body: () async throws -> HTML
+        _ id: String, _ values: FormValues, _ problems: [String: String], field: String,
+        _ body: () async throws -> HTML
     ) async throws -> PortalAnswer {
+        guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
         do {
             let notice = try await routes.once(values) { .done(try await body()) }
             return try await page(notice: notice)
@@ -111,8 +111,7 @@ extension MarketPage {
 
     private func extend(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         let (action, problems) = try await MarketActions.extend.read(values, routes.client)
-        guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
-        return try await tried(id, values, field: "until") {
+        return try await tried(id, values, problems, field: "until") {
             try await signed(.extendOffer(action))
             return "The offer now ends on \(HTML.date(Timestamp(action.until)))."
         }
@@ -120,8 +119,7 @@ extension MarketPage {
 
     private func reduce(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         let (action, problems) = try await MarketActions.reduce.read(values, routes.client)
-        guard problems.isEmpty else { return try await page(of: id, values, problems: problems) }
-        return try await tried(id, values, field: "units") {
+        return try await tried(id, values, problems, field: "units") {
             try await signed(.reduceOffer(action))
             return "You took \(grouped: action.units) back from the offer."
         }
