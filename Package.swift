@@ -278,7 +278,8 @@ let package = Package(
         .testTarget(
             name: "MerkleTests", dependencies: ["Merkle", "Primitives"], swiftSettings: house),
         .testTarget(
-            name: "ConsensusTests", dependencies: ["Consensus", "Primitives", "Wire", protobuf],
+            name: "ConsensusTests",
+            dependencies: ["Consensus", "Primitives", "Wire", "Mutations", protobuf],
             swiftSettings: house),
         .testTarget(
             name: "LedgerTests",

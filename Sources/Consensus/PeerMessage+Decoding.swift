@@ -10,15 +10,19 @@ extension PeerMessage {
     /// - Parameter memberCount: authorities of the largest committee that may be spoken of.
     /// - Throws: ``PeerMessageError``.
     package init(decoding bytes: Data, memberCount: Int) throws(PeerMessageError) {
+        let reader = FieldReader(memberCount: memberCount)
+        if bytes.count <= Self.limit(of: bytes), let frequent = FrequentMessage(bytes) {
+            self = try reader.message(frequent)
+            return
+        }
         let message: ProtoPeerMessage
         do {
             message = try ProtoPeerMessage(canonical: bytes, limit: Self.limit(of: bytes))
         } catch {
             throw .encoding(error)
         }
-        let reader = FieldReader(memberCount: memberCount)
         switch message.message {
-        case .proposal(let proposal): self = try reader.proposal(proposal)
+        case .proposal(let proposal): self = try reader.proposal(proposal.vote, proposal.block)
         case .vote(let vote): self = .vote(try reader.vote(vote))
         case .notarization(let notarization):
             self = .certificate(try reader.certificate(notarization))
@@ -31,7 +35,7 @@ extension PeerMessage {
         case .fetchBlocks(let query): self = .fetchBlocks(try reader.query(query))
         case .blocks(let run): self = .blocks(try reader.run(run))
         case .cosign(let cosign): self = .cosign(try reader.cosignature(cosign))
-        case .transactions(let list): self = .transactions(try reader.transactions(list))
+        case .transactions(let list): self = try reader.transactions(list.transactions)
         case .fetchProfile(let bytes): self = .profileQuestion(try reader.filled(bytes))
         case .profile(let bytes): self = .profileAnswer(try reader.filled(bytes))
         case .fetchErasures(let bytes): self = .erasureQuestion(try reader.filled(bytes))
@@ -69,12 +73,21 @@ extension Certificate {
 private struct FieldReader {
     let memberCount: Int
 
-    func proposal(_ proposal: ProtoProposal) throws(PeerMessageError) -> PeerMessage {
-        let vote = try vote(proposal.vote)
+    func message(_ frequent: FrequentMessage) throws(PeerMessageError) -> PeerMessage {
+        switch frequent {
+        case .proposal(let vote, let block): try proposal(vote, block)
+        case .vote(let value): .vote(try vote(value))
+        case .transactions(let list): try transactions(list)
+        }
+    }
+
+    func proposal(_ value: ProtoVote, _ block: Data) throws(PeerMessageError) -> PeerMessage {
+        let vote = try vote(value)
         guard vote.kind == .notarize else { throw .range("proposal.vote.kind") }
-        guard !proposal.block.isEmpty, proposal.block.count <= ConsensusLimits.blockBytes
-        else { throw .length("proposal.block") }
-        return .proposal(vote, block: proposal.block)
+        guard !block.isEmpty, block.count <= ConsensusLimits.blockBytes else {
+            throw .length("proposal.block")
+        }
+        return .proposal(vote, block: block)
     }
 
     func vote(_ vote: ProtoVote) throws(PeerMessageError) -> Vote {
@@ -178,15 +191,14 @@ private struct FieldReader {
             signature: try signature(value.signature))
     }
 
-    func transactions(_ list: ProtoTransactions) throws(PeerMessageError) -> [Data] {
-        guard (1...ConsensusLimits.transactions).contains(list.transactions.count) else {
+    func transactions(_ list: [Data]) throws(PeerMessageError) -> PeerMessage {
+        guard (1...ConsensusLimits.transactions).contains(list.count) else {
             throw .length("transactions")
         }
-        for bytes in list.transactions
-        where bytes.isEmpty || bytes.count > ConsensusLimits.transactionBytes {
+        for bytes in list where bytes.isEmpty || bytes.count > ConsensusLimits.transactionBytes {
             throw .length("transactions")
         }
-        return list.transactions
+        return .transactions(list)
     }
 
     func filled(_ bytes: Data) throws(PeerMessageError) -> Data {

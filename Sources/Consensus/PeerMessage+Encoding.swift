@@ -9,14 +9,16 @@ extension PeerMessage {
         var message = ProtoPeerMessage()
         switch self {
         case .proposal(let vote, let block):
-            message.proposal.vote = ProtoVote(vote)
-            message.proposal.block = block
-        case .vote(let vote): message.vote = ProtoVote(vote)
+            return PeerMessage.written(1, size: block.count) { writer in
+                writer.message(1, vote.write(to:))
+                if !block.isEmpty { writer.message(2, encoded: block) }
+            }
+        case .vote(let vote): return PeerMessage.written(2, vote.write(to:))
         case .certificate(let certificate):
-            switch certificate.kind {
-            case .notarize: message.notarization = ProtoNotarization(certificate)
-            case .nullify: message.nullification = ProtoNullification(certificate)
-            case .finalize: message.finalization = ProtoFinalization(certificate)
+            return PeerMessage.written(certificate.field, certificate.write(to:))
+        case .transactions(let list):
+            return PeerMessage.written(20, size: list.reduce(0) { $0 + $1.count + 4 }) { writer in
+                for bytes in list { writer.message(1, encoded: bytes) }
             }
         case .hello(let hello): message.hello = ProtoHello(hello)
         case .fetch(let key):
@@ -33,7 +35,6 @@ extension PeerMessage {
                 message.blocks.finalization = ProtoFinalization(finalization)
             }
         case .cosign(let cosignature): message.cosign = ProtoCosign(cosignature)
-        case .transactions(let transactions): message.transactions.transactions = transactions
         case .profileQuestion(let bytes): message.fetchProfile = bytes
         case .profileAnswer(let bytes): message.profile = bytes
         case .erasureQuestion(let bytes): message.fetchErasures = bytes
@@ -41,6 +42,53 @@ extension PeerMessage {
         case .erase(let bytes): message.erase = bytes
         }
         return message.canonicalBytes
+    }
+
+    /// What is sent or kept for every block is written field by field.
+    ///
+    /// - Parameter size: of what it holds beyond a vote or a certificate.
+    private static func written(
+        _ field: UInt64, size: Int = 0, _ body: (inout MessageWriter) -> Void
+    ) -> Data {
+        var writer = MessageWriter(capacity: size + 320)
+        writer.message(field, body)
+        return Data(writer.bytes)
+    }
+}
+
+extension Vote {
+    fileprivate func write(to writer: inout MessageWriter) {
+        writer.number(1, enumeration: ProtoVoteKind(kind).rawValue)
+        writer.number(2, epoch.rawValue)
+        writer.number(3, view.rawValue)
+        writer.number(4, subject?.parentView.rawValue ?? 0)
+        writer.bytes(5, subject?.blockHash.bytes ?? [])
+        writer.number(6, UInt64(UInt32(clamping: signer)))
+        writer.bytes(7, signature.bytes)
+    }
+}
+
+extension Certificate {
+    /// Its place in a peer's message.
+    fileprivate var field: UInt64 {
+        switch kind {
+        case .notarize: 3
+        case .nullify: 4
+        case .finalize: 5
+        }
+    }
+
+    fileprivate func write(to writer: inout MessageWriter) {
+        writer.number(1, epoch.rawValue)
+        writer.number(2, view.rawValue)
+        if let subject {
+            writer.number(3, subject.parentView.rawValue)
+            writer.bytes(4, subject.blockHash.bytes)
+        }
+        // A nullification names no block, and its numbers go on without a gap.
+        let next: UInt64 = subject == nil ? 3 : 5
+        writer.bytes(next, signers.bytes)
+        for signature in signatures { writer.bytes(next + 1, signature.bytes) }
     }
 }
 

@@ -11,6 +11,7 @@ extension Numbered {
     @inlinable
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 
+    @inlinable
     package init(_ value: UInt64) { self.init(rawValue: value) }
 }
 

@@ -7,7 +7,11 @@ package struct SignerSet: Hashable, Sendable {
     package let indices: [Int]
 
     /// The distinct ones of some indices, none of them negative.
-    package init(_ indices: some Sequence<Int>) {
+    @inlinable
+    package init(_ indices: some Sequence<Int>) { self.init(unsorted: Array(indices)) }
+
+    @usableFromInline
+    init(unsorted indices: [Int]) {
         var ascending: [Int] = []
         for index in indices.sorted() where index >= 0 && index != ascending.last {
             ascending.append(index)

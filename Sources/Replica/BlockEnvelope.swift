@@ -7,17 +7,29 @@ package import Wire
 /// that they can be decoded and checked in parts on all cores.
 package struct BlockEnvelope: Sendable {
     package let header: ProtoHeader
+    let headerBytes: Data
     package let transactionBytes: [Data]
 
     /// - Throws: ``ReplicaError/malformedBlock``.
     package init(decoding bytes: Data) throws(ReplicaError) {
-        guard
-            let block = try? ProtoBlock(canonical: bytes, limit: LedgerLimits.blockBytes),
+        guard bytes.count <= LedgerLimits.blockBytes, let block = BlockEnvelope.parts(of: bytes),
             let header = try? ProtoHeader(
                 canonical: block.header, limit: LedgerLimits.headerBytes)
         else { throw .malformedBlock }
         self.header = header
+        headerBytes = block.header
         transactionBytes = block.transactions
+    }
+
+    /// Nil unless the bytes are a canonical `Block`.
+    private static func parts(of bytes: Data) -> (header: Data, transactions: [Data])? {
+        bytes.withUnsafeBytes { buffer in
+            var reader = MessageReader(buffer)
+            let header = reader.bytes(1)
+            var transactions: [Data] = []
+            while let content = reader.content(2) { transactions.append(Data(content)) }
+            return reader.isComplete ? (header, transactions) : nil
+        }
     }
 
     /// Some of the transactions, decoded and well-formed.

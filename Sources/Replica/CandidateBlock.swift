@@ -36,7 +36,7 @@ package struct CandidateBlock: Sendable {
 
     private init(_ envelope: BlockEnvelope, bytes: Data, transactions: [Transaction]?) {
         header = envelope.header
-        hash = Digest.tagged(.header, Array(envelope.header.canonicalBytes))
+        hash = Digest.tagged(.header, Array(envelope.headerBytes))
         self.bytes = bytes
         self.transactions = transactions
     }

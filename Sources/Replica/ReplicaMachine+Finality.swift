@@ -49,11 +49,13 @@ extension ReplicaMachine {
     ) throws -> Bool {
         let finalization = ProtoFinalization(target)
         var blocks: [FinalBlock] = []
+        var bytes: [Data] = []
         for hash in path.prefix(ReplicaLimits.writtenBlocks) {
             switch try resolve(hash, final) {
             case .executed(let block):
                 if has(.judgesTimeWhenApplying), !isTimely(block) { return false }
                 blocks.append(block.finalised(by: finalization))
+                bytes.append(block.bytes)
             case .condemned(let error): throw error
             case .unusable(let hash, let peer, _):
                 accuse(peer, hash)
@@ -62,7 +64,7 @@ extension ReplicaMachine {
             }
         }
         unwritten = UnwrittenBlocks(
-            blocks: blocks, target: target, reachesTarget: blocks.count == path.count,
+            blocks: blocks, bytes: bytes, target: target, reachesTarget: blocks.count == path.count,
             isWhole: blocks.count == path.count)
         keepCertificates(before: blocks)
         effects += blocks.map { .write($0) }
@@ -101,7 +103,7 @@ extension ReplicaMachine {
     }
 
     private func run(of written: UnwrittenBlocks) -> BlockRun? {
-        let bytes = written.blocks.map(\.bytes)
+        let bytes = written.bytes
         guard bytes.reduce(0, { $0 + $1.count + 16 }) <= ConsensusLimits.runBytes / 2 else {
             return nil
         }

@@ -1,4 +1,5 @@
 package import Consensus
+import Foundation
 package import Ledger
 package import Primitives
 
@@ -76,6 +77,8 @@ package struct ReplicaMachine {
     /// Blocks on their way to the store.
     struct UnwrittenBlocks {
         var blocks: [FinalBlock]
+        /// Each of them as it travels.
+        let bytes: [Data]
         let target: Certificate
         /// Whether the last of them is the target's own block.
         let reachesTarget: Bool

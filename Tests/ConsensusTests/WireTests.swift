@@ -1,5 +1,6 @@
 import Consensus
 import Foundation
+import Mutations
 import Primitives
 import SwiftProtobuf
 import Testing
@@ -116,6 +117,25 @@ import Wire
                 #expect(decode(changed) != .success(message))
             }
         }
+    }
+
+    @Test("what is read and written field by field is what Protobuf's own code makes of it")
+    func likeProtobuf() {
+        let corpus = (Self.samples + Self.transactions.prefix(2)).map { Array($0.bytes) }
+        var mutator = Mutator(seed: 12, corpus: corpus)
+        var taken = 0
+        for input in corpus + (0..<20_000).map({ _ in mutator.next() }) {
+            let bytes = Data(input)
+            let isCanonical = (try? ProtoPeerMessage(canonical: bytes, limit: .max)) != nil
+            switch decode(bytes) {
+            case .success(let message):
+                #expect(isCanonical && message.bytes == bytes, "\(input.hex)")
+                taken += 1
+            case .failure(.encoding): #expect(!isCanonical, "\(input.hex)")
+            case .failure: #expect(isCanonical, "\(input.hex)")
+            }
+        }
+        #expect(taken > 10 * corpus.count)
     }
 
     private func bytes(_ change: (inout ProtoPeerMessage) -> Void) -> Data {

@@ -1,4 +1,5 @@
 package import Foundation
+import Primitives
 package import Wire
 
 extension ProtoTransactionBody {

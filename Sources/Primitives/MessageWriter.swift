@@ -1,30 +1,30 @@
-import Foundation
+package import Foundation
 
 /// Writes canonical protobuf messages field by field: for the few that are made once for each
-/// transaction. The general encoder is expensive there: it measures every message before it writes
-/// it.
+/// transaction or vote. The general encoder is expensive there: it measures every message before it
+/// writes it.
 ///
 /// Callers write fields in ascending order. Numbers of value 0 are left out, as proto3 wants it.
-struct MessageWriter {
-    private(set) var bytes: [UInt8] = []
+package struct MessageWriter {
+    package private(set) var bytes: [UInt8] = []
 
-    init(capacity: Int) {
+    package init(capacity: Int) {
         bytes.reserveCapacity(capacity)
     }
 
-    mutating func number(_ field: UInt64, _ value: UInt64) {
+    package mutating func number(_ field: UInt64, _ value: UInt64) {
         guard value != 0 else { return }
         varint(field << 3)
         varint(value)
     }
 
     /// An enumeration's number is a signed one of 64 bits on the wire.
-    mutating func number(_ field: UInt64, enumeration value: Int) {
+    package mutating func number(_ field: UInt64, enumeration value: Int) {
         number(field, UInt64(bitPattern: Int64(value)))
     }
 
     /// A message of its own, whatever it holds.
-    mutating func message(_ field: UInt64, _ body: (inout MessageWriter) -> Void) {
+    package mutating func message(_ field: UInt64, _ body: (inout MessageWriter) -> Void) {
         varint(field << 3 | 2)
         let start = bytes.count
         bytes.append(0)
@@ -40,10 +40,18 @@ struct MessageWriter {
     }
 
     /// A message that is encoded already.
-    mutating func message(_ field: UInt64, encoded: Data) {
+    package mutating func message(_ field: UInt64, encoded: Data) {
         varint(field << 3 | 2)
         varint(UInt64(encoded.count))
         bytes.append(contentsOf: encoded)
+    }
+
+    /// Bytes, which are left out where there are none.
+    package mutating func bytes(_ field: UInt64, _ content: [UInt8]) {
+        guard !content.isEmpty else { return }
+        varint(field << 3 | 2)
+        varint(UInt64(content.count))
+        bytes += content
     }
 
     private mutating func varint(_ value: UInt64) {

@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 
 /// Reads canonical protobuf messages field by field, and sees that they are in their one canonical
 /// form: for the few that arrive by the thousand, where decoding them in general and encoding them
@@ -8,17 +8,19 @@ import Foundation
 /// in another place, is a default value, or is longer than it need be makes the whole not
 /// canonical.
 package struct MessageReader {
-    private let bytes: UnsafeRawBufferPointer
-    private var position = 0
-    private var hasFailed = false
+    @usableFromInline let bytes: UnsafeRawBufferPointer
+    @usableFromInline var position = 0
+    @usableFromInline var hasFailed = false
 
     package init(_ bytes: UnsafeRawBufferPointer) {
         self.bytes = bytes
     }
 
     /// Whether everything was read and was canonical.
+    @inlinable
     package var isComplete: Bool { !hasFailed && position == bytes.count }
 
+    @inlinable
     package mutating func number(_ field: UInt64, atMost limit: UInt64 = .max) -> UInt64 {
         guard skip(tag: field << 3) else { return 0 }
         let value = varint()
@@ -26,13 +28,14 @@ package struct MessageReader {
         return value
     }
 
-    mutating func bytes(_ field: UInt64) -> Data {
+    package mutating func bytes(_ field: UInt64) -> Data {
         guard let content = content(field) else { return Data() }
         if content.isEmpty { hasFailed = true }
         return Data(content)
     }
 
     /// A message within, whatever it holds; nil where there is none.
+    @inlinable
     package mutating func message<Value>(
         _ field: UInt64, _ body: (inout MessageReader) -> Value
     ) -> Value? {
@@ -44,6 +47,7 @@ package struct MessageReader {
     }
 
     /// The content of bytes or of a message, in place; nil where there is none.
+    @inlinable
     package mutating func content(_ field: UInt64) -> UnsafeRawBufferPointer? {
         guard skip(tag: field << 3 | 2) else { return nil }
         let length = varint()
@@ -57,7 +61,8 @@ package struct MessageReader {
     }
 
     /// Goes past a field's tag where it is next.
-    private mutating func skip(tag: UInt64) -> Bool {
+    @inlinable
+    mutating func skip(tag: UInt64) -> Bool {
         guard !hasFailed, position < bytes.count else { return false }
         if tag < 0x80 {
             guard bytes[position] == UInt8(tag) else { return false }
@@ -72,7 +77,8 @@ package struct MessageReader {
     }
 
     /// A varint of the shortest form.
-    private mutating func varint() -> UInt64 {
+    @inlinable
+    mutating func varint() -> UInt64 {
         var value: UInt64 = 0
         var shift: UInt64 = 0
         while position < bytes.count {
