@@ -10,12 +10,10 @@ extension ChainAccess {
     /// The hashes of a tile, 32 bytes each; nil where the log does not reach so far, or where the
     /// history before a snapshot is not here.
     package func logTile(_ tile: LogTile) throws -> [UInt8]? {
-        let statement = try db.cachedStatement(
-            sql: "SELECT hashes FROM log_tile WHERE level = ? AND idx = ?")
         guard tile.index <= maximumRow else { return nil }
-        statement.setUncheckedArguments([tile.level, Int64(bitPattern: tile.index)])
         let length = tile.width * Digest.byteCount
-        guard let hashes = try Data.fetchOne(statement), hashes.count >= length else { return nil }
+        let hashes = try storedTile(level: tile.level, index: tile.index)
+        guard hashes.count >= length else { return nil }
         return Array(hashes.prefix(length))
     }
 

@@ -35,12 +35,11 @@ extension ChainAccess {
             }
         }
         totals.add("transactions", UInt64(block.transactions.count))
-        for name in totals.values.keys.sorted() {
-            try run(
-                """
-                INSERT INTO total VALUES (?1, ?2)
-                ON CONFLICT (name) DO UPDATE SET value = value + excluded.value
-                """, [name, Int64(bitPattern: totals.values[name] ?? 0)])
+        let add = try direct(.addTotal)
+        for (name, amount) in totals.values.sorted(by: { $0.key < $1.key }) {
+            add.bind(1, name)
+            add.bind(2, amount)
+            try add.run()
         }
     }
 

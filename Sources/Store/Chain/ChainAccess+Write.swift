@@ -9,13 +9,13 @@ extension ChainAccess {
     /// Writes a final block with everything that follows from it.
     package func write(_ block: FinalBlock) throws {
         let size = UInt64(block.transactions.count)
-        try run(
-            "INSERT INTO block VALUES (?, ?, ?, ?, ?)",
-            [
-                Int64(bitPattern: block.header.height), Data(block.hash.bytes), block.headerBytes,
-                block.finalization.canonicalBytes,
-                Int64(bitPattern: block.header.logSize - size),
-            ])
+        let row = try direct(.insertBlock)
+        row.bind(1, block.header.height)
+        block.hash.withBytes { row.bind(2, $0) }
+        row.bind(3, block.headerBytes)
+        row.bind(4, block.finalization.canonicalBytes)
+        row.bind(5, block.header.logSize - size)
+        try row.run()
         let insert = try direct(.insertEntry)
         for applied in block.transactions {
             insert.bind(1, applied.index.rawValue)
@@ -110,9 +110,11 @@ extension ChainAccess {
         }
         for key in tiles.keys.sorted() {
             guard let hashes = tiles[key] else { continue }
-            try run(
-                "INSERT OR REPLACE INTO log_tile VALUES (?, ?, ?)",
-                [key.level, Int64(bitPattern: key.index), hashes])
+            let set = try direct(.setTile)
+            set.bind(1, Int64(key.level))
+            set.bind(2, key.index)
+            set.bind(3, hashes)
+            try set.run()
         }
         try writeFrontier(block.frontier)
     }
@@ -126,10 +128,10 @@ extension ChainAccess {
 
     /// The hashes of a tile as far as it goes; none where it has not begun.
     func storedTile(level: Int, index: UInt64) throws -> Data {
-        let statement = try db.cachedStatement(
-            sql: "SELECT hashes FROM log_tile WHERE level = ? AND idx = ?")
-        statement.setUncheckedArguments([level, Int64(bitPattern: index)])
-        return try Data.fetchOne(statement) ?? Data()
+        let statement = try direct(.tile)
+        statement.bind(1, Int64(level))
+        statement.bind(2, index)
+        return try statement.first { $0.data(0) } ?? Data()
     }
 
     private struct TileKey: Hashable, Comparable {

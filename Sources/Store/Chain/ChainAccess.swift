@@ -13,10 +13,10 @@ package struct ChainAccess: StateReader {
     /// Is told what blocks change in the state tree; nil where none are written.
     let follower: ProofTree?
 
-    init(_ db: Database, followedBy follower: ProofTree? = nil) {
+    init(_ db: Database, followedBy follower: ProofTree? = nil, beginsReading: Bool = false) {
         self.db = db
         self.follower = follower
-        direct = DirectStatements(db)
+        direct = DirectStatements(db, beginsReading: beginsReading)
     }
 
     // MARK: State
@@ -209,12 +209,7 @@ extension ChainAccess: LogNodeReader {
         let tileLevel = level / 8
         let width = 1 << (level % 8)
         let first = index << UInt64(level % 8)
-        let statement = try db.cachedStatement(
-            sql: "SELECT hashes FROM log_tile WHERE level = ? AND idx = ?")
-        statement.setUncheckedArguments([tileLevel, Int64(bitPattern: first / 256)])
-        guard let tile = try Data.fetchOne(statement) else {
-            throw StoreError.damaged("log tile")
-        }
+        let tile = try storedTile(level: tileLevel, index: first / 256)
         let offset = Int(first % 256)
         guard tile.count >= (offset + width) * Digest.byteCount else {
             throw StoreError.damaged("log tile")

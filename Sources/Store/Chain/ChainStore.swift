@@ -184,7 +184,8 @@ package struct ChainStore: Sendable {
         try mapping {
             try pool.writeWithoutTransaction { db in
                 if db.isInsideTransaction { return try body(ChainAccess(db)) }
-                return try db.consistently { try body(ChainAccess(db)) }
+                // Most looks read nothing, and begin no transaction.
+                return try db.endingReading { try body(ChainAccess(db, beginsReading: true)) }
             }
         }
     }
@@ -219,15 +220,15 @@ package struct ChainStore: Sendable {
     }
 
     static func meta(_ name: String, in db: Database) throws -> Data? {
-        let statement = try db.cachedStatement(sql: "SELECT value FROM meta WHERE name = ?")
-        statement.setUncheckedArguments([name])
-        return try Data.fetchOne(statement)
+        let statement = try db.direct("SELECT value FROM meta WHERE name = ?")
+        statement.bind(1, name)
+        return try statement.first { $0.data(0) }
     }
 
     static func setMeta(_ name: String, _ value: Data, in db: Database) throws {
-        let statement = try db.cachedStatement(
-            sql: "INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)")
-        statement.setUncheckedArguments([name, value])
-        try statement.execute()
+        let statement = try db.direct("INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)")
+        statement.bind(1, name)
+        statement.bind(2, value)
+        try statement.run()
     }
 }

@@ -17,11 +17,13 @@ extension Database {
 
     /// Runs a body, and translates what SQLite reports while the connection still knows why.
     ///
-    /// - Throws: ``StoreError``; what the body throws.
+    /// - Throws: ``StoreError``, `CancellationError`; what the body throws.
     func explaining<Result>(_ body: () throws -> Result) throws -> Result {
         do {
             return try body()
         } catch let error as DatabaseError {
+            // How GRDB stops a statement whose task is cancelled.
+            if error.resultCode == .SQLITE_INTERRUPT { throw CancellationError() }
             throw StoreError(error, systemError: systemError)
         }
     }

@@ -10,19 +10,22 @@ extension Database {
         case commit = "COMMIT TRANSACTION"
     }
 
-    func run(_ step: TransactionStep) throws {
-        try cachedStatement(sql: step.rawValue).execute()
-    }
+    func run(_ step: TransactionStep) throws { try direct(step.rawValue).run() }
 
     /// Lets a body see one state of the database.
     func consistently<Result>(_ body: () throws -> Result) throws -> Result {
         try run(.beginReading)
+        return try endingReading(body)
+    }
+
+    /// Runs a body, and ends the transaction that is open after it, in which nothing was written.
+    func endingReading<Result>(_ body: () throws -> Result) throws -> Result {
         do {
             let result = try body()
-            try run(.commit)
+            if isInsideTransaction { try run(.commit) }
             return result
         } catch {
-            // Also where the task was cancelled, which lets no statement through but this one.
+            // Also where the task was cancelled, when GRDB runs no other statement.
             if isInsideTransaction { try rollback() }
             throw error
         }

@@ -21,17 +21,16 @@ extension ChainAccess {
     /// An entry with those of its lots that meet one of some parts; nil where there is none.
     func lineageEntry(at index: LogIndex, meeting parts: [DRECRange]) throws -> LineageEntry? {
         guard index.rawValue <= maximumRow else { return nil }
-        let statement = try db.cachedStatement(
-            sql: "SELECT id, height, bytes, receipt FROM entry WHERE idx = ?")
-        statement.setUncheckedArguments([index.sql])
-        guard let row = try Row.fetchOne(statement) else { return nil }
-        let (idBytes, bytes, receipt): (Data, Data, Data) = (row[0], row[2], row[3])
-        guard let id = Digest(bytes: idBytes), let signed = Submitted(bytes),
-            let outcome = Outcome(receipt, meeting: parts)
-        else { throw StoreError.damaged("entry \(index)") }
-        return LineageEntry(
-            id: id, index: index, height: Height(unsigned(row[1])), time: outcome.time,
-            account: signed.account, channel: signed.channel, events: outcome.events)
+        let statement = try direct(.lineageEntry)
+        statement.bind(1, index.rawValue)
+        return try statement.first { row in
+            guard let id = Digest(bytes: row.bytes(0)), let signed = Submitted(row.bytes(2)),
+                let outcome = Outcome(row.bytes(3), meeting: parts)
+            else { throw StoreError.damaged("entry \(index)") }
+            return LineageEntry(
+                id: id, index: index, height: Height(row.number(1)), time: outcome.time,
+                account: signed.account, channel: signed.channel, events: outcome.events)
+        }
     }
 }
 
@@ -40,20 +39,17 @@ private struct Submitted {
     let account: AccountID
     let channel: ProtoChannel
 
-    init?(_ bytes: Data) {
-        let read = bytes.withUnsafeBytes { buffer -> (UInt64, ProtoChannel)? in
-            var envelope = MessageReader(buffer)
-            guard let body = envelope.content(1) else { return nil }
-            var reader = MessageReader(body)
-            guard reader.number(1) > 0, reader.content(2) != nil else { return nil }
-            let account = reader.number(3)
-            while reader.content(4) != nil {}
-            guard account > 0, reader.number(5) > 0 else { return nil }
-            return ProtoChannel(rawValue: Int(reader.number(6))).map { (account, $0) }
-        }
-        guard let read else { return nil }
-        account = AccountID(read.0)
-        channel = read.1
+    init?(_ bytes: UnsafeRawBufferPointer) {
+        var envelope = MessageReader(bytes)
+        guard let body = envelope.content(1) else { return nil }
+        var reader = MessageReader(body)
+        guard reader.number(1) > 0, reader.content(2) != nil else { return nil }
+        account = AccountID(reader.number(3))
+        while reader.content(4) != nil {}
+        guard account.rawValue > 0, reader.number(5) > 0,
+            let channel = ProtoChannel(rawValue: Int(reader.number(6)))
+        else { return nil }
+        self.channel = channel
     }
 }
 
@@ -63,21 +59,17 @@ private struct Outcome {
     let events: [ProtoEvent]
 
     /// - Returns: nil where the bytes are no canonical receipt.
-    init?(_ receipt: Data, meeting parts: [DRECRange]) {
-        let read = receipt.withUnsafeBytes { buffer -> (UInt64, [ProtoEvent])? in
-            var reader = MessageReader(buffer)
-            _ = (reader.number(1), reader.number(2))
-            let time = reader.number(3)
-            var events: [ProtoEvent] = []
-            while let content = reader.content(4) {
-                guard let event = ProtoEvent(content, meeting: parts) else { return nil }
-                events.append(event)
-            }
-            return reader.isComplete ? (time, events) : nil
+    init?(_ receipt: UnsafeRawBufferPointer, meeting parts: [DRECRange]) {
+        var reader = MessageReader(receipt)
+        _ = (reader.number(1), reader.number(2))
+        time = Timestamp(reader.number(3))
+        var events: [ProtoEvent] = []
+        while let content = reader.content(4) {
+            guard let event = ProtoEvent(content, meeting: parts) else { return nil }
+            events.append(event)
         }
-        guard let read else { return nil }
-        time = Timestamp(read.0)
-        events = read.1
+        guard reader.isComplete else { return nil }
+        self.events = events
     }
 }
 

@@ -65,14 +65,14 @@ package struct SafetyStore: Sendable {
                     throw StoreError.damaged("the level of durability cannot be set")
                 }
                 if let creating {
-                    try SafetyStore.set("network", Data(network.bytes), in: db)
-                    try SafetyStore.set("key", Data(key.bytes), in: db)
+                    try ChainStore.setMeta("network", Data(network.bytes), in: db)
+                    try ChainStore.setMeta("key", Data(key.bytes), in: db)
                     try SafetyStore.set(creating, in: db)
                 }
-                guard try SafetyStore.get("network", in: db) == Data(network.bytes) else {
+                guard try ChainStore.meta("network", in: db) == Data(network.bytes) else {
                     throw StoreError.otherNetwork
                 }
-                guard try SafetyStore.get("key", in: db) == Data(key.bytes) else {
+                guard try ChainStore.meta("key", in: db) == Data(key.bytes) else {
                     throw StoreError.otherKey(path)
                 }
             }
@@ -133,38 +133,50 @@ package struct SafetyStore: Sendable {
         _ rows: [Row], forgettingThrough place: Place? = nil, endingAt height: UInt64? = nil
     ) throws {
         try write { db in
-            for row in rows {
-                switch row {
-                case .vote(let place, let slot, let bytes):
-                    try SafetyStore.run(
-                        "INSERT INTO vote VALUES (?, ?, ?, ?)",
-                        [place.sqlEpoch, place.sqlView, Int64(slot), bytes], in: db)
-                case .certificate(let place, let kind, let bytes):
-                    try SafetyStore.run(
-                        "INSERT OR IGNORE INTO certificate VALUES (?, ?, ?, ?)",
-                        [place.sqlEpoch, place.sqlView, Int64(kind), bytes], in: db)
-                case .block(let place, let hash, let bytes):
-                    try SafetyStore.run(
-                        "INSERT OR IGNORE INTO block VALUES (?, ?, ?, ?)",
-                        [Data(hash.bytes), place.sqlEpoch, place.sqlView, bytes], in: db)
-                }
-            }
+            for row in rows { try SafetyStore.insert(row, in: db) }
             if let place { try SafetyStore.forget(through: place, in: db) }
             if let height { try SafetyStore.set(height: height, in: db) }
         }
     }
 
-    private static func forget(through place: Place, in db: Database) throws {
-        for table in ["vote", "block"] {
-            try run(
-                "DELETE FROM \(table) WHERE (epoch, view) <= (?, ?)",
-                [place.sqlEpoch, place.sqlView], in: db)
+    private static func insert(_ row: Row, in db: Database) throws {
+        let statement: DirectStatement
+        switch row {
+        case .vote(let place, let slot, let bytes):
+            statement = try at(place, "INSERT INTO vote VALUES (?1, ?2, ?3, ?4)", in: db)
+            statement.bind(3, Int64(slot))
+            statement.bind(4, bytes)
+        case .certificate(let place, let kind, let bytes):
+            statement = try at(
+                place, "INSERT OR IGNORE INTO certificate VALUES (?1, ?2, ?3, ?4)", in: db)
+            statement.bind(3, Int64(kind))
+            statement.bind(4, bytes)
+        case .block(let place, let hash, let bytes):
+            statement = try at(place, "INSERT OR IGNORE INTO block VALUES (?3, ?1, ?2, ?4)", in: db)
+            hash.withBytes { statement.bind(3, $0) }
+            statement.bind(4, bytes)
         }
-        try run(
-            """
+        try statement.run()
+    }
+
+    private static func forget(through place: Place, in db: Database) throws {
+        try at(place, "DELETE FROM vote WHERE (epoch, view) <= (?1, ?2)", in: db).run()
+        try at(place, "DELETE FROM block WHERE (epoch, view) <= (?1, ?2)", in: db).run()
+        let certificates = """
             DELETE FROM certificate WHERE (epoch, view) <= (?1, ?2) AND (epoch, view) <
             (SELECT epoch, view FROM certificate ORDER BY epoch DESC, view DESC LIMIT 1)
-            """, [place.sqlEpoch, place.sqlView], in: db)
+            """
+        try at(place, certificates, in: db).run()
+    }
+
+    /// A statement whose first two parameters are a place.
+    private static func at(
+        _ place: Place, _ sql: String, in db: Database
+    ) throws -> DirectStatement {
+        let statement = try db.direct(sql)
+        statement.bind(1, place.sqlEpoch)
+        statement.bind(2, place.sqlView)
+        return statement
     }
 
     /// All rows, in no order that means anything.
@@ -196,22 +208,6 @@ package struct SafetyStore: Sendable {
     }
 
     // MARK: SQL
-
-    static func get(_ name: String, in db: Database) throws -> Data? {
-        try Data.fetchOne(db, sql: "SELECT value FROM meta WHERE name = ?", arguments: [name])
-    }
-
-    static func set(_ name: String, _ value: Data, in db: Database) throws {
-        try run("INSERT OR REPLACE INTO meta VALUES (?, ?)", [name, value], in: db)
-    }
-
-    static func run(
-        _ sql: String, _ arguments: StatementArguments, in db: Database
-    ) throws {
-        let statement = try db.cachedStatement(sql: sql)
-        statement.setUncheckedArguments(arguments)
-        try statement.execute()
-    }
 
     func write(_ body: (Database) throws -> Void) throws {
         do {

@@ -1,0 +1,116 @@
+import GRDB
+
+/// The direct statements of one transaction, each prepared when it is first asked for.
+final class DirectStatements {
+    private let db: Database
+    private var prepared: [DirectStatement?] = []
+    private var preparedForLists: [DirectStatement?] = []
+    /// Whether the first of them is to begin a transaction.
+    private var beginsReading: Bool
+
+    /// - Parameter beginsReading: for the connection that writes, outside a transaction. It sees
+    ///   one state anyway, but would lock the file anew for each statement. The caller ends it.
+    init(_ db: Database, beginsReading: Bool = false) {
+        self.db = db
+        self.beginsReading = beginsReading
+    }
+
+    func callAsFunction(_ sql: DirectSQL) throws -> DirectStatement {
+        if prepared.isEmpty { prepared = Array(repeating: nil, count: DirectSQL.allCases.count) }
+        if let known = prepared[sql.rawValue] { return known }
+        let statement = try prepare(sql.text)
+        prepared[sql.rawValue] = statement
+        return statement
+    }
+
+    func callAsFunction(_ sql: ListSQL) throws -> DirectStatement {
+        if preparedForLists.isEmpty {
+            preparedForLists = Array(repeating: nil, count: ListSQL.allCases.count)
+        }
+        if let known = preparedForLists[sql.rawValue] { return known }
+        let statement = try prepare(sql.text)
+        preparedForLists[sql.rawValue] = statement
+        return statement
+    }
+
+    private func prepare(_ text: String) throws -> DirectStatement {
+        if beginsReading {
+            beginsReading = false
+            try db.run(.beginReading)
+        }
+        return try db.direct(text)
+    }
+}
+
+/// What runs directly.
+enum DirectSQL: Int, CaseIterable {
+    case stateValue, lastLeaf, firstLeaf, leavesUp, leavesDown, setLeaf, removeLeaf
+    case bucket, setBucket, removeBucket, bucketRoots
+    case entryIndex, entries, insertEntry, recordedRead
+    case insertRead, insertReads, insertPlacement, insertPlacements
+    case insertBlock, tile, setTile, lineageEntry
+    case insertAccountEntry, addDeviceTotal, addTotal
+    case addOwned, takeOwned, forgetOwned, addInStatus, takeInStatus, forgetInStatus
+
+    var text: String {
+        switch self {
+        case .stateValue: "SELECT value FROM state WHERE key = ?1"
+        case .lastLeaf:
+            "SELECT key, value FROM state WHERE key BETWEEN ?1 AND ?2 ORDER BY key DESC LIMIT 1"
+        case .firstLeaf:
+            "SELECT key, value FROM state WHERE key BETWEEN ?1 AND ?2 ORDER BY key LIMIT 1"
+        case .leavesUp:
+            "SELECT key, value FROM state WHERE key BETWEEN ?1 AND ?2 ORDER BY key LIMIT ?3"
+        case .leavesDown:
+            "SELECT key, value FROM state WHERE key BETWEEN ?1 AND ?2 ORDER BY key DESC LIMIT ?3"
+        case .setLeaf: "INSERT OR REPLACE INTO state VALUES (?1, ?2)"
+        case .removeLeaf: "DELETE FROM state WHERE key = ?1"
+        case .bucket: "SELECT entries FROM bucket WHERE place = ?1"
+        case .setBucket: "INSERT OR REPLACE INTO bucket VALUES (?1, ?2, ?3)"
+        case .removeBucket: "DELETE FROM bucket WHERE place = ?1"
+        case .entryIndex: "SELECT idx FROM entry WHERE id_head = ?1 AND id = ?2"
+        case .entries:
+            "SELECT bytes, reads FROM entry WHERE idx >= ?1 AND idx < ?2 ORDER BY idx"
+        case .insertEntry: "INSERT INTO entry VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)"
+        case .lineageEntry: "SELECT id, height, bytes, receipt FROM entry WHERE idx = ?1"
+        case .insertBlock: "INSERT INTO block VALUES (?1, ?2, ?3, ?4, ?5)"
+        case .tile: "SELECT hashes FROM log_tile WHERE level = ?1 AND idx = ?2"
+        case .setTile: "INSERT OR REPLACE INTO log_tile VALUES (?1, ?2, ?3)"
+        case .addTotal:
+            """
+            INSERT INTO total VALUES (?1, ?2)
+            ON CONFLICT (name) DO UPDATE SET value = value + excluded.value
+            """
+        case .insertRead: "INSERT INTO read VALUES \(RowInserts.row)"
+        case .insertReads: "INSERT OR FAIL INTO read VALUES \(RowInserts.rows)"
+        case .recordedRead: "SELECT end, wh, entry FROM read WHERE device = ?1 AND start = ?2"
+        case .bucketRoots: "SELECT place, root, length(entries) FROM bucket ORDER BY place"
+        case .insertPlacement: "INSERT INTO placement VALUES \(RowInserts.row)"
+        case .insertPlacements: "INSERT OR FAIL INTO placement VALUES \(RowInserts.rows)"
+        case .insertAccountEntry: "INSERT OR IGNORE INTO account_entry VALUES (?1, ?2)"
+        case .addDeviceTotal:
+            """
+            INSERT INTO device_total VALUES (?1, ?2, ?3) ON CONFLICT (device) DO UPDATE
+            SET wh = wh + excluded.wh, reads = reads + excluded.reads
+            """
+        case .addOwned:
+            """
+            INSERT INTO lot_owner VALUES (?1, ?2, ?3, ?4, ?5, ?6)
+            ON CONFLICT DO UPDATE SET lots = lots + ?6
+            """
+        case .takeOwned: "UPDATE lot_owner SET lots = lots + ?6 WHERE \(DirectSQL.ownedStretch)"
+        case .forgetOwned: "DELETE FROM lot_owner WHERE \(DirectSQL.ownedStretch) AND lots = 0"
+        case .addInStatus:
+            """
+            INSERT INTO lot_status VALUES (?1, ?2, ?3, ?4, ?5)
+            ON CONFLICT DO UPDATE SET lots = lots + ?5
+            """
+        case .takeInStatus: "UPDATE lot_status SET lots = lots + ?5 WHERE \(DirectSQL.stretch)"
+        case .forgetInStatus: "DELETE FROM lot_status WHERE \(DirectSQL.stretch) AND lots = 0"
+        }
+    }
+
+    private static let ownedStretch =
+        "owner = ?1 AND status = ?2 AND project = ?3 AND vintage = ?4 AND stretch = ?5"
+    private static let stretch = "status = ?1 AND project = ?2 AND vintage = ?3 AND stretch = ?4"
+}
