@@ -33,6 +33,14 @@ final class CheckedTransactions: Sendable {
         return known
     }
 
+    /// The one that is known, or one that is checked now and remembered.
+    func checking(_ bytes: Data, network: Digest) throws(Refusal) -> CheckedTransaction {
+        if let known = self[bytes] { return known }
+        let new = try CheckedTransaction(decoding: bytes, network: network)
+        remember(new)
+        return new
+    }
+
     private static func end(of bytes: Data) -> Digest? {
         Digest(bytes: bytes.suffix(Digest.byteCount))
     }

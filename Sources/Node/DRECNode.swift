@@ -127,6 +127,7 @@ package struct DRECNode: Sendable {
                 time: environment.time, uptime: environment.uptime,
                 sleep: { try await Task.sleep(for: .milliseconds(Int64(clamping: $0))) },
                 random: environment.random),
-            logger: logger, inbox: { await reception.take($0) })
+            logger: logger, shortcut: { reception.takeAtOnce($1, from: $0) },
+            inbox: { await reception.take($0) })
     }
 }

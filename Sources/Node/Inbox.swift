@@ -53,6 +53,10 @@ final class Inbox: Sendable {
         var decided = VerdictMemory()
         var dropped: UInt64 = 0
         var isClosed = false
+        /// The driver takes nothing more.
+        var hasEnded = false
+        /// The driver, while it has nothing to do.
+        var waiter: UnsafeContinuation<Void, Never>?
 
         mutating func take(_ checked: CheckedTransaction, _ limits: NodeLimits) -> Acceptance {
             let transaction = checked.transaction
@@ -90,25 +94,24 @@ final class Inbox: Sendable {
 
     private let limits: NodeLimits
     private let state: Mutex<State>
-    private let signal: AsyncStream<Void>.Continuation
     /// Until when clients wait for verdicts.
     let deadlines = Deadlines()
-    /// Wakes the driver; many inputs are one signal.
-    let signals: AsyncStream<Void>
 
     init(limits: NodeLimits) {
         self.limits = limits
         state = Mutex(State(decided: VerdictMemory(limit: limits.verdicts)))
-        (signals, signal) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
     /// Takes clients' transactions in, in their order.
     func submit(_ transactions: [CheckedTransaction]) -> [Acceptance] {
-        let results = state.withLock { state in
-            transactions.map { state.take($0, limits) }
-        }
-        if results.contains(.taken) { signal.yield() }
-        return results
+        waking { state in transactions.map { state.take($0, limits) } }
+    }
+
+    /// Changes the state, and wakes the driver where it waits.
+    private func waking<Result: Sendable>(_ change: (inout State) -> Result) -> Result {
+        let (result, waiter) = state.withLock { state in (change(&state), state.waiter.take()) }
+        waiter?.resume()
+        return result
     }
 
     /// Bytes that a waiting transaction holds: what was sent, and the reads unpacked.
@@ -118,21 +121,34 @@ final class Inbox: Sendable {
 
     /// Takes in anything else; nothing after ``close()``.
     func put(_ input: Input) {
-        let isOpen = state.withLock { state in
+        let isOpen = waking { state in
             if !state.isClosed { state.inputs.append(input) }
             return !state.isClosed
         }
-        if isOpen { signal.yield() } else { input.share?.giveBack() }
+        if !isOpen { input.share?.giveBack() }
     }
 
     /// The driver takes nothing more; what comes is kept until ``close(because:)``.
-    func endSignals() { signal.finish() }
+    func end() { waking { $0.hasEnded = true } }
 
-    func takeAll() -> [Input] {
-        state.withLock { state in
+    /// All that has come, once something may have; nil after ``end()``.
+    func next() async -> [Input]? {
+        await withUnsafeContinuation { (driver: UnsafeContinuation<Void, Never>) in
+            let waits = state.withLock { state in
+                guard state.inputs.isEmpty, state.submitted.isEmpty, !state.hasEnded else {
+                    return false
+                }
+                state.waiter = driver
+                return true
+            }
+            if !waits { driver.resume() }
+        }
+        return state.withLock { state in
+            guard !state.hasEnded else { return nil }
             defer { (state.inputs, state.submitted) = ([], []) }
+            guard !state.submitted.isEmpty else { return state.inputs }
             // First, so that a block which the others' votes ask for has them.
-            return (state.submitted.isEmpty ? [] : [.submitted(state.submitted)]) + state.inputs
+            return [.submitted(state.submitted)] + state.inputs
         }
     }
 
@@ -197,7 +213,7 @@ final class Inbox: Sendable {
             (state.inputs, state.submitted) = ([], [])
             return (left, inputs)
         }
-        signal.finish()
+        end()
         for input in inputs { input.share?.giveBack() }
         for id in left {
             decide(id, .failure(GatewayError.unavailable(reason ?? "the node is stopping")))

@@ -17,6 +17,8 @@ struct MessageChecker: Sendable {
 
     let network: Digest
     let checked: CheckedTransactions
+    /// For a proposal, which may have overtaken the messages that pass its transactions on.
+    let remembers: Bool
 
     /// Whether a check is done sooner than somebody else could be asked for it.
     func isShort(_ message: PeerMessage, _ committee: Committee) -> Bool {
@@ -130,10 +132,11 @@ struct MessageChecker: Sendable {
         var result: [CheckedTransaction] = []
         result.reserveCapacity(range.count)
         for bytes in envelope.transactionBytes[range] {
-            guard
-                let transaction = checked[bytes]
-                    ?? (try? CheckedTransaction(decoding: bytes, network: network))
-            else { return nil }
+            let found =
+                remembers
+                ? try? checked.checking(bytes, network: network)
+                : checked[bytes] ?? (try? CheckedTransaction(decoding: bytes, network: network))
+            guard let transaction = found else { return nil }
             result.append(transaction)
         }
         return result

@@ -10,6 +10,8 @@ struct PeerDirectory {
     private let addresses: [String: PeerAddress]
     /// TLS keys of the present authorities, by index; nil where the state holds none.
     private var authorities: [PublicKey?] = []
+    /// All of them but this node.
+    private(set) var others: [PublicKey] = []
     private(set) var members: [Peering.Peer] = []
     /// The present authorities by index, for people.
     private(set) var named: [Member] = []
@@ -30,6 +32,7 @@ struct PeerDirectory {
     /// The authorities of an epoch take their places; gives the links that are another's now.
     mutating func take(_ set: AuthoritySet) -> [PublicKey] {
         authorities = set.members.map { PublicKey(bytes: $0.tlsKey) }
+        others = authorities.compactMap(\.self).filter { $0 != ownKey }
         named = zip(set.members, authorities).map { Member(name: $0.name, key: $1) }
         members = zip(set.members, authorities).compactMap { member, key in
             key.map { Peering.Peer(key: $0, address: addresses[member.name]) }
@@ -70,9 +73,6 @@ struct PeerDirectory {
         if let key = key(of: peer), connected[key] != nil { return key }
         return others.first { connected[$0] != nil } ?? observers.first
     }
-
-    /// All authorities but this node.
-    var others: [PublicKey] { authorities.compactMap(\.self).filter { $0 != ownKey } }
 
     var observers: [PublicKey] {
         connected.filter { if case .observer = $0.value { true } else { false } }.map(\.key)

@@ -13,6 +13,15 @@ final class PeerWindow: Sendable {
         var bytes = 0
         /// The events of one peer never overlap, so there is one who waits at most.
         var waiter: AsyncStream<Void>.Continuation?
+
+        func hasRoom(for size: Int) -> Bool {
+            messages < PeerWindow.messages && (messages == 0 || bytes + size <= PeerWindow.bytes)
+        }
+
+        mutating func enter(_ size: Int) {
+            messages += 1
+            bytes += size
+        }
     }
 
     private let state = Mutex(State())
@@ -36,15 +45,20 @@ final class PeerWindow: Sendable {
         }
     }
 
+    /// Nil where there is no room.
+    func enterAtOnce(_ bytes: Int) -> Share? {
+        state.withLock { state in
+            guard state.hasRoom(for: bytes) else { return nil }
+            state.enter(bytes)
+            return Share(self, bytes)
+        }
+    }
+
     /// Waits until there is room; returns early when the task is cancelled.
     func enter(_ bytes: Int) async -> Share {
         while let room = state.withLock({ state -> AsyncStream<Void>? in
-            let fits =
-                state.messages < PeerWindow.messages
-                && (state.messages == 0 || state.bytes + bytes <= PeerWindow.bytes)
-            guard !fits, !Task.isCancelled else {
-                state.messages += 1
-                state.bytes += bytes
+            guard !state.hasRoom(for: bytes), !Task.isCancelled else {
+                state.enter(bytes)
                 return nil
             }
             let (stream, continuation) = AsyncStream<Void>.makeStream()

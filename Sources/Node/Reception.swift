@@ -8,8 +8,7 @@ import Replica
 import Store
 import Synchronization
 
-/// What peers send, on its way to the driver: decoded on the peer's own task, and no faster than
-/// the driver takes it.
+/// What peers send, on its way to the driver: decoded, and no faster than the driver takes it.
 final class Reception: Sendable {
     private struct Sender {
         let window = PeerWindow()
@@ -66,6 +65,32 @@ final class Reception: Sendable {
         }
     }
 
+    /// Takes what authorities send for every block without a task in between, where it is short and
+    /// has room.
+    ///
+    /// - Returns: whether it was taken; ``take(_:)`` knows what to do with anything else.
+    func takeAtOnce(_ bytes: Data, from key: PublicKey) -> Bool {
+        guard bytes.count <= PeeringThread.shortBytes,
+            let sender = senders.withLock({ $0[key] }), sender.role == .authority,
+            let message = try? PeerMessage(
+                decoding: bytes, memberCount: ConsensusLimits.authorities),
+            let share = sender.window.enterAtOnce(bytes.count)
+        else { return false }
+        switch message {
+        case .vote, .proposal, .certificate: inbox.put(.message(message, from: key, share))
+        case .transactions(let list):
+            if let passed = check(list, from: key) {
+                inbox.put(.passedOn(passed, share))
+            } else {
+                share.giveBack()
+            }
+        default:
+            share.giveBack()
+            return false
+        }
+        return true
+    }
+
     private func receive(_ bytes: Data, from key: PublicKey) async {
         guard let sender = senders.withLock({ $0[key] }) else { return }
         do throws(PeerMessageError) {
@@ -73,7 +98,9 @@ final class Reception: Sendable {
                 decoding: bytes, memberCount: ConsensusLimits.authorities)
             switch message {
             case .transactions(let list):
-                await pass(list, bytes.count, from: key, as: sender)
+                let worthy = sender.role == .observer ? await ofKnownSigners(list) : list
+                guard let passed = check(worthy, from: key), !passed.isEmpty else { return }
+                inbox.put(.passedOn(passed, await sender.window.enter(bytes.count)))
             case .profileQuestion(let question):
                 // An observer may be anyone, and a profile is for members.
                 guard isMember(key, sender) else { return }
@@ -121,33 +148,31 @@ final class Reception: Sendable {
         }
     }
 
-    /// Transactions are checked here, each once.
-    private func pass(
-        _ list: [Data], _ size: Int, from key: PublicKey, as sender: Sender
-    ) async {
-        var passed: [CheckedTransaction] = []
-        for bytes in list {
-            do throws(Refusal) {
-                if let known = checked[bytes] {
-                    // Perhaps it fell out of the pool, or this is a second way.
-                    passed.append(known)
-                    continue
-                }
-                let transaction = try Transaction(decoding: bytes, network: network)
-                if sender.role == .observer, await !hasKnownSigner(transaction) { continue }
-                let new = try CheckedTransaction(checking: transaction)
-                checked.remember(new)
-                passed.append(new)
-            } catch {
-                inbox.put(.misbehaved(key, "forwarded an invalid transaction: \(error)"))
-                return
+    /// Transactions are checked here, each once; nil where one is not valid.
+    private func check(_ list: [Data], from key: PublicKey) -> [CheckedTransaction]? {
+        do throws(Refusal) {
+            return try list.map { bytes throws(Refusal) in
+                try checked.checking(bytes, network: network)
             }
+        } catch {
+            inbox.put(.misbehaved(key, "forwarded an invalid transaction: \(error)"))
+            return nil
         }
-        guard !passed.isEmpty else { return }
-        inbox.put(.passedOn(passed, await sender.window.enter(size)))
     }
 
     /// An observer may be anyone: what no member has signed is not worth a check.
+    private func ofKnownSigners(_ list: [Data]) async -> [Data] {
+        var worthy: [Data] = []
+        for bytes in list {
+            // What is no transaction is left for the check to find.
+            guard let transaction = try? Transaction(decoding: bytes, network: network) else {
+                return [bytes]
+            }
+            if await hasKnownSigner(transaction) { worthy.append(bytes) }
+        }
+        return worthy
+    }
+
     private func hasKnownSigner(_ transaction: Transaction) async -> Bool {
         (try? await store.read { access in
             try KnownSigners.require(of: transaction, access)

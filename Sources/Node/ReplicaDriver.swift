@@ -57,14 +57,13 @@ package struct ReplicaDriver: Service {
                 // Some hundredths of a second, which the first search would have to wait else.
                 try? await store.read { try $0.readDevicesAhead() }
                 try await loop.start(in: &group)
-                // The signals end by themselves: a sequence that is cancelled from outside costs
-                // two more tasks, and a switch to each, for every signal.
-                try await withGracefulShutdownHandler {
-                    for await _ in inbox.signals {
-                        try await loop.take(inbox.takeAll(), in: &group)
+                // One handler for all inputs: one for each would cost as much as a vote does.
+                try await withTaskCancellationOrGracefulShutdownHandler {
+                    while let inputs = await inbox.next() {
+                        try await loop.take(inputs, in: &group)
                     }
-                } onGracefulShutdown: {
-                    inbox.endSignals()
+                } onCancelOrGracefulShutdown: {
+                    inbox.end()
                 }
             } catch is CancellationError {
                 // Told to stop while the disk was full: nothing was acknowledged.

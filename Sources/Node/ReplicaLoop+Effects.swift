@@ -50,8 +50,16 @@ extension ReplicaLoop {
         for key in keys { peering.send(bytes, to: key, lane: message.lane) }
     }
 
+    /// The links write when the driver leaves their thread to them. Before it keeps the thread for
+    /// long, what it has said goes out: the vote that completes a quorum here is one that others
+    /// wait for.
+    mutating func sendNow() {
+        sendTransactions()
+        driver.peering?.flush()
+    }
+
     /// Sends what clients of this node wait for to the authorities, many at once.
-    mutating func sendTransactions() {
+    private mutating func sendTransactions() {
         var batch: [Data] = []
         var size = 0
         for bytes in outgoing {

@@ -75,7 +75,8 @@ extension ReplicaLoop {
             share.giveBack()
             return [.asked(query, by: peer)]
         }
-        let checker = MessageChecker(network: driver.network, checked: driver.checked)
+        let checker = MessageChecker(
+            network: driver.network, checked: driver.checked, remembers: message.consensus != nil)
         let committee = machine.committee
         if checker.isShort(message, committee) {
             share.giveBack()

@@ -89,7 +89,7 @@ struct ReplicaLoop {
                 try await obey(effects, in: &group)
             }
         }
-        sendTransactions()
+        sendNow()
         updateHealthThrottled()
         health.setPending(inbox.pendingCount)
         alarm.set(in: &group, for: driver)
@@ -102,20 +102,27 @@ struct ReplicaLoop {
         _ events: inout ArraySlice<ReplicaMachine.Event>, _ rest: inout ArraySlice<Input>,
         in group: inout Group
     ) throws -> ArraySlice<ReplicaMachine.Effect> {
-        try store.inspect { access in
-            let final = StoredChain(access: access)
-            while true {
-                guard let event = events.popFirst() else {
-                    guard let input = rest.popFirst() else { return [] }
-                    events = self.events(of: input, in: &group)[...]
-                    continue
-                }
-                var effects = try machine.handle(event, at: moment, on: final)[...]
-                while let effect = effects.first, obeyAtOnce(effect, in: &group) {
-                    effects.removeFirst()
-                }
-                if !effects.isEmpty { return effects }
+        // Within a closure the whole loop would be copied for each question to it.
+        try store.inspect { try look(&events, &rest, on: StoredChain(access: $0), in: &group) }
+    }
+
+    @inline(never)
+    private mutating func look(
+        _ events: inout ArraySlice<ReplicaMachine.Event>, _ rest: inout ArraySlice<Input>,
+        on final: StoredChain, in group: inout Group
+    ) throws -> ArraySlice<ReplicaMachine.Effect> {
+        while true {
+            guard let event = events.popFirst() else {
+                guard let input = rest.popFirst() else { return [] }
+                events = self.events(of: input, in: &group)[...]
+                continue
             }
+            if event.bringsBlocks { sendNow() }
+            var effects = try machine.handle(event, at: moment, on: final)[...]
+            while let effect = effects.first, obeyAtOnce(effect, in: &group) {
+                effects.removeFirst()
+            }
+            if !effects.isEmpty { return effects }
         }
     }
 
@@ -126,7 +133,8 @@ struct ReplicaLoop {
     }
 
     private mutating func handle(_ event: ReplicaMachine.Event) throws -> [ReplicaMachine.Effect] {
-        try store.inspect { access in
+        let moment = moment
+        return try store.inspect { access in
             try machine.handle(event, at: moment, on: StoredChain(access: access))
         }
     }
@@ -147,6 +155,7 @@ struct ReplicaLoop {
                 case .persist:
                     try await keep(rest.takeRecords())
                 case .write:
+                    sendNow()
                     let blocks = rest.takeBlocks()
                     try await write(blocks)
                     written = blocks.last.map { Height($0.header.height) }
@@ -245,6 +254,17 @@ extension ConsensusParameters {
         guard let parameters else { return }
         heartbeatMilliseconds = parameters.heartbeatMilliseconds
         minimumIntervalMilliseconds = parameters.minimumBlockIntervalMilliseconds
+    }
+}
+
+extension ReplicaMachine.Event {
+    /// Whether it may take long, since they are executed.
+    fileprivate var bringsBlocks: Bool {
+        switch self {
+        case .received(_, let block, _): block != nil
+        case .receivedBlocks: true
+        default: false
+        }
     }
 }
 

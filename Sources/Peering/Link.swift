@@ -1,3 +1,4 @@
+import Foundation
 import NIOCore
 import NIOSSL
 import Primitives
@@ -15,17 +16,21 @@ final class Link: Sendable {
     let isDialed: Bool
     let channel: any Channel
     let mailbox: LinkMailbox
-    let outbox: Outbox
+    private let outbox: Outbox
+    private let writer: LinkWriter
     let meter = LinkMeter()
     /// Has one value, once the greeting was judged.
     let verdict: AsyncStream<Verdict>
     private let judge: AsyncStream<Verdict>.Continuation
     private let ending = Mutex<LinkEnd?>(nil)
 
-    init(id: LinkID, isDialed: Bool, channel: any Channel, limits: PeeringLimits) {
+    init(
+        id: LinkID, isDialed: Bool, channel: any Channel, writer: LinkWriter, limits: PeeringLimits
+    ) {
         self.id = id
         self.isDialed = isDialed
         self.channel = channel
+        self.writer = writer
         mailbox = LinkMailbox(limits)
         outbox = Outbox(limits)
         (verdict, judge) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
@@ -55,6 +60,34 @@ final class Link: Sendable {
         judge.finish()
         mailbox.finish()
         channel.close(promise: nil)
+    }
+
+    /// The greeting is over: what is queued may go out.
+    func open() {
+        outbox.open()
+        wakeWriter()
+    }
+
+    /// Nil when the connection is about to end.
+    func queue(_ message: Data, _ lane: Lane) -> OutgoingQueue.Outcome? {
+        defer { wakeWriter() }
+        return outbox.put(message, lane)
+    }
+
+    func queueHeartbeat() {
+        outbox.putHeartbeat()
+        wakeWriter()
+    }
+
+    func wakeWriter() { writer.wake(self) }
+
+    /// Only while the socket takes it, so that what a slow peer has not taken stays in the bounded
+    /// queue. A write that fails closes the channel.
+    func writeQueued() {
+        while channel.isWritable, let (frames, messages) = outbox.takeBatch() {
+            meter.sent(bytes: frames.readableBytes, messages: messages)
+            channel.writeAndFlush(frames, promise: nil)
+        }
     }
 
     /// Sends a frame past the queue.

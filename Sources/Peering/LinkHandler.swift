@@ -40,7 +40,9 @@ final class LinkHandler: ChannelDuplexHandler {
         do {
             while let frame = try parser.next() {
                 switch frame {
-                case .message: messages += 1
+                case .message(let bytes):
+                    messages += 1
+                    if link.mailbox.handOver(bytes) { continue }
                 case .goodbye(let goodbye):
                     // At once, or the end of the connection would be taken for its reason.
                     return link.close(.farewell(goodbye))
@@ -54,6 +56,10 @@ final class LinkHandler: ChannelDuplexHandler {
         } catch {
             link.close(error)
         }
+    }
+
+    func channelWritabilityChanged(context: ChannelHandlerContext) {
+        if context.channel.isWritable { link.wakeWriter() }
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {

@@ -1,3 +1,4 @@
+import Foundation
 import NIOCore
 import Primitives
 import Synchronization
@@ -18,6 +19,9 @@ final class LinkMailbox: Sendable {
         var isFinished = false
         /// The handler waits for ``LinkCommand/resume``.
         var isHeld = false
+        /// The serving task is done with all that came.
+        var isIdle = false
+        var shortcut: (@Sendable (Data) -> Bool)?
     }
 
     private let maximumItems: Int
@@ -32,11 +36,24 @@ final class LinkMailbox: Sendable {
         (bell, ring) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
+    /// From now on messages are offered to a function that says whether it has taken them.
+    func offerMessages(to shortcut: @escaping @Sendable (Data) -> Bool) {
+        state.withLock { $0.shortcut = shortcut }
+    }
+
+    /// Offers a message where it overtakes nothing.
+    ///
+    /// - Returns: whether it was taken.
+    func handOver(_ message: Data) -> Bool {
+        state.withLock { $0.isIdle && !$0.isFinished ? $0.shortcut : nil }?(message) ?? false
+    }
+
     /// Whether the handler may read on.
     func put(_ item: Item) -> Bool {
         let mayRead = state.withLock { state in
             guard !state.isFinished else { return false }
             state.items.append(item)
+            state.isIdle = false
             state.bytes += item.byteCount
             state.isHeld = state.items.count >= maximumItems || state.bytes >= maximumBytes
             return !state.isHeld
@@ -58,6 +75,7 @@ final class LinkMailbox: Sendable {
     func next() async -> (item: Item, resume: Bool)? {
         while !Task.isCancelled {
             let (taken, isFinished) = state.withLock { state -> ((Item, Bool)?, Bool) in
+                state.isIdle = state.items.isEmpty
                 guard let item = state.items.popFirst() else { return (nil, state.isFinished) }
                 state.bytes -= item.byteCount
                 let resume =

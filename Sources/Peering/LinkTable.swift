@@ -54,7 +54,7 @@ final class LinkTable: Sendable {
                 return Dial(id: id, key: key, address: address)
             case .admit(let id, let role): links[id]?.admit(role)
             case .close(let id, let end): links[id]?.close(end)
-            case .heartbeat(let id): links[id]?.outbox.putHeartbeat()
+            case .heartbeat(let id): links[id]?.queueHeartbeat()
             }
             return nil
         }

@@ -2,51 +2,33 @@ import Foundation
 import NIOCore
 import Synchronization
 
-/// A connection's outgoing queue, filled by anyone and emptied by the connection's writer.
+/// A connection's outgoing queue, filled by anyone and emptied on the connection's thread.
 final class Outbox: Sendable {
     private struct State {
         var queue: OutgoingQueue
+        /// Nothing goes out before the greeting has.
+        var isOpen = false
         var isClosed = false
     }
 
     private let state: Mutex<State>
-    private let bell: AsyncStream<Void>
-    private let ring: AsyncStream<Void>.Continuation
 
-    init(_ limits: PeeringLimits) {
-        state = Mutex(State(queue: OutgoingQueue(limits)))
-        (bell, ring) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
-    }
+    init(_ limits: PeeringLimits) { state = Mutex(State(queue: OutgoingQueue(limits))) }
 
     /// Nil when the connection is about to end.
     func put(_ message: Data, _ lane: Lane) -> OutgoingQueue.Outcome? {
-        let outcome = state.withLock { $0.isClosed ? nil : $0.queue.put(message, lane) }
-        ring.yield()
-        return outcome
+        state.withLock { $0.isClosed ? nil : $0.queue.put(message, lane) }
     }
 
-    func putHeartbeat() {
-        state.withLock { $0.queue.putHeartbeat() }
-        ring.yield()
-    }
+    func putHeartbeat() { state.withLock { $0.queue.putHeartbeat() } }
+
+    func open() { state.withLock { $0.isOpen = true } }
 
     /// Takes nothing in any more and gives nothing out.
-    func close() {
-        state.withLock { $0.isClosed = true }
-        ring.finish()
-    }
+    func close() { state.withLock { $0.isClosed = true } }
 
-    /// The next batch, as soon as there is one; nil at the end, and when the task is cancelled.
-    func next() async -> (frames: ByteBuffer, messages: Int)? {
-        while !Task.isCancelled {
-            let (batch, isClosed) = state.withLock { state in
-                state.isClosed ? (nil, true) : (state.queue.takeBatch(), false)
-            }
-            if isClosed { return nil }
-            if let batch { return batch }
-            var rings = bell.makeAsyncIterator()
-            _ = await rings.next()
-        }
-        return nil
+    /// The next batch; nil where there is none now.
+    func takeBatch() -> (frames: ByteBuffer, messages: Int)? {
+        state.withLock { $0.isOpen && !$0.isClosed ? $0.queue.takeBatch() : nil }
     }
 }

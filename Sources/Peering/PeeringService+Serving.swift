@@ -75,37 +75,15 @@ extension PeeringService {
     }
 
     private func carry(_ link: Link, _ key: PublicKey) async {
-        await withDiscardingTaskGroup { tasks in
-            tasks.addTask {
-                await write(link)
-                link.close(.closed(""))
-            }
-            await read(link, key)
-            link.close(.closed(""))
-        }
-    }
-
-    private func read(_ link: Link, _ key: PublicKey) async {
+        defer { link.close(.closed("")) }
+        link.open()
+        link.mailbox.offerMessages { [shortcut] in shortcut(key, $0) }
         while let item = await link.next() {
             switch item {
             case .frame(.message(let bytes)): await inbox(.received(key, bytes))
             case .frame(.heartbeat): break
             case .frame(.hello), .frame(.goodbye), .secured:
                 return link.close(.malformed("out of turn"))
-            }
-        }
-    }
-
-    /// One batch at a time is under way, so that what a slow peer has not taken stays in the
-    /// bounded queue.
-    private func write(_ link: Link) async {
-        while let (frames, messages) = await link.outbox.next() {
-            do {
-                let size = frames.readableBytes
-                try await link.channel.writeAndFlush(frames)
-                link.meter.sent(bytes: size, messages: messages)
-            } catch {
-                return link.close(.closed("\(error)"))
             }
         }
     }

@@ -67,7 +67,8 @@ extension PeeringService {
             throw error
         }
         let link = Link(
-            id: id, isDialed: false, channel: channel, limits: configuration.limits)
+            id: id, isDialed: false, channel: channel, writer: thread.writer,
+            limits: configuration.limits)
         do {
             let table = table
             try equip(
@@ -147,7 +148,7 @@ extension PeeringService {
                     channel.eventLoop.makeCompletedFuture {
                         guard attempts.add(channel) else { throw LinkEnd.stopping }
                         let link = Link(
-                            id: dial.id, isDialed: true, channel: channel,
+                            id: dial.id, isDialed: true, channel: channel, writer: thread.writer,
                             limits: configuration.limits)
                         try equip(link, expecting: { $0 == dial.key })
                         return link

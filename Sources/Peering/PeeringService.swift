@@ -9,6 +9,9 @@ package struct PeeringService: Service {
     /// Takes events in order; those of one peer never overlap. While it waits for room, nothing
     /// more is read from that peer. It returns early when its task is cancelled.
     package typealias Inbox = @Sendable (PeerEvent) async -> Void
+    /// Is offered a peer's message on the connections' thread, when the inbox is done with all
+    /// before it, and says whether it has taken it. Otherwise the message goes to the inbox.
+    package typealias Shortcut = @Sendable (PublicKey, Data) -> Bool
 
     let configuration: PeeringConfiguration
     let environment: PeeringEnvironment
@@ -18,18 +21,21 @@ package struct PeeringService: Service {
     let instance: Instance
     let table: LinkTable
     let inbox: Inbox
+    let shortcut: Shortcut
     let logger: Logger
 
     /// - Throws: ``PeeringError/identity(_:)``.
     package init(
         _ configuration: PeeringConfiguration, environment: PeeringEnvironment,
-        thread: PeeringThread = PeeringThread(), logger: Logger, inbox: @escaping Inbox
+        thread: PeeringThread = PeeringThread(), logger: Logger,
+        shortcut: @escaping Shortcut = { _, _ in false }, inbox: @escaping Inbox
     ) throws(PeeringError) {
         self.configuration = configuration
         self.environment = environment
         self.thread = thread
         self.logger = logger
         self.inbox = inbox
+        self.shortcut = shortcut
         identity = try TLSIdentity(
             key: configuration.key, program: configuration.program,
             farewellMilliseconds: configuration.limits.farewellMilliseconds)
@@ -55,7 +61,7 @@ package struct PeeringService: Service {
         let limit = lane == .votes ? FrameLimits.message : FrameLimits.blockRun
         guard message.count <= limit else { return .tooLong }
         guard let link = table.link(to: key) else { return .notConnected }
-        switch link.outbox.put(message, lane) {
+        switch link.queue(message, lane) {
         case nil: return .notConnected
         case .queued: return .queued
         case .droppedVotes(let count):
@@ -67,6 +73,9 @@ package struct PeeringService: Service {
             return .overflowed
         }
     }
+
+    /// Writes what is queued now, for who is on ``thread`` and is going to keep it for a while.
+    package func flush() { thread.writer.flush() }
 
     // MARK: Ruling
 

@@ -1,5 +1,5 @@
 import NIOCore
-import NIOPosix
+package import NIOPosix
 
 /// The thread that a node's connections share with whoever decides about what comes on them.
 ///
@@ -10,10 +10,14 @@ package final class PeeringThread: TaskExecutor {
     /// Messages up to here are handled on it.
     package static let shortBytes = 8_192
 
-    let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    package let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     private let loop: any EventLoop
+    let writer: LinkWriter
 
-    package init() { loop = group.any() }
+    package init() {
+        loop = group.any()
+        writer = LinkWriter(loop)
+    }
 
     deinit { group.shutdownGracefully { _ in } }
 

@@ -29,6 +29,33 @@ import Testing
         }
     }
 
+    @Test("what is taken at once overtakes nothing that waits for the inbox")
+    func shortcut() async throws {
+        let gate = Gate()
+        let nodes = try [
+            TestNode(0, members: [0, 1]),
+            TestNode(1, members: [0, 1], gate: gate, takesAtOnce: [Data([1]), Data([3])]),
+        ]
+        let (sender, receiver) = (nodes[0], nodes[1])
+        try await meeting(nodes) {
+            await sender.log.connected(receiver.key)
+            await receiver.log.connected(sender.key)
+            // The inbox is shut, so this one has come by the shortcut.
+            sender.service.send(Data([1]), to: receiver.key, lane: .bulk)
+            #expect(await receiver.log.received(sender.key) == Data([1]))
+            for byte: UInt8 in [2, 3] {
+                sender.service.send(Data([byte]), to: receiver.key, lane: .bulk)
+                try await receiver.wait(for: sender.key) { $0.traffic.receivedMessages == byte }
+            }
+            #expect(receiver.log.messages(from: sender.key) == [Data([1])])
+            gate.release()
+            _ = await receiver.log.first { event -> Bool? in
+                if case .received(_, Data([3])) = event { true } else { nil }
+            }
+            #expect(receiver.log.messages(from: sender.key) == [Data([1]), Data([2]), Data([3])])
+        }
+    }
+
     @Test("four members meet, each pair once in the end")
     func four() async throws {
         let nodes = try (0..<4).map { index in

@@ -88,6 +88,7 @@ struct TestNode: Sendable {
     init(
         _ index: Int, members: [Int], observers: ObserverPolicy = .listed([]),
         network: Digest = MachineUnderTest.network, port: Int = 0, gate: Gate? = nil,
+        takesAtOnce: Set<Data> = [],
         limits change: (inout PeeringLimits) -> Void = { _ in }
     ) throws {
         var configuration = PeeringConfiguration(
@@ -117,11 +118,16 @@ struct TestNode: Sendable {
         let log = log
         service = try PeeringService(
             configuration, environment: environment,
-            logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-        ) { event in
-            if case .received = event { await gate?.pass() }
-            log.add(event)
-        }
+            logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
+            shortcut: { key, bytes in
+                guard takesAtOnce.contains(bytes) else { return false }
+                log.add(.received(key, bytes))
+                return true
+            },
+            inbox: { event in
+                if case .received = event { await gate?.pass() }
+                log.add(event)
+            })
     }
 
     var port: Int? {
