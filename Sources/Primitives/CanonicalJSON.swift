@@ -16,6 +16,7 @@ package enum CanonicalJSON: Hashable, Sendable {
     /// The canonical text in UTF-8.
     package var canonicalBytes: [UInt8] {
         var buffer = [UInt8]()
+        buffer.reserveCapacity(256)
         write(into: &buffer)
         return buffer
     }
@@ -24,9 +25,9 @@ package enum CanonicalJSON: Hashable, Sendable {
 
     private func write(into buffer: inout [UInt8]) {
         switch self {
-        case .null: buffer += Array("null".utf8)
-        case .boolean(let value): buffer += Array((value ? "true" : "false").utf8)
-        case .integer(let value): buffer += Array(String(value).utf8)
+        case .null: buffer += "null".utf8
+        case .boolean(let value): buffer += (value ? "true" : "false").utf8
+        case .integer(let value): buffer += String(value).utf8
         case .string(let value): CanonicalJSON.write(value, into: &buffer)
         case .array(let values):
             buffer.append(UInt8(ascii: "["))
@@ -37,21 +38,42 @@ package enum CanonicalJSON: Hashable, Sendable {
             buffer.append(UInt8(ascii: "]"))
         case .object(let members):
             buffer.append(UInt8(ascii: "{"))
-            let keys = members.keys.sorted { $0.utf16.lexicographicallyPrecedes($1.utf16) }
-            for (index, key) in keys.enumerated() {
+            let sorted = members.sorted { CanonicalJSON.precedes($0.key, $1.key) }
+            for (index, member) in sorted.enumerated() {
                 if index > 0 { buffer.append(UInt8(ascii: ",")) }
-                CanonicalJSON.write(key, into: &buffer)
+                CanonicalJSON.write(member.key, into: &buffer)
                 buffer.append(UInt8(ascii: ":"))
-                members[key]?.write(into: &buffer)
+                member.value.write(into: &buffer)
             }
             buffer.append(UInt8(ascii: "}"))
         }
     }
 
+    /// The order of UTF-16 code units (RFC 8785 §3.2.3). Up to U+DFFF it is that of UTF-8, which is
+    /// at hand.
+    private static func precedes(_ left: String, _ right: String) -> Bool {
+        for (one, other) in zip(left.utf8, right.utf8) where one != other {
+            if one < 0xee || other < 0xee { return one < other }
+            return left.utf16.lexicographicallyPrecedes(right.utf16)
+        }
+        return left.utf8.count < right.utf8.count
+    }
+
     /// RFC 8785 §3.2.2.2.
     private static func write(_ text: String, into buffer: inout [UInt8]) {
         buffer.append(UInt8(ascii: "\""))
-        for byte in text.utf8 {
+        var text = text
+        text.withUTF8 { bytes in
+            let isPlain = bytes.allSatisfy {
+                $0 >= 0x20 && $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "\\")
+            }
+            if isPlain { buffer += bytes } else { escape(bytes, into: &buffer) }
+        }
+        buffer.append(UInt8(ascii: "\""))
+    }
+
+    private static func escape(_ text: UnsafeBufferPointer<UInt8>, into buffer: inout [UInt8]) {
+        for byte in text {
             switch byte {
             case UInt8(ascii: "\""): buffer += [UInt8(ascii: "\\"), UInt8(ascii: "\"")]
             case UInt8(ascii: "\\"): buffer += [UInt8(ascii: "\\"), UInt8(ascii: "\\")]
@@ -64,7 +86,6 @@ package enum CanonicalJSON: Hashable, Sendable {
             default: buffer.append(byte)
             }
         }
-        buffer.append(UInt8(ascii: "\""))
     }
 }
 

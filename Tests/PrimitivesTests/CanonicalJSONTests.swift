@@ -8,6 +8,16 @@ struct CanonicalJSONTests {
         try CanonicalJSON(parsing: Array(text.utf8), limit: limit)
     }
 
+    @Test("names are in the order of UTF-16, also where that of UTF-8 is another")
+    func order() {
+        let letters = ["", "a", "\u{7f}", "é", "\u{d7ff}", "\u{e000}", "\u{ffff}", "😀", "😁"]
+        let names = Set(letters.flatMap { first in letters.map { first + $0 } })
+        let json = CanonicalJSON.object(Dictionary(uniqueKeysWithValues: names.map { ($0, .null) }))
+        let members = names.sorted { $0.utf16.lexicographicallyPrecedes($1.utf16) }
+            .map { "\"\($0)\":null" }
+        #expect(json.canonicalBytes == Array("{\(members.joined(separator: ","))}".utf8))
+    }
+
     @Test(
         "a document is read and written in its canonical form",
         arguments: [

@@ -95,9 +95,10 @@ extension CanonicalJSON {
 
     /// The names of a read's claim, which anybody can compute from its other members.
     init(claimOf window: ReadWindow, network: Digest) {
+        let evidence = window.evidenceHash(network: network)
         self = [
-            "evidenceHash": .id(window.evidenceHash(network: network)),
-            "claimId": .id(window.claimID(network: network)),
+            "evidenceHash": .id(evidence),
+            "claimId": .id(window.claimID(network: network, evidence: evidence)),
             "methodId": .string(window.methodID),
         ]
     }

@@ -23,7 +23,7 @@ struct RequestParameters: Sendable {
     ) throws {
         path = request.uri.path
         let raw = context.parameters.get("id") ?? ""
-        id = raw.removingPercentEncoding ?? raw
+        id = raw.utf8.contains(UInt8(ascii: "%")) ? raw.removingPercentEncoding ?? raw : raw
         var query: [String: String] = [:]
         for (name, value) in RequestParameters.pairs(request.uri.query ?? "") {
             guard names.contains(name), query[name] == nil else {

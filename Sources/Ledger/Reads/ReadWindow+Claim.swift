@@ -25,8 +25,10 @@ extension ReadWindow {
     }
 
     /// `SHA-256(JCS({device_did, start_ts, end_ts, quantity_wh, evidence_hash}))`
-    package func claimID(network: Digest) -> Digest {
-        hash(["evidence_hash": .string(evidenceHash(network: network).hex)], network)
+    ///
+    /// - Parameter evidence: ``evidenceHash(network:)``, where it is at hand.
+    package func claimID(network: Digest, evidence: Digest? = nil) -> Digest {
+        hash(["evidence_hash": .string((evidence ?? evidenceHash(network: network)).hex)], network)
     }
 
     private func hash(_ last: [String: CanonicalJSON], _ network: Digest) -> Digest {
