@@ -76,6 +76,25 @@ final class Connection: Sendable {
         }
     }
 
+    /// Whether a request that is sent again and again is answered for so many seconds after its
+    /// first answer.
+    func keepsAnswering(_ request: String, forSeconds seconds: Int) async -> Bool {
+        await waiting { descriptor in
+            var bytes = [UInt8](repeating: 0, count: 65_536)
+            var end: ContinuousClock.Instant?
+            while end.map({ ContinuousClock.now < $0 }) ?? true {
+                _ = Glibc.send(descriptor, request, request.utf8.count, Int32(MSG_NOSIGNAL))
+                var poll = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
+                guard Glibc.poll(&poll, 1, Int32(patience)) > 0,
+                    recv(descriptor, &bytes, bytes.count, 0) > 0
+                else { return false }
+                end = end ?? .now + .seconds(seconds)
+                usleep(100_000)
+            }
+            return true
+        }
+    }
+
     /// Whether the other side breaks the connection off, while nothing is taken of what it sent.
     func isReset(withinMilliseconds limit: Int) async -> Bool {
         await waiting { descriptor in

@@ -18,15 +18,20 @@ import Testing
 
     private let asked = Asked()
 
-    private func port(_ change: (inout ServerLimits) -> Void = { _ in }) -> PortResponder {
+    private func port(
+        lasting: Set<String> = [], _ change: (inout ServerLimits) -> Void = { _ in }
+    ) -> PortResponder {
         var limits = ServerLimits()
         change(&limits)
         var gateway = SampleGateway()
         let asked = asked
         gateway.hashQuestion = { asked.add() }
-        return PortResponder(
-            makeRouter(for: .everyone, gateway: gateway, metrics: { "" }, report: { _ in }),
-            limits: limits)
+        let router = makeRouter(for: .everyone, gateway: gateway, metrics: { "" }, report: { _ in })
+        router.get("/page") { _, _ in
+            asked.add()
+            return Response(status: .ok, headers: [.eTag: "\"1\""])
+        }
+        return PortResponder(router, limits: limits, lastingPaths: lasting)
     }
 
     private func ask(
@@ -72,6 +77,13 @@ import Testing
         let asks = asked.count
         #expect(try await ask(port, "/log/tile/0/000").headers == first.headers)
         #expect(asked.count == asks)
+    }
+
+    @Test(arguments: [(["/page"], 1), ([], 2)])
+    func `a page is ready where it is said to last`(lasting: [String], made: Int) async throws {
+        let port = port(lasting: Set(lasting))
+        for _ in 0..<2 { #expect(try await ask(port, "/page").status == .ok) }
+        #expect(asked.count == made)
     }
 
     @Test func `nothing else is kept, and methods are told apart`() async throws {

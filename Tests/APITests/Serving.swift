@@ -1,5 +1,6 @@
 import API
 import Foundation
+import HTTPTypes
 import Hummingbird
 import HummingbirdCore
 import Logging
@@ -10,9 +11,11 @@ import Synchronization
 /// A port of the sample gateway that listens while the body runs, which is told where.
 ///
 /// Not by the library's own test client, which leaves the limits of connections out.
+///
+/// - Parameter page: the lasting answer at `/page`.
 func serving(
     gateway: SampleGateway = SampleGateway(), events: EventFeed? = nil,
-    reports: ReportList = ReportList(),
+    reports: ReportList = ReportList(), page: String = "",
     _ change: (inout ServerLimits) -> Void, _ body: @Sendable (Int) async throws -> Void
 ) async throws {
     var limits = ServerLimits()
@@ -21,9 +24,14 @@ func serving(
     let router = makeRouter(
         for: .members, gateway: gateway, events: events, metrics: { "" },
         report: { reports.add($0) })
+    router.get("/page") { _, _ in
+        Response(
+            status: .ok, headers: [.eTag: "\"1\""],
+            body: ResponseBody(byteBuffer: ByteBuffer(string: page)))
+    }
     let (ports, signal) = AsyncStream<Int>.makeStream()
     let application = makePort(
-        router, limits: limits, address: .hostname("127.0.0.1", port: 0),
+        router, limits: limits, address: .hostname("127.0.0.1", port: 0), lastingPaths: ["/page"],
         onServerRunning: { channel in signal.yield(channel.localAddress?.port ?? 0) })
     // Stopped as a node is: a server that is cancelled traps over a connection that it has
     // taken in and not begun to serve.

@@ -154,13 +154,21 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
+    func triggerUserOutboundEvent(
+        context: ChannelHandlerContext, event: Any, promise: EventLoopPromise<Void>?
+    ) {
+        if let file = event as? BodyFile { written += Int64(file.count) }
+        context.triggerUserOutboundEvent(event, promise: promise)
+    }
+
     /// Where the client has closed its side, NIO takes the end of the output for the end of the
     /// connection, and drops what the client has not taken yet.
     func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
         guard mode == .output, let lastAnswer else {
             return context.close(mode: mode, promise: promise)
         }
-        lastAnswer.assumeIsolated().whenComplete { _ in context.close(mode: mode, promise: promise)
+        lastAnswer.assumeIsolated().whenComplete { _ in
+            context.close(mode: mode, promise: promise)
         }
     }
 

@@ -89,6 +89,17 @@ final class HTTP1Rules: ChannelDuplexHandler, RemovableChannelHandler {
             context.write(asked.isHead ? nothing : data, promise: promise)
         }
     }
+
+    func triggerUserOutboundEvent(
+        context: ChannelHandlerContext, event: Any, promise: EventLoopPromise<Void>?
+    ) {
+        guard let file = event as? BodyFile else {
+            return context.triggerUserOutboundEvent(event, promise: promise)
+        }
+        let promise = promise ?? context.eventLoop.makePromise()
+        let region = file.region(until: promise.futureResult)
+        context.write(wrapOutboundOut(.body(.fileRegion(region))), promise: promise)
+    }
 }
 
 extension HTTPRequestHead {

@@ -7,14 +7,17 @@ package import NIOCore
 ///
 /// - Parameters:
 ///   - address: where it listens.
+///   - lastingPaths: where the answer is the same as long as the process runs.
 ///   - onServerRunning: told of the listening channel.
 package func makePort(
     _ router: Router<BasicRequestContext>, limits: ServerLimits, address: BindAddress,
-    logger: Logger? = nil, onServerRunning: @escaping @Sendable (any Channel) async -> Void
+    lastingPaths: Set<String> = [], logger: Logger? = nil,
+    onServerRunning: @escaping @Sendable (any Channel) async -> Void
 ) -> Application<PortResponder> {
-    Application(
-        responder: PortResponder(router, limits: limits),
-        server: .http1(configuration: limits.http1(ConnectionTable(limits))),
+    let responder = PortResponder(router, limits: limits, lastingPaths: lastingPaths)
+    return Application(
+        responder: responder,
+        server: .http1(configuration: limits.http1(ConnectionTable(limits), responder)),
         configuration: limits.configuration(address: address),
         onServerRunning: onServerRunning, logger: logger)
 }

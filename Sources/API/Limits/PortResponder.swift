@@ -7,11 +7,11 @@ package struct PortResponder: HTTPResponder {
     /// A request's context, before the routes have one.
     package struct Context: InitializableFromSource {
         let routes: BasicRequestContext
-        let address: SocketAddress?
+        let address: ClientAddress?
 
         package init(source: ApplicationRequestContextSource) {
             routes = BasicRequestContext(source: source)
-            address = source.channel.remoteAddress
+            address = ClientAddress(source.channel.remoteAddress)
         }
     }
 
@@ -23,9 +23,12 @@ package struct PortResponder: HTTPResponder {
     private let policy: String
     private let clientHeader: HTTPField.Name?
 
-    package init(_ router: Router<BasicRequestContext>, limits: ServerLimits) {
+    /// - Parameter lastingPaths: where the answer is the same as long as the process runs.
+    package init(
+        _ router: Router<BasicRequestContext>, limits: ServerLimits, lastingPaths: Set<String> = []
+    ) {
         routes = router.buildResponder()
-        ready = ReadyAnswers(bytes: limits.readyBytes)
+        ready = ReadyAnswers(bytes: limits.readyBytes, lastingPaths: lastingPaths)
         self.limits = limits
         allowance = RequestAllowance(limits)
         listeners = ListenerTable(limit: limits.listenersPerAddress)
@@ -36,21 +39,32 @@ package struct PortResponder: HTTPResponder {
     }
 
     package func respond(to request: Request, context: Context) async throws -> Response {
-        let client = client(of: request, context)
-        let verdict = client.flatMap {
-            allowance?.take($0, at: NIODeadline.now().uptimeNanoseconds)
-        }
+        let client = client(of: request.head, from: context.address)
+        let verdict = count(client)
+        var response: Response
         if let verdict, !verdict.isAllowed {
-            return ProblemMiddleware.dress(
-                Problem.tooManyRequests(after: verdict.seconds).response, for: request
-            )
-            .limited(policy, verdict)
+            response = ProblemMiddleware.dress(
+                Problem.tooManyRequests(after: verdict.seconds).response, for: request)
+        } else if let reply = ready.reply(to: request.head) {
+            response = reply.response
+        } else {
+            response = try await answer(to: request, of: client, context)
         }
-        let response =
-            if let kept = ready.answer(to: request) { kept } else {
-                try await answer(to: request, of: client, context)
-            }
-        return verdict.map { response.limited(policy, $0) } ?? response
+        if let verdict { response.headers.tell(policy, verdict) }
+        return response
+    }
+
+    /// The same without a task; nil where it is not ready or not allowed, and nothing was counted.
+    func replyAtOnce(to request: HTTPRequest, from address: ClientAddress?) -> ReadyAnswers.Reply? {
+        guard var reply = ready.reply(to: request) else { return nil }
+        guard let verdict = count(client(of: request, from: address)) else { return reply }
+        guard verdict.isAllowed else { return nil }
+        reply.head.headerFields.tell(policy, verdict)
+        return reply
+    }
+
+    private func count(_ client: ClientAddress?) -> RequestAllowance.Verdict? {
+        client.flatMap { allowance?.take($0, at: NIODeadline.now().uptimeNanoseconds) }
     }
 
     /// What is not kept ready.
@@ -86,11 +100,11 @@ package struct PortResponder: HTTPResponder {
     }
 
     /// Whose allowance a request is taken from; nil where it is nobody's.
-    private func client(of request: Request, _ context: Context) -> ClientAddress? {
-        guard let address = ClientAddress(context.address) else { return nil }
+    private func client(of request: HTTPRequest, from address: ClientAddress?) -> ClientAddress? {
+        guard let address else { return nil }
         guard address.isLoopback else { return address }
         // The last address is the one that the proxy itself has seen.
-        if let clientHeader, let text = request.headers[values: clientHeader].last,
+        if let clientHeader, let text = request.headerFields[values: clientHeader].last,
             let last = text.split(separator: ",", omittingEmptySubsequences: false).last,
             let named = ClientAddress(text: last)
         {
@@ -100,18 +114,16 @@ package struct PortResponder: HTTPResponder {
     }
 }
 
-extension Response {
+extension HTTPFields {
     private static let policyName = HTTPField.Name("RateLimit-Policy")
     private static let limitName = HTTPField.Name("RateLimit")
 
-    /// The answer with what is left to the client (draft-ietf-httpapi-ratelimit-headers).
-    fileprivate func limited(_ policy: String, _ verdict: RequestAllowance.Verdict) -> Response {
-        guard let policyName = Response.policyName, let limitName = Response.limitName
-        else { return self }
-        var response = self
-        response.headers[policyName] = policy
-        response.headers[limitName] = "\"client\";r=\(verdict.remaining);t=\(verdict.seconds)"
-        return response
+    /// Says what is left to the client (draft-ietf-httpapi-ratelimit-headers).
+    fileprivate mutating func tell(_ policy: String, _ verdict: RequestAllowance.Verdict) {
+        guard let policyName = HTTPFields.policyName, let limitName = HTTPFields.limitName
+        else { return }
+        self[policyName] = policy
+        self[limitName] = "\"client\";r=\(verdict.remaining);t=\(verdict.seconds)"
     }
 }
 

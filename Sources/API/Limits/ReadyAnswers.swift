@@ -12,6 +12,8 @@ final class ReadyAnswers: Sendable {
         let headers: HTTPFields
         let tag: String
         let body: ByteBuffer
+        /// Only what the program brings along has one, so that there are few.
+        let file: BodyFile?
     }
 
     private struct State {
@@ -22,15 +24,37 @@ final class ReadyAnswers: Sendable {
         var bytes = 0
     }
 
+    /// What is sent of one.
+    struct Reply {
+        var head: HTTPResponse
+        /// Nil where the client has it already.
+        let body: ByteBuffer?
+        /// The same bytes.
+        var file: BodyFile?
+
+        var response: Response {
+            var response = Response(
+                status: head.status, body: body.map { ResponseBody(byteBuffer: $0) } ?? .init())
+            response.headers = head.headerFields
+            return response
+        }
+    }
+
     private let halfBytes: Int
+    private let lastingPaths: Set<String>
     private let state = Mutex(State())
 
-    /// - Parameter bytes: how much may be kept.
-    init(bytes: Int) { halfBytes = bytes / 2 }
+    /// - Parameters:
+    ///   - bytes: how much may be kept.
+    ///   - lastingPaths: where the answer is a part of the program.
+    init(bytes: Int, lastingPaths: Set<String>) {
+        halfBytes = bytes / 2
+        self.lastingPaths = lastingPaths
+    }
 
     /// The answer to a request, if it is ready.
-    func answer(to request: Request) -> Response? {
-        guard request.method == .get, let path = request.head.path else { return nil }
+    func reply(to request: HTTPRequest) -> Reply? {
+        guard request.method == .get, let path = request.path else { return nil }
         let found = state.withLock { state -> Ready? in
             if let ready = state.new[path] { return ready }
             guard let ready = state.old.removeValue(forKey: path) else { return nil }
@@ -38,40 +62,40 @@ final class ReadyAnswers: Sendable {
             return ready
         }
         guard let found else { return nil }
-        guard !EntityTag.matches(request.headers[.ifNoneMatch], found.tag) else {
+        guard !EntityTag.matches(request.headerFields[.ifNoneMatch], found.tag) else {
             var headers = found.headers
             headers[.contentType] = nil
-            var response = Response(status: .notModified, headers: headers)
-            response.headers[.contentLength] = nil
-            return response
+            headers[.contentLength] = nil
+            return Reply(head: HTTPResponse(status: .notModified, headerFields: headers), body: nil)
         }
-        return Response(
-            status: .ok, headers: found.headers, body: ResponseBody(byteBuffer: found.body))
+        return Reply(
+            head: HTTPResponse(status: .ok, headerFields: found.headers), body: found.body,
+            file: found.file)
     }
 
     /// Whether an answer is the same as long as this process runs: what is final in any network,
-    /// and the log of this one.
-    private static func isFinal(_ response: Response, at path: String) -> Bool {
+    /// the log of this one, and what the program brings along.
+    private func isFinal(_ response: Response, at path: String) -> Bool {
         switch response.headers[.cacheControl] {
         case Answer.Lifetime.final.rawValue: true
-        case Answer.Lifetime.numbered.rawValue: path.hasPrefix("/log/")
-        default: false
+        case Answer.Lifetime.numbered.rawValue where path.hasPrefix("/log/"): true
+        default: lastingPaths.contains(path)
         }
     }
 
     /// Keeps an answer if it is final, and gives it back.
     func keeping(_ response: Response, to request: Request) async throws -> Response {
         guard request.method == .get, response.status == .ok, let path = request.head.path,
-            ReadyAnswers.isFinal(response, at: path),
+            isFinal(response, at: path),
             let tag = response.headers[.eTag], let length = response.body.contentLength,
             length <= halfBytes / 8
         else { return response }
         let collected = CollectedBody()
         try await response.body.write(collected)
         let body = collected.bytes
-        state.withLock {
-            keep(Ready(headers: response.headers, tag: tag, body: body), path, in: &$0)
-        }
+        let file = lastingPaths.contains(path) ? BodyFile(body) : nil
+        let ready = Ready(headers: response.headers, tag: tag, body: body, file: file)
+        state.withLock { keep(ready, path, in: &$0) }
         var response = response
         response.body = ResponseBody(byteBuffer: body)
         return response

@@ -1,5 +1,6 @@
 package import Hummingbird
 package import HummingbirdCore
+import Logging
 import NIOCore
 
 /// How much one port of a node takes on, and how long it waits for a client.
@@ -54,6 +55,8 @@ package struct ServerLimits: Equatable, Sendable {
     /// `X-Forwarded-For`; nil where there is none.
     package var clientHeader: String?
 
+    static let serverName = "drec"
+
     package init() {}
 
     /// Where a server listens, and how many it lets in.
@@ -61,15 +64,23 @@ package struct ServerLimits: Equatable, Sendable {
     /// The system's queue is for what comes while another connection gives way.
     package func configuration(address: BindAddress) -> ApplicationConfiguration {
         ApplicationConfiguration(
-            address: address, serverName: "drec", backlog: 1_024,
+            address: address, serverName: ServerLimits.serverName, backlog: 1_024,
             availableConnectionsDelegate: MaximumAvailableConnections(connections + 64))
     }
 
     /// The channel of a server whose connections are in a table.
-    func http1(_ table: ConnectionTable) -> HTTP1Channel.Configuration {
-        HTTP1Channel.Configuration(
-            additionalChannelHandlers: [ConnectionWatch(table)],
-            idleTimeout: .seconds(idleSeconds),
+    func http1(
+        _ table: ConnectionTable, _ responder: PortResponder
+    ) -> HTTP1Channel.Configuration {
+        let logger = Logger(label: ServerLimits.serverName)
+        return HTTP1Channel.Configuration(
+            // The library's handler for idleness and a graceful stop has to see what is ready too,
+            // and its own one stands behind all of these.
+            additionalChannelHandlers: [
+                ConnectionWatch(table),
+                HTTPConnectionStateHandler(idleTimeout: .seconds(idleSeconds), logger: logger),
+                ReadyHandler(responder),
+            ],
             httpDecoderConfiguration: .init(
                 maxHeaderFieldSize: headBytes, maxHeaderListSize: headBytes,
                 maxHeaderFieldCount: fieldCount))

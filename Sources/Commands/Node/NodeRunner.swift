@@ -58,8 +58,8 @@ enum NodeRunner {
                 node, audience: audience, site: site, events: events, metrics: metrics,
                 logger: logger)
             let server = application(
-                router, host: host, port: port, name: name, limits: limits, logger: logger,
-                listens: start.listens)
+                router, host: host, port: port, name: name, limits: limits,
+                lastingPaths: PageRoutes.lastingPaths, logger: logger, listens: start.listens)
             services.append(ListeningServer(server: server, host: host, port: port))
         }
         if let portal = configuration.portal {
@@ -192,7 +192,7 @@ enum NodeRunner {
     }
 
     private static func makeLogger(_ configuration: NodeConfiguration) -> Logger {
-        LoggingSystem.bootstrap { label in StreamLogHandler.standardError(label: label) }
+        LoggingSystem.bootstrap { LateLogHandler(.standardError(label: $0)) }
         var logger = Logger(label: "drec")
         logger.logLevel = Logger.Level(rawValue: configuration.logLevel) ?? .info
         return logger
@@ -200,10 +200,12 @@ enum NodeRunner {
 
     static func application(
         _ router: Router<BasicRequestContext>, host: String, port: Int, name: String,
-        limits: ServerLimits, logger: Logger, listens: @escaping @Sendable () -> Void = {}
+        limits: ServerLimits, lastingPaths: Set<String> = [], logger: Logger,
+        listens: @escaping @Sendable () -> Void = {}
     ) -> some ApplicationProtocol {
         makePort(
-            router, limits: limits, address: .hostname(host, port: port), logger: logger
+            router, limits: limits, address: .hostname(host, port: port),
+            lastingPaths: lastingPaths, logger: logger
         ) { channel in
             logger.info(
                 "listening",

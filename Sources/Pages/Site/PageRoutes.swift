@@ -23,6 +23,9 @@ package struct PageRoutes: Sendable {
         self.site = site
     }
 
+    /// Where the answer is a part of the program, and the same for everybody.
+    package static let lastingPaths: Set = ["/style.css", Page.picture, VerificationPage.path]
+
     /// Adds every page, the stylesheet, and a page for addresses that lead nowhere.
     ///
     /// Addresses under `/v1` are not this target's: an unknown one is left to the server's error
