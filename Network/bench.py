@@ -233,8 +233,8 @@ def measure_network(drec, seconds, work):
         first = agree(nodes[:-1])["logSize"]
         began = time.monotonic()
         killed.start()
-        until("it answers", 30, killed.status)
-        own = killed.status()["logSize"]
+        # It answers before it has loaded its chain.
+        own = until("it answers", 30, lambda: (killed.status() or {}).get("logSize"))
         start, ticks = time.monotonic(), killed.ticks()
         progress = [(start, own)]
 

@@ -1,4 +1,5 @@
 import Foundation
+import Peering
 import Synchronization
 
 /// Clients that do one thing again and again, and how long each time took.
@@ -77,7 +78,9 @@ struct BenchClients {
         let end = began + .seconds(seconds)
         await withTaskGroup(of: Void.self) { group in
             for _ in 0..<clients {
-                group.addTask { await drive(tally, from: began, until: end, work) }
+                group.addTask(executorPreference: BenchConnections.thread) {
+                    await drive(tally, from: began, until: end, work)
+                }
             }
         }
         let duration = BenchMachine.seconds(ContinuousClock.now - began)

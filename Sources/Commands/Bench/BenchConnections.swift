@@ -3,45 +3,63 @@ import Foundation
 import NIOCore
 import NIOHTTP1
 import NIOPosix
+import Peering
 import Synchronization
 
-/// Kept connections to the member ports of nodes, for a load that leaves the machine to the nodes.
-/// A node that is not reached by plain HTTP is asked by ``NodeClient``.
+/// Kept connections to one port of a node, for a load that leaves the machine to the nodes.
 final class BenchConnections: Sendable {
-    private let nodes: [NodeClient]
-    /// Those that wait for something to do, by node.
-    private let idle = Mutex<[Int: [any Channel]]>([:])
+    /// The clients of a load run on it too, so that no request wakes another thread.
+    static let thread = PeeringThread()
 
-    init(_ nodes: [NodeClient]) { self.nodes = nodes }
+    private let host: String
+    private let port: Int
+    /// Those that wait for something to do.
+    private let idle = Mutex<[any Channel]>([])
 
-    /// Hands a batch in at the node of that number.
-    func submit(_ batch: TransactionBatch, to number: Int) async throws -> [NodeClient.Answer] {
-        let node = nodes[number]
-        guard let url = URLComponents(string: node.memberURL), url.scheme == "http",
+    /// Nil for a node that is not reached by plain HTTP: ``NodeClient`` has to ask it.
+    init?(_ address: String) {
+        guard let url = URLComponents(string: address), url.scheme == "http", url.path.isEmpty,
             let host = url.host, let port = url.port
-        else { return try await node.submit(batch) }
-        let kept = idle.withLock { $0[number]?.popLast() }
-        let channel: any Channel
-        if let kept, kept.isActive {
-            channel = kept
-        } else {
-            channel = try await BenchConnections.connect(host, port)
-        }
-        let answer = channel.eventLoop.makePromise(of: NIOHTTPClientResponseFull.self)
-        channel.writeAndFlush(BenchExchange(batch: batch, answer: answer), promise: nil)
-        let response = try await answer.futureResult.get()
-        idle.withLock { $0[number, default: []].append(channel) }
-        let bytes = response.body.map { Array($0.readableBytesView) } ?? []
-        return try batch.answers(
-            in: NodeClient.Answer(status: response.head.status.code, bytes: bytes))
+        else { return nil }
+        self.host = host
+        self.port = port
     }
 
-    private static func connect(_ host: String, _ port: Int) async throws -> any Channel {
-        try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-            .channelInitializer { channel in
+    func submit(_ batch: TransactionBatch) async throws -> [NodeClient.Answer] {
+        let head = HTTPRequestHead(
+            version: .http1_1, method: .POST, uri: batch.path,
+            headers: [
+                "Content-Type": "application/protobuf", "Prefer": batch.prefer,
+                "Content-Length": "\(batch.body.count)",
+            ])
+        return try batch.answers(in: await ask(head, batch.body))
+    }
+
+    func get(_ path: String) async throws -> NodeClient.Answer {
+        try await ask(HTTPRequestHead(version: .http1_1, method: .GET, uri: path), [])
+    }
+
+    private func ask(_ head: HTTPRequestHead, _ body: [UInt8]) async throws -> NodeClient.Answer {
+        let channel: any Channel
+        if let kept = idle.withLock({ $0.popLast() }), kept.isActive {
+            channel = kept
+        } else {
+            channel = try await connect()
+        }
+        let answer = channel.eventLoop.makePromise(of: NIOHTTPClientResponseFull.self)
+        channel.writeAndFlush(BenchExchange(head: head, body: body, answer: answer), promise: nil)
+        let response = try await answer.futureResult.get()
+        idle.withLock { $0.append(channel) }
+        let bytes = response.body.map { Array(buffer: $0) } ?? []
+        return NodeClient.Answer(status: response.head.status.code, bytes: bytes)
+    }
+
+    private func connect() async throws -> any Channel {
+        try await ClientBootstrap(group: BenchConnections.thread.group)
+            .channelInitializer { [host, port] channel in
                 channel.eventLoop.makeCompletedFuture {
                     let pipeline = channel.pipeline.syncOperations
-                    try pipeline.addHTTPClientHandlers()
+                    try pipeline.addHTTPClientHandlers(enableOutboundHeaderValidation: false)
                     try pipeline.addHandler(
                         NIOHTTPClientResponseAggregator(maxContentLength: NodeClient.answerLimit))
                     try pipeline.addHandler(BenchExchangeHandler(host: "\(host):\(port)"))
@@ -53,7 +71,8 @@ final class BenchConnections: Sendable {
 
 /// A request, and who waits for its answer.
 private struct BenchExchange: Sendable {
-    let batch: TransactionBatch
+    let head: HTTPRequestHead
+    let body: [UInt8]
     let answer: EventLoopPromise<NIOHTTPClientResponseFull>
 }
 
@@ -71,15 +90,10 @@ private final class BenchExchangeHandler: ChannelDuplexHandler {
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         let exchange = unwrapOutboundIn(data)
         answer = exchange.answer
-        let batch = exchange.batch
-        let head = HTTPRequestHead(
-            version: .http1_1, method: .POST, uri: batch.path,
-            headers: [
-                "Host": host, "Content-Type": "application/protobuf", "Prefer": batch.prefer,
-                "Content-Length": "\(batch.body.count)",
-            ])
+        var head = exchange.head
+        head.headers.add(name: "Host", value: host)
         context.write(wrapOutboundOut(.head(head)), promise: nil)
-        let body = context.channel.allocator.buffer(bytes: batch.body)
+        let body = context.channel.allocator.buffer(bytes: exchange.body)
         context.write(wrapOutboundOut(.body(.byteBuffer(body))), promise: nil)
         context.write(wrapOutboundOut(.end(nil)), promise: promise)
     }

@@ -89,7 +89,7 @@ struct BenchLoadCommand: AsyncParsableCommand {
         let nodes =
             [signing.client]
             + also.map { NodeClient(publicURL: signing.client.publicURL, memberURL: $0) }
-        let connections = BenchConnections(nodes)
+        let connections = nodes.map { BenchConnections($0.memberURL) }
         let used = BenchMachine.processorSeconds()
         let inFlight = inFlight
         let load = try await BenchClients(
@@ -101,8 +101,11 @@ struct BenchLoadCommand: AsyncParsableCommand {
             }
             guard !batch.isEmpty else { return nil }
             let node = number % nodes.count
-            let answers = try await connections.submit(
-                TransactionBatch(batch), to: node)
+            let request = try TransactionBatch(batch)
+            let answers =
+                if let direct = connections[node] { try await direct.submit(request) } else {
+                    try await nodes[node].submit(request)
+                }
             let failed = answers.first { $0.status != 200 }
             return BenchClients.Outcome(
                 done: answers.count { $0.status == 200 },

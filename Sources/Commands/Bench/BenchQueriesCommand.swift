@@ -26,12 +26,18 @@ struct BenchQueriesCommand: AsyncParsableCommand {
             throw ValidationError("1 to 1000 clients, 1 to 600 seconds")
         }
         let client = node.client
+        let connections = BenchConnections(client.publicURL)
         @Sendable func ask(_ number: Int) async throws -> BenchClients.Outcome? {
             // A fixed sequence that looks random: Knuth's multiplicative generator.
             let mixed = UInt64(number) &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
             let serial = range.first.rawValue + (mixed >> 20) % range.count
-            let path = "/v1/drecs/DREC\(range.series.project.rawValue)-\(range.series.vintage)"
-            _ = try await client.get("\(path)-\(serial)/provenance")
+            let series = "DREC\(range.series.project.rawValue)-\(range.series.vintage)"
+            let path = "/v1/drecs/\(series)-\(serial)/provenance"
+            if let answer = try await connections?.get(path) {
+                guard answer.status == 200 else { throw client.failure(answer, path) }
+            } else {
+                _ = try await client.get(path)
+            }
             return BenchClients.Outcome()
         }
         let capacity = try await BenchClients(clients: clients, seconds: seconds, rate: 0)
