@@ -219,10 +219,32 @@ def _end_of_test(number, _):
         os.kill(os.getpid(), number)
 
 
+def _wake_main_thread(signals):
+    """Interrupts what the main thread waits for until it has acted on a signal.
+
+    Python acts on signals in the main thread only. One that comes just before a wait begins, or to
+    another thread, interrupts nothing and would lie there as long as the wait lasts.
+    """
+    while os.read(signals, 1)[0] not in SIGNALS:
+        pass
+    while not _told:
+        signal.pthread_kill(threading.main_thread().ident, signal.SIGURG)
+        time.sleep(0.05)  # between questions, never instead of one
+
+
+def _listen():
+    signals, written = os.pipe()
+    os.set_blocking(written, False)
+    signal.set_wakeup_fd(written, warn_on_full_buffer=False)
+    signal.signal(signal.SIGURG, lambda *_: None)
+    for number in SIGNALS:
+        signal.signal(number, _end_of_test)
+    threading.Thread(target=_wake_main_thread, args=(signals,), daemon=True).start()
+
+
 atexit.register(_end_all)
 if threading.current_thread() is threading.main_thread():
-    for _number in SIGNALS:
-        signal.signal(_number, _end_of_test)
+    _listen()
 
 
 @unittest.skipUnless(os.path.isdir("/proc/self"), "processes are looked up in /proc")
@@ -260,6 +282,13 @@ class ProcessesTests(unittest.TestCase):
     BODIES = {
         "waits for a process": """
             one = processes.start(["sleep", "MARK"])
+            print(processes.folder("drec-ended-"), flush=True)
+            one.wait()
+            """,
+        "waits, and the signal interrupts nothing": """
+            one = processes.start(["sleep", "MARK"])
+            threading.Thread(target=time.sleep, args=(600,), daemon=True).start()
+            processes.signal.pthread_sigmask(processes.signal.SIG_BLOCK, processes.SIGNALS)
             print(processes.folder("drec-ended-"), flush=True)
             one.wait()
             """,
