@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import Ledger
+import Primitives
 import Replica
 import SampleNetworks
 import Store
@@ -25,6 +26,26 @@ struct ChainFileTests {
         #expect(again.replica.head == chain.replica.head)
         try again.store.close()
         try again.store.close()
+    }
+
+    @Test("A question ends when its task is cancelled, and its connection serves the next one")
+    func cancelled() async throws {
+        let directory = try Directory()
+        let chain = try StoredChain(path: directory.file(), genesis: SampleNetwork().genesis)
+        let store = chain.store
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask {
+                await #expect(throws: CancellationError.self) {
+                    try await store.read { access in
+                        _ = try access.bucket(1)
+                        withUnsafeCurrentTask { $0?.cancel() }
+                        _ = try access.bucket(1)
+                    }
+                }
+            }
+        }
+        #expect(try await store.read { try $0.account(AccountID(1)) } != nil)
+        try store.close()
     }
 
     @Test("While another process reads, the log stays beside the file that is closed")

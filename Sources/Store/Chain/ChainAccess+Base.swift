@@ -11,7 +11,7 @@ extension ChainAccess {
 
     /// The block of a snapshot after which this file's blocks begin; nil where it has all of them.
     package func base() throws -> FinalHeader? {
-        guard let bytes = try ChainStore.meta(ChainAccess.baseName, in: db) else { return nil }
+        guard let bytes = try db.meta(ChainAccess.baseName) else { return nil }
         guard let message = try? ProtoSnapshotHead(serializedBytes: bytes),
             let base = FinalHeader(
                 decoding: message.header, finalization: message.finalization)
@@ -28,7 +28,7 @@ extension ChainAccess {
         var message = ProtoSnapshotHead()
         message.header = block.bytes
         message.finalization = block.finalization
-        try ChainStore.setMeta(ChainAccess.baseName, message.canonicalBytes, in: db)
+        try db.setMeta(ChainAccess.baseName, message.canonicalBytes)
     }
 
     /// The last final block; nil where there is none but genesis.

@@ -81,7 +81,7 @@ extension ChainAccess {
     func writeBucketCount(_ count: Int) throws {
         var bytes: [UInt8] = []
         bytes.append(bigEndian: UInt64(count))
-        try ChainStore.setMeta("buckets", Data(bytes), in: db)
+        try db.setMeta("buckets", Data(bytes))
     }
 
     /// Runs a statement that returns no rows.
@@ -123,7 +123,7 @@ extension ChainAccess {
         var bytes: [UInt8] = []
         bytes.append(bigEndian: frontier.size)
         for hash in frontier.edge { hash.append(to: &bytes) }
-        try ChainStore.setMeta("frontier", Data(bytes), in: db)
+        try db.setMeta("frontier", Data(bytes))
     }
 
     /// The hashes of a tile as far as it goes; none where it has not begun.

@@ -13,10 +13,13 @@ package struct ChainAccess: StateReader {
     /// Is told what blocks change in the state tree; nil where none are written.
     let follower: ProofTree?
 
-    init(_ db: Database, followedBy follower: ProofTree? = nil, beginsReading: Bool = false) {
+    init(
+        _ db: Database, followedBy follower: ProofTree? = nil,
+        for use: DirectStatements.Use = .work
+    ) {
         self.db = db
         self.follower = follower
-        direct = DirectStatements(db, beginsReading: beginsReading)
+        direct = DirectStatements(db, for: use)
     }
 
     // MARK: State
@@ -108,7 +111,7 @@ package struct ChainAccess: StateReader {
 
     /// Number of the state tree's buckets, those without leaves included.
     func bucketCount() throws -> Int {
-        guard let bytes = try ChainStore.meta("buckets", in: db), bytes.count == 8,
+        guard let bytes = try db.meta("buckets"), bytes.count == 8,
             let count = Int(exactly: UInt64(bigEndianBytes: bytes))
         else { throw StoreError.damaged("no number of buckets") }
         return count
@@ -141,7 +144,7 @@ package struct ChainAccess: StateReader {
     // MARK: The log
 
     func frontier() throws -> LogFrontier {
-        guard let bytes = try ChainStore.meta("frontier", in: db), bytes.count >= 8 else {
+        guard let bytes = try db.meta("frontier"), bytes.count >= 8 else {
             throw StoreError.damaged("no log edge")
         }
         let size = UInt64(bigEndianBytes: bytes.prefix(8))
@@ -165,9 +168,9 @@ package struct ChainAccess: StateReader {
             if let base = try base() {
                 return try head(base.hash, base.header, frontier, stateRoot)
             }
-            guard let network = try ChainStore.meta("network", in: db),
+            guard let network = try db.meta("network"),
                 let hash = Digest(bytes: network),
-                let text = try ChainStore.meta("founded", in: db),
+                let text = try db.meta("founded"),
                 let founded = UInt64(String(decoding: text, as: UTF8.self))
             else { throw StoreError.damaged("no genesis") }
             return ChainHead(

@@ -91,7 +91,7 @@ enum ChainSchema {
 
     /// Buckets were split all at once, so their number was a power of two.
     private static func countBuckets(_ db: Database) throws {
-        guard let depth = try ChainStore.meta("depth", in: db)?.first else { return }
+        guard let depth = try db.meta("depth")?.first else { return }
         try ChainAccess(db).writeBucketCount(1 << Int(depth))
         try db.execute(sql: "DELETE FROM meta WHERE name = 'depth'")
     }

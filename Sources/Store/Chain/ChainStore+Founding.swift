@@ -86,8 +86,8 @@ extension ChainStore {
             read += 1
             report(read)
         }
-        try setMeta("network", Data(genesis.hash.bytes), in: db)
-        try setMeta("founded", Data(String(genesis.founded.rawValue).utf8), in: db)
+        try db.setMeta("network", Data(genesis.hash.bytes))
+        try db.setMeta("founded", Data(String(genesis.founded.rawValue).utf8))
         try access.writeBucketCount(count)
         try sorter.drain { leaves in
             try StateBucket.founding(leaves, among: count) { try access.write([$0]) }

@@ -24,7 +24,7 @@ extension ChainStore {
     }
 
     private init(pool: DatabasePool, genesis: GenesisDocument) throws {
-        let network = try pool.read { db in try ChainStore.meta("network", in: db) }
+        let network = try pool.read { db in try db.meta("network") }
         guard network == Data(genesis.hash.bytes) else { throw StoreError.otherNetwork }
         base = try pool.read { db in try ChainAccess(db).base() }
         self.pool = pool

@@ -41,7 +41,7 @@ package struct ChainStore: Sendable {
             try ChainSchema.requireKnown(pool)
             try ChainStore.setDurability(durable ? .full : .off, of: pool)
             try ChainSchema.migrator.migrate(pool)
-            let network = try pool.read { db in try ChainStore.meta("network", in: db) }
+            let network = try pool.read { db in try db.meta("network") }
             guard network == Data(genesis.hash.bytes) else { throw StoreError.otherNetwork }
             base = try pool.read { db in try ChainAccess(db).base() }
         } catch let error as DatabaseError {
@@ -133,9 +133,9 @@ package struct ChainStore: Sendable {
             }, bucket: { _ in [] })
         try queue.write { db in
             let access = ChainAccess(db)
-            try setMeta("network", Data(genesis.hash.bytes), in: db)
-            try setMeta("frontier", Data(count: 8), in: db)
-            try setMeta("founded", Data(String(genesis.founded.rawValue).utf8), in: db)
+            try db.setMeta("network", Data(genesis.hash.bytes))
+            try db.setMeta("frontier", Data(count: 8))
+            try db.setMeta("founded", Data(String(genesis.founded.rawValue).utf8))
             try access.write(changes)
             try access.write(overlay.changedBuckets)
             try access.writeBucketCount(overlay.bucketCount)
@@ -185,7 +185,7 @@ package struct ChainStore: Sendable {
             try pool.writeWithoutTransaction { db in
                 if db.isInsideTransaction { return try body(ChainAccess(db)) }
                 // Most looks read nothing, and begin no transaction.
-                return try db.endingReading { try body(ChainAccess(db, beginsReading: true)) }
+                return try db.endingReading { try body(ChainAccess(db, for: .look)) }
             }
         }
     }
@@ -197,7 +197,9 @@ package struct ChainStore: Sendable {
         do {
             // GRDB's own read would parse the statements around it each time.
             return try await pool.unsafeRead { db in
-                try db.explaining { try db.consistently { try body(ChainAccess(db)) } }
+                try db.explaining {
+                    try db.consistently { try body(ChainAccess(db, for: .question)) }
+                }
             }
         } catch let error as DatabaseError {
             throw StoreError(error)
@@ -217,18 +219,5 @@ package struct ChainStore: Sendable {
             throw StoreError(
                 error, systemError: pool.unsafeReentrantWrite { $0.systemError })
         }
-    }
-
-    static func meta(_ name: String, in db: Database) throws -> Data? {
-        let statement = try db.direct("SELECT value FROM meta WHERE name = ?")
-        statement.bind(1, name)
-        return try statement.first { $0.data(0) }
-    }
-
-    static func setMeta(_ name: String, _ value: Data, in db: Database) throws {
-        let statement = try db.direct("INSERT OR REPLACE INTO meta (name, value) VALUES (?, ?)")
-        statement.bind(1, name)
-        statement.bind(2, value)
-        try statement.run()
     }
 }

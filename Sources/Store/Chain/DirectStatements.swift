@@ -5,17 +5,29 @@ final class DirectStatements {
     private let db: Database
     private var prepared: [DirectStatement?] = []
     private var preparedForLists: [DirectStatement?] = []
-    /// Whether the first of them is to begin a transaction.
-    private var beginsReading: Bool
+    private let use: Use
+    private var hasBegun = false
 
-    /// - Parameter beginsReading: for the connection that writes, outside a transaction. It sees
-    ///   one state anyway, but would lock the file anew for each statement. The caller ends it.
-    init(_ db: Database, beginsReading: Bool = false) {
+    /// What they are for.
+    enum Use {
+        /// Work within the caller's transaction.
+        case work
+        /// A look on the connection that writes, outside a transaction. It sees one state anyway,
+        /// but would lock the file anew for each statement: the first begins a transaction, and the
+        /// caller ends it.
+        case look
+        /// A question, which ends when its task is cancelled. GRDB sees to that for its own
+        /// statements only, and SQLite forgets an interruption between two.
+        case question
+    }
+
+    init(_ db: Database, for use: Use) {
         self.db = db
-        self.beginsReading = beginsReading
+        self.use = use
     }
 
     func callAsFunction(_ sql: DirectSQL) throws -> DirectStatement {
+        if use == .question { try Task.checkCancellation() }
         if prepared.isEmpty { prepared = Array(repeating: nil, count: DirectSQL.allCases.count) }
         if let known = prepared[sql.rawValue] { return known }
         let statement = try prepare(sql.text)
@@ -24,6 +36,7 @@ final class DirectStatements {
     }
 
     func callAsFunction(_ sql: ListSQL) throws -> DirectStatement {
+        if use == .question { try Task.checkCancellation() }
         if preparedForLists.isEmpty {
             preparedForLists = Array(repeating: nil, count: ListSQL.allCases.count)
         }
@@ -34,8 +47,8 @@ final class DirectStatements {
     }
 
     private func prepare(_ text: String) throws -> DirectStatement {
-        if beginsReading {
-            beginsReading = false
+        if use == .look, !hasBegun {
+            hasBegun = true
             try db.run(.beginReading)
         }
         return try db.direct(text)

@@ -41,7 +41,7 @@ extension ChainAccess {
     }
 
     private func networkHash() throws -> Digest {
-        guard let hash = try ChainStore.meta("network", in: db).flatMap({ Digest(bytes: $0) })
+        guard let hash = try db.meta("network").flatMap({ Digest(bytes: $0) })
         else { throw StoreError.damaged("no genesis") }
         return hash
     }

@@ -47,7 +47,7 @@ private struct Submitted {
         account = AccountID(reader.number(3))
         while reader.content(4) != nil {}
         guard account.rawValue > 0, reader.number(5) > 0,
-            let channel = ProtoChannel(rawValue: Int(reader.number(6)))
+            let channel = ProtoChannel(rawValue: Int(clamping: reader.number(6)))
         else { return nil }
         self.channel = channel
     }
@@ -91,7 +91,8 @@ extension ProtoEvent {
 extension ProtoLotsMoved {
     fileprivate init(_ reader: inout MessageReader, meeting parts: [DRECRange]) {
         self.init()
-        action = ProtoLotsAction(rawValue: Int(reader.number(1, atMost: 1 << 31))) ?? action
+        let number = reader.number(1, atMost: 1 << 31)
+        action = ProtoLotsAction(rawValue: Int(clamping: number)) ?? action
         while let lot = reader.message(2, { ProtoLotRecord(&$0, meeting: parts) }) {
             if let lot { consumed.append(lot) }
         }

@@ -6,7 +6,7 @@ import Primitives
 extension SafetyStore {
     package func memory() throws -> Memory {
         try read { db in
-            guard let bytes = try ChainStore.meta("memory", in: db) else {
+            guard let bytes = try db.meta("memory") else {
                 throw StoreError.damaged("no memory")
             }
             switch (bytes.first, bytes.count) {
@@ -37,19 +37,19 @@ extension SafetyStore {
             bytes.append(bigEndian: place.epoch)
             bytes.append(bigEndian: place.view)
         }
-        try ChainStore.setMeta("memory", Data(bytes), in: db)
+        try db.setMeta("memory", Data(bytes))
     }
 
     /// The height that the chain had on the disk when rows were last let go of for it: blocks up to
     /// there are nowhere else in this node. Nil where no row ever was, or by an older program.
     package func chainHeight() throws -> UInt64? {
-        try read { try ChainStore.meta("height", in: $0) }.map { UInt64(bigEndianBytes: $0) }
+        try read { try $0.meta("height") }.map { UInt64(bigEndianBytes: $0) }
     }
 
     static func set(height: UInt64, in db: Database) throws {
         var bytes: [UInt8] = []
         bytes.append(bigEndian: height)
-        try ChainStore.setMeta("height", Data(bytes), in: db)
+        try db.setMeta("height", Data(bytes))
     }
 
     /// Lets go of all that was signed, and remembers that something was.

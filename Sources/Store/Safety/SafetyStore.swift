@@ -65,14 +65,14 @@ package struct SafetyStore: Sendable {
                     throw StoreError.damaged("the level of durability cannot be set")
                 }
                 if let creating {
-                    try ChainStore.setMeta("network", Data(network.bytes), in: db)
-                    try ChainStore.setMeta("key", Data(key.bytes), in: db)
+                    try db.setMeta("network", Data(network.bytes))
+                    try db.setMeta("key", Data(key.bytes))
                     try SafetyStore.set(creating, in: db)
                 }
-                guard try ChainStore.meta("network", in: db) == Data(network.bytes) else {
+                guard try db.meta("network") == Data(network.bytes) else {
                     throw StoreError.otherNetwork
                 }
-                guard try ChainStore.meta("key", in: db) == Data(key.bytes) else {
+                guard try db.meta("key") == Data(key.bytes) else {
                     throw StoreError.otherKey(path)
                 }
             }
