@@ -9,6 +9,9 @@ import Synchronization
 ///
 /// Known by their very bytes, so that they need not be decoded again: an id says nothing about
 /// signatures. They are looked up by their last ones, which are a signature's mostly.
+///
+/// A faulty authority can push others out by what it forwards or proposes. That costs each of them
+/// a second check, and changes no verdict.
 final class CheckedTransactions: Sendable {
     /// Bytes of transactions that are remembered; the oldest are forgotten first.
     private static let byteLimit = 64 * 1_024 * 1_024
@@ -36,7 +39,12 @@ final class CheckedTransactions: Sendable {
     /// The one that is known, or one that is checked now and remembered.
     func checking(_ bytes: Data, network: Digest) throws(Refusal) -> CheckedTransaction {
         if let known = self[bytes] { return known }
-        let new = try CheckedTransaction(decoding: bytes, network: network)
+        return try checking(Transaction(decoding: bytes, network: network))
+    }
+
+    /// Checks one that is not known, and remembers it.
+    func checking(_ transaction: Transaction) throws(Refusal) -> CheckedTransaction {
+        let new = try CheckedTransaction(checking: transaction)
         remember(new)
         return new
     }

@@ -15,6 +15,9 @@ final class Reception: Sendable {
         let role: PeerRole
     }
 
+    /// An input for the driver, once it has room in its sender's window.
+    private typealias Delivery = (PeerWindow.Share) -> Input
+
     private let network: Digest
     private let inbox: Inbox
     private let checked: CheckedTransactions
@@ -65,65 +68,74 @@ final class Reception: Sendable {
         }
     }
 
-    /// Takes what authorities send for every block without a task in between, where it is short and
-    /// has room.
+    /// Takes an authority's message without a task in between, where it is short and has room.
     ///
     /// - Returns: whether it was taken; ``take(_:)`` knows what to do with anything else.
     func takeAtOnce(_ bytes: Data, from key: PublicKey) -> Bool {
         guard bytes.count <= PeeringThread.shortBytes,
             let sender = senders.withLock({ $0[key] }), sender.role == .authority,
-            let message = try? PeerMessage(
-                decoding: bytes, memberCount: ConsensusLimits.authorities),
             let share = sender.window.enterAtOnce(bytes.count)
         else { return false }
-        switch message {
-        case .vote, .proposal, .certificate: inbox.put(.message(message, from: key, share))
-        case .transactions(let list):
-            if let passed = check(list, from: key) {
-                inbox.put(.passedOn(passed, share))
-            } else {
-                share.giveBack()
-            }
-        default:
+        if let message = decode(bytes, from: key),
+            let delivery = delivery(of: message, from: key, sender)
+        {
+            inbox.put(delivery(share))
+        } else {
             share.giveBack()
-            return false
         }
         return true
     }
 
     private func receive(_ bytes: Data, from key: PublicKey) async {
-        guard let sender = senders.withLock({ $0[key] }) else { return }
-        do throws(PeerMessageError) {
-            let message = try PeerMessage(
-                decoding: bytes, memberCount: ConsensusLimits.authorities)
-            switch message {
-            case .transactions(let list):
-                let worthy = sender.role == .observer ? await ofKnownSigners(list) : list
-                guard let passed = check(worthy, from: key), !passed.isEmpty else { return }
-                inbox.put(.passedOn(passed, await sender.window.enter(bytes.count)))
-            case .profileQuestion(let question):
-                // An observer may be anyone, and a profile is for members.
-                guard isMember(key, sender) else { return }
-                guard case .fetch(let root)? = try? ProfileMessage(question: question) else {
-                    inbox.put(.misbehaved(key, "asked for no profile"))
-                    return
-                }
-                let share = await sender.window.enter(bytes.count)
-                inbox.put(.profileAsked(root, from: key, share))
-            case .profileAnswer(let answer): questions.deliver(answer, from: key)
-            case .erasureQuestion, .erasures, .erase: take(message, of: key, sender)
-            case .cosign(let cosignature):
-                // Only authorities cosign, and send those of others to who has just come.
-                if sender.role == .authority { shelf.put(cosignature, from: key) }
-            default:
-                let share = await sender.window.enter(bytes.count)
-                inbox.put(.message(message, from: key, share))
+        guard let sender = senders.withLock({ $0[key] }), let message = decode(bytes, from: key)
+        else { return }
+        let delivery =
+            if case .transactions(let list) = message, sender.role == .observer {
+                passing(on: await checkedOfKnownSigners(list, from: key))
+            } else {
+                delivery(of: message, from: key, sender)
             }
+        if let delivery { inbox.put(delivery(await sender.window.enter(bytes.count))) }
+    }
+
+    private func decode(_ bytes: Data, from key: PublicKey) -> PeerMessage? {
+        do throws(PeerMessageError) {
+            return try PeerMessage(decoding: bytes, memberCount: ConsensusLimits.authorities)
         } catch .unknownKind {
             // A later version's.
+            return nil
         } catch {
             inbox.put(.misbehaved(key, "sent an invalid message: \(error)"))
+            return nil
         }
+    }
+
+    /// What the driver gets of a message; nil where it was for somebody else, or for nobody.
+    private func delivery(
+        of message: PeerMessage, from key: PublicKey, _ sender: Sender
+    ) -> Delivery? {
+        switch message {
+        case .transactions(let list): return passing(on: check(list, from: key))
+        case .profileQuestion(let question):
+            // An observer may be anyone, and a profile is for members.
+            guard isMember(key, sender) else { return nil }
+            guard case .fetch(let root)? = try? ProfileMessage(question: question) else {
+                inbox.put(.misbehaved(key, "asked for no profile"))
+                return nil
+            }
+            return { .profileAsked(root, from: key, $0) }
+        case .profileAnswer(let answer): questions.deliver(answer, from: key)
+        case .erasureQuestion, .erasures, .erase: take(message, of: key, sender)
+        case .cosign(let cosignature):
+            // Only authorities cosign, and send those of others to who has just come.
+            if sender.role == .authority { shelf.put(cosignature, from: key) }
+        default: return { .message(message, from: key, $0) }
+        }
+        return nil
+    }
+
+    private func passing(on transactions: [CheckedTransaction]) -> Delivery? {
+        transactions.isEmpty ? nil : { .passedOn(transactions, $0) }
     }
 
     private func isMember(_ key: PublicKey, _ sender: Sender) -> Bool {
@@ -148,29 +160,43 @@ final class Reception: Sendable {
         }
     }
 
-    /// Transactions are checked here, each once; nil where one is not valid.
-    private func check(_ list: [Data], from key: PublicKey) -> [CheckedTransaction]? {
+    /// Transactions are checked here, each once; none are given where one is not valid.
+    private func check(_ list: [Data], from key: PublicKey) -> [CheckedTransaction] {
         do throws(Refusal) {
             return try list.map { bytes throws(Refusal) in
                 try checked.checking(bytes, network: network)
             }
         } catch {
-            inbox.put(.misbehaved(key, "forwarded an invalid transaction: \(error)"))
-            return nil
+            accuse(key, of: error)
+            return []
         }
     }
 
     /// An observer may be anyone: what no member has signed is not worth a check.
-    private func ofKnownSigners(_ list: [Data]) async -> [Data] {
-        var worthy: [Data] = []
-        for bytes in list {
-            // What is no transaction is left for the check to find.
-            guard let transaction = try? Transaction(decoding: bytes, network: network) else {
-                return [bytes]
+    private func checkedOfKnownSigners(
+        _ list: [Data], from key: PublicKey
+    ) async -> [CheckedTransaction] {
+        var passed: [CheckedTransaction] = []
+        do throws(Refusal) {
+            for bytes in list {
+                if let known = checked[bytes] {
+                    passed.append(known)
+                    continue
+                }
+                let transaction = try Transaction(decoding: bytes, network: network)
+                if await hasKnownSigner(transaction) {
+                    passed.append(try checked.checking(transaction))
+                }
             }
-            if await hasKnownSigner(transaction) { worthy.append(bytes) }
+        } catch {
+            accuse(key, of: error)
+            return []
         }
-        return worthy
+        return passed
+    }
+
+    private func accuse(_ key: PublicKey, of refusal: Refusal) {
+        inbox.put(.misbehaved(key, "forwarded an invalid transaction: \(refusal)"))
     }
 
     private func hasKnownSigner(_ transaction: Transaction) async -> Bool {
