@@ -120,7 +120,7 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
         for part in queue.next() { pass(part, context) }
         context.fireChannelReadComplete()
         guard queue.isEmpty else { return }
-        if queue.takeClosing() { context.fireUserInboundEventTriggered(ChannelEvent.inputClosed) }
+        if queue.takeClosing() { passClosing(context) }
         if queue.takeReading() { context.read() }
     }
 
@@ -164,12 +164,19 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     /// Where the client has closed its side, NIO takes the end of the output for the end of the
     /// connection, and drops what the client has not taken yet.
     func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
-        guard mode == .output, let lastAnswer else {
-            return context.close(mode: mode, promise: promise)
-        }
-        lastAnswer.assumeIsolated().whenComplete { _ in
-            context.close(mode: mode, promise: promise)
-        }
+        guard mode == .output else { return context.close(mode: mode, promise: promise) }
+        afterLastAnswer { context.close(mode: mode, promise: promise) }
+    }
+
+    /// Where all answers were ready ones, the server library has seen no request. It then closes as
+    /// soon as it hears that the client has closed its side, and drops what is not taken yet.
+    private func passClosing(_ context: ChannelHandlerContext) {
+        afterLastAnswer { context.fireUserInboundEventTriggered(ChannelEvent.inputClosed) }
+    }
+
+    private func afterLastAnswer(_ body: @escaping () -> Void) {
+        guard let lastAnswer else { return body() }
+        lastAnswer.assumeIsolated().whenComplete { _ in body() }
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
@@ -179,7 +186,10 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        if event as? ChannelEvent == .inputClosed, queue.holdsClosing() { return }
+        if event as? ChannelEvent == .inputClosed {
+            if !queue.holdsClosing() { passClosing(context) }
+            return
+        }
         if event is ChannelShouldQuiesceEvent {
             stopsAt = .now() + .seconds(table.limits.stopSeconds)
         }

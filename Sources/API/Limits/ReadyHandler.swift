@@ -17,8 +17,6 @@ final class ReadyHandler: ChannelInboundHandler, RemovableChannelHandler {
     private var reply: ReadyAnswers.Reply?
     /// Whether a request came behind which nothing is answered.
     private var hasSeenLast = false
-    /// Done when the system has taken the end of the latest answer from here.
-    private var sent: EventLoopFuture<Void>?
     private var date: (second: time_t, text: String) = (0, "")
 
     init(_ responder: PortResponder) { self.responder = responder }
@@ -41,29 +39,30 @@ final class ReadyHandler: ChannelInboundHandler, RemovableChannelHandler {
         context.fireChannelRead(data)
     }
 
-    /// Where the library has seen no request, it closes as soon as the client has closed its side,
-    /// and drops what the client has not taken yet.
-    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-        guard event as? ChannelEvent == .inputClosed, let sent else {
-            return context.fireUserInboundEventTriggered(event)
-        }
-        sent.assumeIsolated().whenComplete { _ in context.fireUserInboundEventTriggered(event) }
-    }
-
     private func send(_ reply: ReadyAnswers.Reply, _ context: ChannelHandlerContext) {
         var head = reply.head
         head.headerFields.append(HTTPField(name: .date, value: presentDate))
         head.headerFields.append(HTTPField(name: .server, value: ServerLimits.serverName))
+        if reply.file != nil { cork(true, context) }
         context.write(wrapOutboundOut(.head(head)), promise: nil)
         if let file = reply.file {
             context.triggerUserOutboundEvent(file, promise: nil)
         } else if let body = reply.body {
             context.write(wrapOutboundOut(.body(body)), promise: nil)
         }
-        // Before the write, within which the next request may be answered.
-        let promise = context.eventLoop.makePromise(of: Void.self)
-        sent = promise.futureResult
-        context.writeAndFlush(wrapOutboundOut(.end(nil)), promise: promise)
+        context.writeAndFlush(wrapOutboundOut(.end(nil)), promise: nil)
+        if reply.file != nil { cork(false, context) }
+    }
+
+    /// Head and file are two calls to the system. While the socket is corked the head waits for the
+    /// file; in a packet of its own it would wake the client for nothing.
+    private func cork(_ isOn: Bool, _ context: ChannelHandlerContext) {
+        #if os(Linux)
+            // Where it fails the answer is sent all the same.
+            _ = (context.channel as? any SocketOptionProvider)?.unsafeSetSocketOption(
+                level: .tcp, name: NIOBSDSocket.Option(rawValue: TCP_CORK),
+                value: CInt(isOn ? 1 : 0))
+        #endif
     }
 
     /// As RFC 9110 §5.6.7 has it. The program never leaves the locale "C", whose names these are.
