@@ -9,7 +9,8 @@ Founds the network, mints D-RECs, and then prints: finalised trades a second of 
 over the nodes, one by one and 16 in a request, as a share of V2/4, V2 being the machine's signature
 checks on two threads in the same run; what they cost each node; the time from submission to
 finality at two transactions a second; processor time of the idle network; what the loss of one
-authority costs; how fast it catches up when it comes back.
+authority costs; how fast it catches up when it comes back. On a virtual machine, each load also
+says how much of the cores' time the host withheld.
 With --beside, etcd and PostgreSQL are measured after it with as many clients, as beside.py says.
 --against compares two programs instead. Their networks run at the same time, so that a machine
 whose speed changes slows both alike; only the ratios mean something then.
@@ -139,10 +140,19 @@ def found(drec, work, nodes):
     return seller, ids["Buyer"]
 
 
+def stolen_seconds():
+    """Time for which this machine's cores had work while its host ran something else."""
+    ticks = pathlib.Path("/proc/stat").read_text().split(maxsplit=9)[8]
+    return int(ticks) / os.sysconf("SC_CLK_TCK")
+
+
 def load(drec, seller, buyer, nodes, *options):
     also = [part for node in nodes[1:] for part in ("--also", node.member)]
-    return run(drec, "bench", "load", "--to", buyer, *seller[:4], "--public", nodes[0].public,
+    began, stolen = time.monotonic(), stolen_seconds()
+    said = run(drec, "bench", "load", "--to", buyer, *seller[:4], "--public", nodes[0].public,
                "--member", nodes[0].member, *also, *options)
+    share = (stolen_seconds() - stolen) / (time.monotonic() - began) / os.cpu_count()
+    return f"{said}withheld by the host      {100 * share:.1f} % of the cores\n"
 
 
 def measure_load(drec, seller, buyer, nodes, seconds, clients, in_flight):

@@ -99,7 +99,7 @@ def main():
     parser.add_argument("--seconds", type=int, default=4, help="of each run of wrk")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--sendfile", choices=("on", "off"), default="on",
-                        help="off: nginx copies the bytes, as the node does")
+                        help="off: nginx copies the bytes")
     chosen = parser.parse_args()
     for program in ("nginx", "wrk"):
         if not shutil.which(program):
@@ -132,8 +132,10 @@ def main():
         rates = [(rate(nginx + path, chosen.seconds), rate(node + path, chosen.seconds))
                  for _ in range(chosen.rounds)]
         theirs, ours = (statistics.median(side) for side in zip(*rates))
+        # Round by round, since the machine's speed changes between them.
+        ratio = statistics.median(node_rate / nginx_rate for nginx_rate, node_rate in rates)
         print(f"{name}, {len(bytes_)} bytes: nginx {theirs:.0f}/s, node {ours:.0f}/s, "
-              f"{ours / theirs:.2f} (bar {BARS[name]})", flush=True)
+              f"{ratio:.2f} (bar {BARS[name]})", flush=True)
     print(f"load after: {os.getloadavg()[0]:.2f}")
 
 
