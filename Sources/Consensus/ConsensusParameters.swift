@@ -16,6 +16,10 @@ package struct ConsensusParameters: Equatable, Sendable {
     /// How long a leader without transactions waits at least for what is under way to become final
     /// before it makes an empty block for that purpose (C9). Well below the leader timeout.
     package var settlingMilliseconds: UInt64 = 500
+    /// From how many transactions on a block is large: the next leader lets it become final first.
+    package var largeBlockTransactions = 128
+    /// How long it waits for that at most. Well below the leader timeout.
+    package var largeBlockWaitMilliseconds: UInt64 = 200
     /// How long certificates made here wait to be sent together, to those who may lack votes (C4);
     /// 0 sends each at once.
     package var sharingMilliseconds: UInt64 = 100

@@ -21,6 +21,7 @@ extension ReplicaMachine {
                 tell(.built(request.view, blockHash: parent.hash))
                 return true
             }
+            guard !waitsForFinality(of: parent) else { return false }
             tip = self.tip(parent, final)
         case .missing(let hash, _):
             want(hash, of: nil)
@@ -37,6 +38,16 @@ extension ReplicaMachine {
         }
         try build(request, on: tip, final)
         return true
+    }
+
+    /// Whether a block on a large parent that is not final yet is still put off.
+    private mutating func waitsForFinality(of parent: ExecutedBlock) -> Bool {
+        let parameters = consensus.parameters
+        guard parent.applied.count >= parameters.largeBlockTransactions else { return false }
+        if let parentWait, parentWait.parent == parent.hash { return now < parentWait.end }
+        let end = now.advanced(byMilliseconds: parameters.largeBlockWaitMilliseconds)
+        parentWait = (parent.hash, end)
+        return now < end
     }
 
     private mutating func build(

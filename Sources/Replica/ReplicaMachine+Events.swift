@@ -140,8 +140,10 @@ extension ReplicaMachine {
     }
 
     private mutating func announceTimer() {
+        let buildWake = parentWait.flatMap { building != nil && now < $0.end ? $0.end : nil }
         let next = [
             consensusTimer, fetches.nextDue, forwardDue, changeWake, clockWake, freshness.due,
+            buildWake,
         ]
         .compactMap(\.self).min()
         guard next != announcedTimer else { return }

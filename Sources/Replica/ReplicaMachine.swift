@@ -59,6 +59,8 @@ package struct ReplicaMachine {
     var changeWake: Instant?
     /// When a proposal that is ahead of the own clock is looked at again.
     var clockWake: Instant?
+    /// The last large block that an own one was put off for, and until when at most.
+    var parentWait: (parent: Digest, end: Instant)?
     var forwardDue: Instant?
     var now = Instant(milliseconds: 0)
     var timeMilliseconds: UInt64 = 0

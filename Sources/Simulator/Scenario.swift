@@ -28,6 +28,8 @@ package struct Scenario: Sendable {
     package var delayMilliseconds: UInt64 = 20
     /// Certificates are broadcast as soon as they are assembled, as by nodes of earlier releases.
     package var sharesAtOnce = false
+    /// Leaders wait for any parent with a transaction as for a large one, which no workload makes.
+    package var takesBlocksForLarge = false
     package var reorders = true
     package var hazards: [Hazard] = []
     /// Mean time between two of them.
@@ -136,6 +138,7 @@ package struct Scenario: Sendable {
         travels = numbers.chance(percent: 30)
         // It makes a chain several times as long, which is too much work for many members.
         sells = self.members <= 7 && numbers.chance(percent: 30)
+        takesBlocksForLarge = numbers.chance(percent: 30)
     }
 
     /// The names that ``restrict(to:)`` takes.

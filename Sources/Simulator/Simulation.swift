@@ -48,6 +48,7 @@ package final class Simulation {
         numbers = SeededNumbers(seed: scenario.seed)
         var parameters = ConsensusParameters()
         if scenario.sharesAtOnce { parameters.sharingMilliseconds = 0 }
+        if scenario.takesBlocksForLarge { parameters.largeBlockTransactions = 1 }
         parameters.heartbeatMilliseconds = scenario.heartbeatMilliseconds
         // All run this release.
         parameters.answerMilliseconds = 0
