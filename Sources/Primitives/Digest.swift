@@ -106,6 +106,11 @@ package struct Digest: Hashable, Comparable, Sendable {
         buffer.storeBytes(of: word3.bigEndian, toByteOffset: offset + 24, as: UInt64.self)
     }
 
+    /// In one piece: each call of the hasher costs more than its bytes.
+    package func hash(into hasher: inout Hasher) {
+        withUnsafeBytes(of: self) { hasher.combine(bytes: $0) }
+    }
+
     @inlinable
     package static func < (left: Digest, right: Digest) -> Bool {
         if left.word0 != right.word0 { return left.word0 < right.word0 }
