@@ -97,6 +97,8 @@ let package = Package(
             cSettings: [
                 .define("DREC_COMMIT", to: "\"\(Context.environment["DREC_COMMIT"] ?? "")\"")
             ]),
+        // What SQLite can be told from C only.
+        .target(name: "CStorage", dependencies: [sqlite]),
         .target(
             name: "Wire", dependencies: [protobuf],
             exclude: [
@@ -136,8 +138,8 @@ let package = Package(
         .target(
             name: "Store",
             dependencies: [
-                "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", grdb, sqlite,
-                protobuf,
+                "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "CStorage", grdb,
+                sqlite, protobuf,
             ],
             swiftSettings: house),
         .target(
@@ -235,7 +237,7 @@ let package = Package(
                 "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "Replica",
                 "Store",
                 "Registry", "Gateway", "Intake", "Client", "Peering", "Node", "API", "Markup",
-                "Pages", "Portal", "Webhooks", "CCommit", "CSodium", sqlite,
+                "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite,
                 hummingbird, httpTypes, lifecycle, logging, metrics, protobuf, nioCore, nioPosix,
                 nioSSL,
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -319,8 +321,7 @@ let package = Package(
             dependencies: [
                 "Store", "Replica", "Ledger", "Catalogue", "Merkle", "Verifier", "Primitives",
                 "Wire",
-                "SampleNetworks", grdb,
-                protobuf,
+                "SampleNetworks", "Mutations", grdb, protobuf,
             ], swiftSettings: house),
         .testTarget(
             name: "VerifierTests",

@@ -1,10 +1,12 @@
 import ArgumentParser
+import CStorage
 
 /// What the executable runs.
 public enum Program {
     /// Reads the command line and runs the verb that it names.
     public static func main() async {
         FirstProcess.hearSignals()
+        drec_storage_stop_counting_memory()
         do {
             var command = try await DRECCommand.asyncParseAsRoot()
             guard var verb = command as? any AsyncParsableCommand else { return try command.run() }

@@ -48,6 +48,7 @@ struct ImportMatrix {
             Row("CQRCode", level: 0, own: []),
             Row("CMinizip", level: 0, own: []),
             Row("CExpat", level: 0, own: []),
+            Row("CStorage", level: 0, own: []),
             Row("Wire", level: 0, own: [], others: ["SwiftProtobuf"]),
             Row("Primitives", level: 1, own: zero, others: ["Crypto"]),
             Row("Merkle", level: 2, own: ["Primitives"]),
@@ -62,7 +63,7 @@ struct ImportMatrix {
             Row("Catalogue", level: 4, own: toOne.union(["Ledger"])),
             Row("Simulator", level: 5, own: toFour),
             Row(
-                "Store", level: 5, own: toThree.union(["Catalogue"]),
+                "Store", level: 5, own: toThree.union(["Catalogue", "CStorage"]),
                 // Mutex comes with the toolchain.
                 others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
             Row(
@@ -119,6 +120,7 @@ struct ImportMatrix {
                 "Commands", level: 8,
                 own: toFour.union(shells).union([
                     "Catalogue", "Client", "Node", "API", "Markup", "Pages", "Portal", "Webhooks",
+                    "CStorage",
                 ]),
                 others: nil),
             Row("drec", level: 9, own: ["Commands"]),

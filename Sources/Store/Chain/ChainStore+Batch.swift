@@ -46,7 +46,7 @@ extension ChainStore {
     package func commit(durably: Bool = false) throws {
         try mapping {
             try pool.writeWithoutTransaction { db in
-                try db.run(.commit)
+                try GatheredLog.commit(db)
                 fitLog(of: db)
             }
             if !durably { try setWaiting(true) }

@@ -80,7 +80,7 @@ package struct ChainStore: Sendable {
     static let logCommits = 16
 
     static func configuration(readonly: Bool = false) -> Configuration {
-        var configuration = Configuration()
+        var configuration = GatheredLog.configuration()
         configuration.readonly = readonly
         configuration.maximumReaderCount = 8
         configuration.busyMode = .timeout(5)

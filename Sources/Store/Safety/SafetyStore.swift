@@ -82,7 +82,7 @@ package struct SafetyStore: Sendable {
     }
 
     private static func configuration(durable: Bool) -> Configuration {
-        var configuration = Configuration()
+        var configuration = GatheredLog.configuration()
         configuration.prepareDatabase { db in
             // Held from the first access to the end: a second process finds it locked.
             try db.execute(sql: "PRAGMA locking_mode = EXCLUSIVE")
@@ -215,7 +215,7 @@ package struct SafetyStore: Sendable {
                 try db.run(.beginWriting)
                 do {
                     try body(db)
-                    try db.run(.commit)
+                    try GatheredLog.commit(db)
                 } catch {
                     if db.isInsideTransaction { try db.rollback() }
                     throw error
