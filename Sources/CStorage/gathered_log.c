@@ -1,9 +1,9 @@
 // A VFS shim (sqlite.org/vfs.html) for write-ahead logs. Other files pass it by.
 //
 // SQLite writes each frame of the log by two system calls: its header, then its page. During a
-// COMMIT this holds frames back and writes them together. Only frames that commit nothing are held,
-// and any other use of the file writes them first. So all is in the file before the frame that
-// commits it, which is the order that readers and recovery rely on (sqlite.org/fileformat2.html).
+// COMMIT this holds frames back and writes them together, until the frame that commits them comes.
+// Any other use of the file writes them first too. So all is in the file before that frame, which
+// is the order that readers and recovery rely on (sqlite.org/fileformat2.html).
 
 #include <stdbool.h>
 #include <stdlib.h>
@@ -19,7 +19,7 @@ enum {
 
 typedef struct {
     sqlite3_file base;
-    // Null outside a COMMIT.
+    // Null unless a COMMIT is on its way to the frame that commits.
     unsigned char *held;
     int held_count;
     sqlite3_int64 held_offset;
@@ -38,18 +38,26 @@ static int write_held(sqlite3_file *file) {
     return below(file)->pMethods->xWrite(below(file), log->held, count, log->held_offset);
 }
 
+static void stop_holding(Log *log) {
+    free(log->held);
+    log->held = NULL;
+    log->held_count = 0;
+}
+
 static int log_write(sqlite3_file *file, const void *bytes, int count, sqlite3_int64 offset) {
     Log *log = (Log *)file;
     bool continues = log->held_count > 0 && offset == log->held_offset + log->held_count;
-    // A header's second number is zero unless its frame commits. A page is held with its header.
-    bool may_wait = count == frame_header_bytes
-        ? memcmp((const char *)bytes + 4, "\0\0\0\0", 4) == 0
-        : continues;
-    bool waits = log->held && may_wait && count <= capacity;
+    bool is_header = count == frame_header_bytes;
+    // A header's second number is zero unless its frame commits.
+    bool commits = is_header && memcmp((const char *)bytes + 4, "\0\0\0\0", 4) != 0;
+    // A page is held with its header.
+    bool waits = log->held && !commits && (is_header || continues) && count <= capacity;
     if (!waits || !continues || count > capacity - log->held_count) {
         int result = write_held(file);
         if (result != SQLITE_OK) return result;
     }
+    // What follows may be cut at a sector's end, and a piece of a page look like a header.
+    if (commits) stop_holding(log);
     if (!waits) return below(file)->pMethods->xWrite(below(file), bytes, count, offset);
     if (log->held_count == 0) log->held_offset = offset;
     memcpy(log->held + log->held_count, bytes, count);
@@ -129,9 +137,6 @@ void drec_storage_begin_gathering(sqlite3 *connection) {
 
 void drec_storage_end_gathering(sqlite3 *connection) {
     Log *log = log_of(connection);
-    if (!log) return;
     // What is still held belongs to a COMMIT that failed, and the log may have another writer now.
-    free(log->held);
-    log->held = NULL;
-    log->held_count = 0;
+    if (log) stop_holding(log);
 }

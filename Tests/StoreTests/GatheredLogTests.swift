@@ -64,6 +64,30 @@ struct GatheredLogTests {
         }
     }
 
+    /// Without "powersafe overwrite" SQLite fills the last sector and cuts a page at its end.
+    @Test("The rest of a page that is as long as a header is written too")
+    func cutPage() throws {
+        let directory = try Directory()
+        let writer = try Self.writer(
+            at: "file:\(directory.file())?psow=0", "page_size = 1024", "synchronous = FULL",
+            "wal_autocheckpoint = 0")
+        var rests: Set<Int> = []
+        for round in 0..<400 {
+            try writer.writeWithoutTransaction { db in
+                try db.run(.beginWriting)
+                try db.execute(
+                    sql: "REPLACE INTO item VALUES (1, ?)",
+                    arguments: [Data([UInt8(round % 251)]) + Data(count: 100)])
+                try GatheredLog.commit(db)
+            }
+            let file = try FileManager.default.attributesOfItem(atPath: directory.file() + "-wal")
+            let size = try #require(file[.size] as? NSNumber).intValue
+            try #require((size - 32) % (24 + 1_024) == 0)
+            rests.insert(size % 4_096)
+        }
+        #expect(rests.contains(24))
+    }
+
     @Test(
         "Three hundred pages take a few dozen system calls, not six hundred",
         .enabled(if: FileManager.default.fileExists(atPath: counters), "needs \(counters)"))
