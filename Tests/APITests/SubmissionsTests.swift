@@ -73,6 +73,10 @@ struct SubmissionsTests {
             Self.path, try Self.batch([0]), type: "application/protobuf",
             prefer: "return=minimal; wait=3", gateway: gateway)
         #expect(try Self.results(several).first?.body == place)
+        let contradicted = try await post(
+            Self.path, try Self.batch([0]), type: "application/protobuf",
+            prefer: "return=representation, return=minimal, wait=3", gateway: gateway)
+        #expect(try contradicted.header("Preference-Applied") == "wait=3")
     }
 
     @Test("One that is refused is told with its own status")

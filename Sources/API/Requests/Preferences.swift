@@ -13,7 +13,8 @@ struct Preferences {
     /// `wait=N`, at most ``longestWaitSeconds``.
     private(set) var waitSeconds: Int?
     /// `return=minimal`: where a transaction became final, not what it did.
-    private(set) var isMinimal = false
+    var isMinimal: Bool { returning == "minimal" }
+    private var returning: Substring?
 
     var waitMilliseconds: Int { 1_000 * (waitSeconds ?? 0) }
 
@@ -40,7 +41,7 @@ struct Preferences {
             waitSeconds = UInt64(decimal: value).map { seconds in
                 Int(min(seconds, UInt64(Preferences.longestWaitSeconds)))
             }
-        case "return": isMinimal = isMinimal || value == "minimal"
+        case "return" where returning == nil: returning = value
         default: break
         }
     }

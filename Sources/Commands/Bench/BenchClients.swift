@@ -41,7 +41,7 @@ struct BenchClients {
                     + "p99 \(percentile(0.99)) ms  max \(percentile(1)) ms  "
                     + "(\(done) in \(BenchMachine.seconds(.seconds(seconds))) s)")
             guard let firstFailure else { return }
-            Output.line("\(failures) failed, the first one: \(firstFailure)")
+            Output.line("\(failures) requests failed, the first one: \(firstFailure)")
         }
     }
 
