@@ -2,8 +2,8 @@
 //
 // SQLite writes each frame of the log by two system calls: its header, then its page. During a
 // COMMIT this holds frames back and writes them together, until the frame that commits them comes.
-// Any other use of the file writes them first too. So all is in the file before that frame, which
-// is the order that readers and recovery rely on (sqlite.org/fileformat2.html).
+// Whatever reads, syncs or sizes the file writes them first too. So all is in the file before that
+// frame, which is the order that readers and recovery rely on (sqlite.org/fileformat2.html).
 
 #include <stdbool.h>
 #include <stdlib.h>
@@ -30,12 +30,14 @@ static sqlite3_vfs *system_vfs;
 
 static sqlite3_file *below(sqlite3_file *file) { return (sqlite3_file *)((Log *)file + 1); }
 
+#define PASS(method, ...) below(file)->pMethods->method(below(file), ##__VA_ARGS__)
+
 static int write_held(sqlite3_file *file) {
     Log *log = (Log *)file;
     int count = log->held_count;
     if (count == 0) return SQLITE_OK;
     log->held_count = 0;
-    return below(file)->pMethods->xWrite(below(file), log->held, count, log->held_offset);
+    return PASS(xWrite, log->held, count, log->held_offset);
 }
 
 static void stop_holding(Log *log) {
@@ -58,14 +60,13 @@ static int log_write(sqlite3_file *file, const void *bytes, int count, sqlite3_i
     }
     // What follows may be cut at a sector's end, and a piece of a page look like a header.
     if (commits) stop_holding(log);
-    if (!waits) return below(file)->pMethods->xWrite(below(file), bytes, count, offset);
+    if (!waits) return PASS(xWrite, bytes, count, offset);
     if (log->held_count == 0) log->held_offset = offset;
     memcpy(log->held + log->held_count, bytes, count);
     log->held_count += count;
     return SQLITE_OK;
 }
 
-#define PASS(method, ...) below(file)->pMethods->method(below(file), ##__VA_ARGS__)
 #define AFTER_HELD(call) \
     int result = write_held(file); \
     return result == SQLITE_OK ? (call) : result
