@@ -31,11 +31,20 @@ struct BenchNodeCommand: AsyncParsableCommand {
     var parts: [Part] = Part.allCases
     @Option(help: "Lots in the state before trades are replayed.") var lots = 100_000
     @Option(help: "Trades that are replayed.") var trades = 20_000
+    @Option(help: "How often each replay is measured, with new trades in the same state.")
+    var rounds = 1
     @Option(help: "Provenance questions that are asked.") var questions = 20_000
     @Option(help: "Devices for the reads of one row each.") var devices = 100_000
     @Option(help: "Submissions of 5 000 reads for the dense reads.") var submissions = 60
     @Option(help: "Directory for the files; removed afterwards.")
     var directory = NSTemporaryDirectory()
+
+    func validate() throws {
+        guard (1...100).contains(rounds) else { throw ValidationError("--rounds: 1 to 100") }
+        guard lots >= 0, trades >= 0 else {
+            throw ValidationError("--lots and --trades cannot be negative")
+        }
+    }
 
     func run() async throws {
         let folder = directory + "/drec-bench-\(UUID().uuidString)"
@@ -50,10 +59,10 @@ struct BenchNodeCommand: AsyncParsableCommand {
         if parts.contains(.dense) { try await benchDenseReads(folder) }
         if parts.contains(.sparse) { try await benchSparseReads(folder) }
         if !Set(parts).isDisjoint(with: [.replay, .provenance, .proofs]) {
-            try await benchTrades(folder, verify)
+            try await benchTrades(folder)
         }
         if parts.contains(.attested) { try await benchAttestedReads(folder) }
-        if parts.contains(.sales) { try await benchSales(folder, verify) }
+        if parts.contains(.sales) { try await benchSales(folder) }
         if parts.contains(.revocation) { try benchRevocation(folder) }
         if parts.contains(.sizes) { try benchSizes(folder) }
     }

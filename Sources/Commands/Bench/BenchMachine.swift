@@ -65,14 +65,23 @@ enum BenchMachine {
         return text.flatMap { $0.split(separator: " ").first.map(String.init) } ?? "unknown"
     }
 
-    /// From `/proc/self/status`; 0 where there is none.
-    static func residentMegabytes() -> Int {
-        guard let text = try? String(contentsOfFile: "/proc/self/status", encoding: .utf8),
-            let line = text.split(separator: "\n").first(where: { $0.hasPrefix("VmRSS:") }),
-            let kilobytes = line.split(whereSeparator: { !$0.isNumber }).first.flatMap({
-                Int($0)
-            })
-        else { return 0 }
-        return kilobytes / 1_024
+    /// Reads a file once, so that the system has it in memory. It may drop it again, even with
+    /// memory to spare: ``megabytesRead()`` tells.
+    static func cache(_ path: String) throws {
+        let handle = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
+        while try handle.read(upToCount: 1 << 20)?.isEmpty == false {}
+        try handle.close()
+    }
+
+    /// What this process has waited for the disk to read.
+    static func megabytesRead() -> Int { own("io", "read_bytes") >> 20 }
+
+    static func residentMegabytes() -> Int { own("status", "VmRSS") / 1_024 }
+
+    /// A number of a file in `/proc/self`; 0 where there is none.
+    private static func own(_ file: String, _ name: String) -> Int {
+        let text = try? String(contentsOfFile: "/proc/self/\(file)", encoding: .utf8)
+        let line = text?.split(separator: "\n").first { $0.hasPrefix(name + ":") }
+        return line?.split { !$0.isNumber }.first.flatMap { Int($0) } ?? 0
     }
 }

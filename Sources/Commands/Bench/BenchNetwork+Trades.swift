@@ -75,22 +75,22 @@ extension BenchNetwork {
     }
 
     /// Trades of one whole lot each, with one signature each, in an order without pattern: every
-    /// lot that ``splitLots(_:)`` made passes to the other account once at most.
-    mutating func tradeLots(_ count: Int, perBlock limit: Int) throws {
+    /// lot that ``splitLots(_:)`` made passes to the other account before the first one goes back.
+    ///
+    /// - Parameter numbers: which trades of that endless order; those before them are made.
+    mutating func tradeLots(_ numbers: Range<Int>, perBlock limit: Int) throws {
+        guard !numbers.isEmpty else { return }
         let lots = nextSerial - 1
-        guard UInt64(count) <= lots else {
-            throw ClientFailure.failed("there are only \(lots) lots to trade")
-        }
         // A stride that shares no factor with the number of lots visits each once.
         var stride = UInt64(1_000_003)
         while BenchNetwork.commonDivisor(stride, lots) > 1 { stride += 2 }
-        var number = 0
-        while number < count {
+        var number = numbers.lowerBound
+        while number < numbers.upperBound {
             var block: [Data] = []
-            while block.count < limit, number < count {
+            while block.count < limit, number < numbers.upperBound {
                 let serial = 1 + UInt64(number) * stride % lots
                 var action = ProtoTrade()
-                let isBuyers = serial % 2 == 1
+                let isBuyers = (serial + UInt64(number) / lots) % 2 == 1
                 action.to = (isBuyers ? BenchNetwork.developer : BenchNetwork.buyer).rawValue
                 action.ranges = [range(serial)]
                 block.append(

@@ -7,19 +7,19 @@ import Wire
 
 /// Sales of verified energy, and evidence that is taken back.
 extension BenchNodeCommand {
-    func benchSales(_ folder: String, _ verify: Double) async throws {
+    func benchSales(_ folder: String) async throws {
         var network = try BenchNetwork(directory: folder, name: "sales")
         try network.mintEnergy(
-            kilowattHours: UInt64(lots + trades * 3 + 5_000), attested: true)
+            kilowattHours: UInt64(lots + (trades * 3 + 5_000) * rounds), attested: true)
         try network.splitLots(lots)
         // So many that a purchase finds its offer among others.
         let count = min(1_000, trades)
-        let offers = try network.offer(count, of: UInt64(trades / count + 1))
-        try await benchReplay(&network, verify, "sales of one D-REC") {
-            try $0.buySingly(trades, of: offers, perBlock: BenchNodeCommand.tradesPerBlock)
+        let offers = try network.offer(count, of: UInt64((trades / count + 1) * rounds))
+        try await benchReplay(&network, "sales of one D-REC") { network, _ in
+            try network.buySingly(trades, of: offers, perBlock: BenchNodeCommand.tradesPerBlock)
         }
-        try await benchReplay(&network, verify, "trades of as many verified lots") {
-            try $0.tradeSingly(trades, perBlock: BenchNodeCommand.tradesPerBlock)
+        try await benchReplay(&network, "trades of as many verified lots") { network, _ in
+            try network.tradeSingly(trades, perBlock: BenchNodeCommand.tradesPerBlock)
         }
     }
 

@@ -11,22 +11,23 @@ extension BenchNodeCommand {
     /// Trades in one block.
     static let tradesPerBlock = 2_000
 
-    func benchTrades(_ folder: String, _ verify: Double) async throws {
+    func benchTrades(_ folder: String) async throws {
         var network = try BenchNetwork(directory: folder, name: "trades")
         let clock = ContinuousClock()
         let started = clock.now
-        try network.mintEnergy(kilowattHours: UInt64(lots + trades * 2 + 1_000))
+        try network.mintEnergy(kilowattHours: UInt64(lots + trades * 2 * rounds + 1_000))
         try network.splitLots(lots)
         let growth = BenchMachine.seconds(clock.now - started)
         Output.line(
             "growth to \(network.leafCount) leaves in \(growth) s")
         if parts.contains(.replay) {
-            try await benchReplay(&network, verify, "trades of whole lots") {
-                try $0.tradeLots(
-                    min(trades, lots), perBlock: BenchNodeCommand.tradesPerBlock)
+            let count = min(trades, lots)
+            try await benchReplay(&network, "trades of whole lots") { network, round in
+                try network.tradeLots(
+                    round * count..<(round + 1) * count, perBlock: BenchNodeCommand.tradesPerBlock)
             }
-            try await benchReplay(&network, verify, "trades cut off a lot") {
-                try $0.tradeSingly(trades, perBlock: BenchNodeCommand.tradesPerBlock)
+            try await benchReplay(&network, "trades cut off a lot") { network, _ in
+                try network.tradeSingly(trades, perBlock: BenchNodeCommand.tradesPerBlock)
             }
         }
         if parts.contains(.provenance) { try await benchProvenance(network) }
@@ -34,23 +35,32 @@ extension BenchNodeCommand {
         Output.line("resident memory of this process   \(BenchMachine.residentMegabytes()) MB")
     }
 
-    /// Makes trades, and replays them in a copy of the file as it was before them.
+    /// Makes trades, and replays them in a copy of the file as it was before them, round by round.
     func benchReplay(
-        _ network: inout BenchNetwork, _ verify: Double, _ title: String,
-        _ trade: (inout BenchNetwork) throws -> Void
+        _ network: inout BenchNetwork, _ title: String,
+        _ trade: (inout BenchNetwork, _ round: Int) throws -> Void
     ) async throws {
-        let first = network.entryCount
         var replayed = try network.copied(to: "replay")
-        try trade(&network)
-        let count = Double(network.entryCount - first)
-        let clock = ContinuousClock()
-        let (began, used) = (clock.now, BenchMachine.processorSeconds())
-        try await replayed.replay(from: network)
-        let rate = count / BenchMachine.seconds(clock.now - began)
-        let each = Int((BenchMachine.processorSeconds() - used) / count * 1e6)
-        Output.line(
-            "replay of \(title), \(network.leafCount) leaves   \(Int(rate))/s"
-                + "  = \(BenchMachine.ratio(rate, verify)) V2, \(each) µs of processor time each")
+        for round in 0..<rounds {
+            let first = network.entryCount
+            try trade(&network, round)
+            let count = Double(network.entryCount - first)
+            try BenchMachine.cache(replayed.path)
+            // The machine's own speed changes within seconds, and a large state takes minutes.
+            let before = try await BenchMachine.verificationsPerSecond()
+            let clock = ContinuousClock()
+            let (began, used) = (clock.now, BenchMachine.processorSeconds())
+            let read = BenchMachine.megabytesRead()
+            try await replayed.replay(from: network)
+            let rate = count / BenchMachine.seconds(clock.now - began)
+            let each = Int((BenchMachine.processorSeconds() - used) / count * 1e6)
+            let verify = (before + (try await BenchMachine.verificationsPerSecond())) / 2
+            Output.line(
+                "replay of \(title), \(network.leafCount) leaves   \(Int(rate))/s"
+                    + "  = \(BenchMachine.ratio(rate, verify)) V2 of \(Int(verify))/s, "
+                    + "\(each) µs of processor time each, "
+                    + "\(BenchMachine.megabytesRead() - read) MB read from the disk")
+        }
         try replayed.close()
         try FileManager.default.removeItem(atPath: replayed.path)
     }
