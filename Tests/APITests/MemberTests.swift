@@ -45,6 +45,7 @@ import Wire
     @Test(arguments: [
         ("wait=5", true, 200, "wait=5"), ("respond-async, wait=3", true, 200, "wait=3"),
         ("wait=3600", true, 200, "wait=30"), ("wait=5", false, 202, "wait=5"),
+        ("wait=99999999999999999999", true, 200, "wait=30"),
         ("wait=0", true, 202, "wait=0"), ("wait=soon", true, 202, nil),
         ("respond-async", true, 202, nil),
     ])

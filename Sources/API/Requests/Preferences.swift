@@ -38,9 +38,8 @@ struct Preferences {
     private mutating func take(_ name: String, _ value: Substring) {
         switch name {
         case "wait" where waitSeconds == nil:
-            waitSeconds = UInt64(decimal: value).map { seconds in
-                Int(min(seconds, UInt64(Preferences.longestWaitSeconds)))
-            }
+            guard !value.isEmpty, value.allSatisfy({ $0.isASCII && $0.isNumber }) else { return }
+            waitSeconds = min(Int(value) ?? .max, Preferences.longestWaitSeconds)
         case "return" where returning == nil: returning = value
         default: break
         }
