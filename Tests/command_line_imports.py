@@ -26,7 +26,7 @@ class Proxy:
 
     def __init__(self, port, loses=lambda method, path: False,
                  keeps=lambda method, path, status: False,
-                 delays=lambda method, path: False):
+                 delays=lambda method, path: False, lacks=()):
         self.asked, self.items = [], 0
         proxy = self
 
@@ -47,7 +47,8 @@ class Proxy:
                     self.connection.close()
                     return
                 node = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
-                node.request(self.command, self.path, body, dict(self.headers))
+                path = "/v1/no-such-route" if self.path in lacks else self.path
+                node.request(self.command, path, body, dict(self.headers))
                 answer = node.getresponse()
                 data = answer.read()
                 node.close()

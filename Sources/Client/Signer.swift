@@ -15,8 +15,6 @@ package struct Signer: Sendable {
 
     /// How often a transaction is signed anew because its nonce was used by another one.
     private static let tries = 12
-    /// Transactions in one request. The rest of the key's nonces is left to others who use it.
-    private static let atOnce = Int(LedgerLimits.nonceWindow) / 4
 
     /// The highest nonces that this process has sent. What the ledger does not have yet may still
     /// become final: the next transaction of the same key takes a later one, so that both can.
@@ -71,58 +69,8 @@ package struct Signer: Sendable {
         }
     }
 
-    /// Submits small actions that do not depend on each other, many in a request, and waits until
-    /// they are decided.
-    ///
-    /// - Parameter take: gets each one's place in the list, and its entry or why it has none.
-    func submit(
-        each actions: [ProtoTransactionBody.OneOf_Action], channel: ProtoChannel,
-        take: (Int, Result<LogIndex, ClientFailure>) throws -> Void
-    ) async throws {
-        for start in stride(from: 0, to: actions.count, by: Signer.atOnce) {
-            let part = actions[start...].prefix(Signer.atOnce)
-            var body = try await body(channel)
-            var next: [Nonce] = []
-            for key in keys { next.append(try await client.nextNonce(of: key.publicKey)) }
-            let batch = try TransactionBatch(
-                part.map { action in
-                    body.action = action
-                    let signers = zip(keys, next).map { ($0, Signer.take($1, of: $0.publicKey)) }
-                    return Transaction.sign(body, keys: signers)
-                })
-            let answers = try await client.sayingWhatFor { try await client.submit(batch) }
-            for (index, answer) in zip(part.indices, answers) {
-                let result: Result<LogIndex, ClientFailure>
-                do {
-                    result = .success(try await entry(of: actions[index], answer, channel))
-                } catch let failure as ClientFailure {
-                    result = .failure(failure)
-                }
-                try take(index, result)
-            }
-        }
-    }
-
-    /// Where one of several became final. It is sent again by itself where another program took its
-    /// nonce, or the node is too old to take several.
-    private func entry(
-        of action: ProtoTransactionBody.OneOf_Action, _ answer: NodeClient.Answer,
-        _ channel: ProtoChannel
-    ) async throws -> LogIndex {
-        if answer.status == 404 { return try await submit(action, channel: channel).index }
-        do {
-            try client.requireFinal(answer)
-        } catch is NonceTaken {
-            return try await submit(action, channel: channel).index
-        }
-        guard let entry = NodeClient.number(answer.object["entry"]) else {
-            throw ClientFailure.failed("the node's answer is not a transaction")
-        }
-        return LogIndex(entry)
-    }
-
     /// All but the action and the signers; valid for an hour.
-    private func body(_ channel: ProtoChannel) async throws -> ProtoTransactionBody {
+    func body(_ channel: ProtoChannel) async throws -> ProtoTransactionBody {
         var body = ProtoTransactionBody()
         body.account = account.rawValue
         body.network = Data(try await client.network().bytes)
@@ -132,7 +80,7 @@ package struct Signer: Sendable {
     }
 
     /// A nonce, or the first one after it that was not sent.
-    private static func take(_ next: Nonce, of key: PublicKey) -> Nonce {
+    static func take(_ next: Nonce, of key: PublicKey) -> Nonce {
         sent.withLock { sent in
             var nonce = next
             if let last = sent[key], last >= next, last.rawValue < .max {

@@ -8,10 +8,12 @@ import Wire
 package struct TransactionBatch: Sendable {
     package let path: String
     package let body: [UInt8]
-    package let prefer = "wait=30, return=minimal"
+    package let prefer: String
     private let count: Int
 
-    package init(_ transactions: [Data]) throws {
+    /// - Parameter isMinimal: whether the answers leave out what the transactions did.
+    package init(_ transactions: [Data], isMinimal: Bool = true) throws {
+        prefer = isMinimal ? "wait=30, return=minimal" : "wait=30"
         count = transactions.count
         if count == 1 {
             path = "/v1/transactions"

@@ -231,10 +231,11 @@ package struct FinalReceipt {
     let events: [[String: Any]]
     package let bytes: [UInt8]
 
-    init(_ answer: NodeClient.Answer) throws {
+    /// - Parameter isMinimal: whether the answer was asked for without its events.
+    init(_ answer: NodeClient.Answer, isMinimal: Bool = false) throws {
         let object = answer.object
         guard let id = object["id"] as? String, let index = NodeClient.number(object["entry"]),
-            let events = object["events"] as? [[String: Any]]
+            let events = object["events"] as? [[String: Any]] ?? (isMinimal ? [] : nil)
         else { throw ClientFailure.failed("the node's answer is not a transaction") }
         self.id = id
         self.events = events

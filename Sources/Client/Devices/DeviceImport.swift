@@ -130,19 +130,23 @@ package struct DeviceImport {
     }
 
     private mutating func submitChanges() async throws {
-        let sent = changes
-        changes = []
-        try await signer.submit(
-            each: sent.map { .updateDevice($0.comparison.update) }, channel: channel
-        ) { index, result in
-            let (row, comparison) = sent[index]
-            if case .failure(.refused(let reason)) = result {
-                return refuse(row, "\(comparison.sentence), and cannot be changed: \(reason)")
+        while !changes.isEmpty {
+            let results = try await signer.submit(
+                firstOf: changes.map {
+                    Signer.Submission(action: .updateDevice($0.comparison.update))
+                }, channel: channel, isMinimal: true)
+            let sent = changes.prefix(results.count)
+            changes.removeFirst(results.count)
+            for ((row, comparison), result) in zip(sent, results) {
+                do {
+                    let entry = try result.get().index
+                    updated += 1
+                    let remark = "  changed: " + comparison.differences.joined(separator: "; ")
+                    tell(row, comparison.device.id, status: "updated", remark, entry: entry)
+                } catch ClientFailure.refused(let reason) {
+                    refuse(row, "\(comparison.sentence), and cannot be changed: \(reason)")
+                }
             }
-            let entry = try result.get()
-            updated += 1
-            let remark = "  changed: " + comparison.differences.joined(separator: "; ")
-            tell(row, comparison.device.id, status: "updated", remark, entry: entry)
         }
     }
 

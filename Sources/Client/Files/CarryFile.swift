@@ -24,6 +24,9 @@ struct CarryFile {
     private static let byteLimit = 64 * 1_024 * 1_024
     /// Submissions that are remembered, the latest ones.
     private static let pendingLimit = 8
+    /// More of them are while they have no more devices than this: a request brings many that have
+    /// one each.
+    private static let pendingDevices = 4 * Signer.atOnce
 
     private let path: String
     private let network: Digest
@@ -90,25 +93,33 @@ struct CarryFile {
         try write()
     }
 
-    /// Notes what some devices will have left over if a transaction becomes final.
+    /// Notes what some devices will have left over if transactions become final.
     ///
-    /// - Parameter bytes: the transaction's, before they are sent.
-    mutating func expect(_ changed: [DeviceID: FractionCarry], after bytes: Data) throws {
-        guard changes(changed) else { return }
-        let transaction = try Transaction(decoding: bytes, network: network)
-        pending.append(
-            Pending(
-                transaction: transaction.id, until: transaction.body.notAfter, carries: changed))
-        pending.removeFirst(max(0, pending.count - CarryFile.pendingLimit))
+    /// - Parameter sent: each one's bytes, before they are sent.
+    mutating func expect(_ sent: [(bytes: Data, changed: [DeviceID: FractionCarry])]) throws {
+        let known = pending.count
+        for (bytes, changed) in sent where changes(changed) {
+            let transaction = try Transaction(decoding: bytes, network: network)
+            pending.append(
+                Pending(
+                    transaction: transaction.id, until: transaction.body.notAfter, carries: changed)
+            )
+        }
+        guard pending.count > known else { return }
+        var devices = pending.reduce(0) { $0 + $1.carries.count }
+        while pending.count > CarryFile.pendingLimit, devices > CarryFile.pendingDevices {
+            devices -= pending.removeFirst().carries.count
+        }
         try write()
     }
 
     /// Keeps what some devices have left over now; the others' stay as they are.
     mutating func save(_ changed: [DeviceID: FractionCarry]) throws {
-        guard changes(changed) || !pending.isEmpty else { return }
+        let known = pending.count
+        // What else was on its way for them has the same rows and cannot become final any more.
+        pending.removeAll { $0.carries.keys.contains { changed[$0] != nil } }
+        guard changes(changed) || pending.count < known else { return }
         carries.merge(changed) { $1 }
-        // What else was on its way has the same rows and cannot become final any more.
-        pending = []
         try write()
     }
 

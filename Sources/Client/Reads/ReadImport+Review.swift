@@ -7,6 +7,8 @@ import Wire
 extension ReadImport {
     /// Most held entries of an account that are looked through.
     private static let heldLimit = 10_000
+    /// Four columns of numbers: so many rows always fit into evidence (L22).
+    private static let evidenceRows = 3_000
 
     static func isAboveExpected(_ refusal: [String: Any]) -> Bool {
         NodeClient.number(refusal["refusal"]) == UInt64(RefusalCode.aboveExpected.rawValue)
@@ -23,18 +25,20 @@ extension ReadImport {
         let again = exceptional
         exceptional = []
         try await submit(again)
-        let devices = Dictionary(grouping: exceptional, by: \.externalID)
+        let devices = ReadImport.byDevice(exceptional)
         exceptional = []
         var action = ProtoSubmitReads()
         action.deferMint = true
-        for (_, records) in devices.sorted(by: { $0.key < $1.key }) {
-            guard let (whole, receipt) = try await submit(records, as: .submitReads(action))
-            else { continue }
-            guard receipt.event("evidenceReviewed") == nil else {
-                report.hold(whole, receipt, for: .review)
-                continue
+        var passed: [Recorded] = []
+        try await submit(apart: devices, as: .submitReads(action)) { report, recorded in
+            if recorded.receipt.event("evidenceReviewed") != nil {
+                report.hold(recorded.reads, recorded.receipt, for: .review)
+            } else {
+                passed.append(recorded)
             }
-            // Others were quicker, and the month is as expected now.
+        }
+        // Others were quicker, and the month is as expected now.
+        for (whole, receipt) in passed {
             let review = try await ReadReview(receipt.index, signer.client)
             _ = try await review.mint(signer, channel: recorded.channel)
             report.accept(whole, receipt, isDeferred: false)
@@ -52,22 +56,29 @@ extension ReadImport {
 
     /// Attestors compare each device's readings with their own.
     mutating func submitEvidence() async throws {
-        let devices = Dictionary(grouping: evidence, by: \.externalID)
+        var devices = ReadImport.byDevice(evidence)
         evidence = []
-        for (_, records) in devices.sorted(by: { $0.key < $1.key }) {
-            try await submitEvidence(records)
+        // A device's next part goes on from the fraction that the one before has left.
+        while !devices.isEmpty {
+            let parts = devices.map { Array($0.prefix(ReadImport.evidenceRows)) }
+            try await submit(apart: parts, as: .submitEvidence(ProtoSubmitEvidence())) {
+                $0.hold($1.reads, $1.receipt, for: .attestors)
+            }
+            devices = devices.map { Array($0.dropFirst(ReadImport.evidenceRows)) }
+                .filter { !$0.isEmpty }
         }
     }
 
-    mutating func submitEvidence(_ records: [Intake.ReadRecord]) async throws {
-        // Four columns of numbers: so many rows always fit (L22).
-        for start in stride(from: 0, to: records.count, by: 3_000) {
-            let part = Array(records[start..<min(start + 3_000, records.count)])
-            let action = try await evidenceAction()
-            if let (whole, receipt) = try await submit(part, as: .submitEvidence(action)) {
-                report.hold(whole, receipt, for: .attestors)
-                corrects = nil
+    /// Evidence that takes the place of other evidence, whichever devices it is of.
+    mutating func submitCorrection(_ records: [Intake.ReadRecord]) async throws {
+        for start in stride(from: 0, to: records.count, by: ReadImport.evidenceRows) {
+            let part = Array(records[start...].prefix(ReadImport.evidenceRows))
+            var isRecorded = false
+            try await submit(apart: [part], as: .submitEvidence(try await evidenceAction())) {
+                $0.hold($1.reads, $1.receipt, for: .attestors)
+                isRecorded = true
             }
+            if isRecorded { corrects = nil }
         }
     }
 
@@ -80,30 +91,7 @@ extension ReadImport {
         return action
     }
 
-    /// Sends all records in one transaction, again without those that are refused.
-    ///
-    /// - Returns: nil where none is left.
-    private mutating func submit(
-        _ records: [Intake.ReadRecord], as action: ProtoTransactionBody.OneOf_Action
-    ) async throws -> (reads: [WholeRead], receipt: FinalReceipt)? {
-        var records = records
-        while !records.isEmpty {
-            try await carryFile.settle(signer.client)
-            let (whole, carries) = whole(records)
-            do {
-                let receipt = try await signer.submit(
-                    action, reads: try rows(whole), channel: recorded.channel, itemsOf: "reads"
-                ) { try carryFile.expect(carries, after: $0) }
-                try carryFile.save(carries)
-                return (whole, receipt)
-            } catch let refused as ItemRefused where refused.index < whole.count {
-                let record = whole[refused.index].record
-                report.refuse(
-                    record.line, record.externalID,
-                    "line \(record.line), \(record.externalID): \(refused.reason)")
-                records.removeAll { $0.place == record.place }
-            }
-        }
-        return nil
+    private static func byDevice(_ records: [Intake.ReadRecord]) -> [[Intake.ReadRecord]] {
+        Dictionary(grouping: records, by: \.externalID).sorted { $0.key < $1.key }.map(\.value)
     }
 }

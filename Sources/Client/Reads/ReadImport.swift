@@ -83,7 +83,7 @@ package struct ReadImport {
             try await submit(records)
         } else {
             // A dry run would refuse them: what they take the place of still has their time.
-            try await submitEvidence(records)
+            try await submitCorrection(records)
         }
         // Recorded by now, unless they were refused.
         try await submit(repeated)
@@ -108,7 +108,7 @@ package struct ReadImport {
                 let receipt = try await signer.submit(
                     .submitReads(action), reads: try rows(whole), channel: recorded.channel,
                     itemsOf: "reads"
-                ) { try carryFile.expect(carries, after: $0) }
+                ) { try carryFile.expect([($0, carries)]) }
                 report.accept(whole, receipt, isDeferred: plan.isDeferred)
                 try carryFile.save(carries)
                 return
@@ -217,7 +217,9 @@ package struct ReadImport {
                     recorded.payments != nil && code == RefusalCode.aboveDerived.rawValue
                 return ReadImport.repetitions.contains(code) || isOldPayment ? record : nil
             }
-            let matches = try await recorded.find(repeated)
+            // That a device is attested is said before anything of its rows, recorded or not.
+            let attested = refused.filter { ReadImport.isAttested($0.refusal) }.map(\.record)
+            let matches = try await recorded.find(repeated + attested)
             let freed = try await replace(repeated, matches)
             for (record, refusal) in refused where !freed.contains(record.place) {
                 let match = matches[record.place]

@@ -141,10 +141,11 @@ package final class JobService: Service {
             carries: "\(signer.path).carry", tell: RowReport())
         while let batch = try rows.nextBatch() {
             try Task.checkCancellation()
+            let held = importer.report.heldEntries.count
             try await importer.submit(batch)
             if let key = signer.keys.first {
                 try await entrance.wait(
-                    for: importer.report.heldEntries, of: job.account, with: key)
+                    for: Array(importer.report.heldEntries[held...]), of: job.account, with: key)
             }
             let counts = importer.report.counts
             try await entrance.store.report(

@@ -1,0 +1,53 @@
+import Intake
+import Ledger
+import Primitives
+import Wire
+
+/// Records that become many entries, without a wait for each.
+extension ReadImport {
+    /// The reads of one entry.
+    typealias Recorded = (reads: [WholeRead], receipt: FinalReceipt)
+
+    /// Sends each part as a transaction of its own, many in a request, and again without the rows
+    /// that are refused.
+    ///
+    /// - Parameters:
+    ///   - parts: no two have the same device, so none depends on another's fractions.
+    ///   - take: is told of each that became final, also where another one fails.
+    mutating func submit(
+        apart parts: [[Intake.ReadRecord]], as action: ProtoTransactionBody.OneOf_Action,
+        take: (inout ReadReport, Recorded) -> Void
+    ) async throws {
+        var open = parts[...]
+        let signer = signer
+        while !open.isEmpty {
+            try await carryFile.settle(signer.client)
+            let wholes = open.prefix(Signer.atOnce).map { whole($0) }
+            let results = try await signer.submit(
+                firstOf: try wholes.map {
+                    Signer.Submission(action: action, reads: try rows($0.reads))
+                }, channel: recorded.channel, itemsOf: "reads"
+            ) { sent in try carryFile.expect(sent.map { ($0.bytes, wholes[$0.place].carries) }) }
+            var carries: [DeviceID: FractionCarry] = [:]
+            var failure: (any Error)?
+            for (whole, result) in zip(wholes, results) {
+                let records = open.removeFirst()
+                switch result {
+                case .success(let receipt):
+                    carries.merge(whole.carries) { $1 }
+                    take(&report, (whole.reads, receipt))
+                case .failure(let refused as ItemRefused) where refused.index < whole.reads.count:
+                    let record = whole.reads[refused.index].record
+                    report.refuse(
+                        record.line, record.externalID,
+                        "line \(record.line), \(record.externalID): \(refused.reason)")
+                    let others = records.filter { $0.place != record.place }
+                    if !others.isEmpty { open.append(others) }
+                case .failure(let error): failure = failure ?? error
+                }
+            }
+            try carryFile.save(carries)
+            if let failure { throw failure }
+        }
+    }
+}
