@@ -4,13 +4,16 @@
 import collections
 import json
 import os
+import time
 import unittest
 
 from command_line import FAILED, REFUSED, RunningNetwork
 from command_line_imports import Proxy
 from node_processes import ROOT
 from portal_reviews import reads
+from processes import poll
 
+HEADER = "device,start,end,wh\n"
 ALONE, TOGETHER = "/v1/transactions", "/v1/submissions"
 
 
@@ -49,7 +52,7 @@ class FleetTests(RunningNetwork):
         return rows, [proxy.asked.count(("POST", path)) for path in (ALONE, TOGETHER)]
 
     def submit(self, text, code=0, **faults):
-        file = self.write("reads.csv", "device,start,end,wh\n" + text)
+        file = self.write("reads.csv", HEADER + text)
         return self.through(Proxy(self.network.member, **faults), "reads", "submit", file, code=code)
 
     def assertEachHas(self, rows, watt_hours):
@@ -74,8 +77,40 @@ class FleetTests(RunningNetwork):
         rows, requests = self.submit(self.days([1, 2]))
         self.assertEqual([row["entry"] for row in rows["known"]], [row["entry"] for row in first])
         self.assertEqual(requests, [0, 0])
-        rows, _ = self.submit(self.days([2], wh="900"), code=REFUSED)
-        self.assertEqual((len(rows["refused"]), len(rows["known"])), (3, 0))
+        self.assertEqual(rows["summary"][0]["knownHeld"], 6)
+        self.drec("reads", "submit", self.path("reads.csv"), *self.owner, says="waiting for attestors: 6 rows")
+        rows, requests = self.submit(self.days([2], wh="900"), code=REFUSED)
+        self.assertEqual([row["recordedWattHours"] for row in rows["refused"]], [1001] * 3)
+        self.assertEqual(requests, [0, 0])
+        told = self.drec("reads", "submit", self.path("reads.csv"), *self.owner, code=REFUSED, says="--corrects")
+        self.assertNotIn("--replace", told.stdout)
+
+    def test_a_dry_run_of_evidence_says_what_the_import_would(self):
+        self.fleet(1)
+        entry = self.submit(self.days([1, 2]))[0]["held"][0]["entry"]
+        file = self.write("dry.csv", HEADER + self.days([1]) + self.days([2, 3], wh="900"))
+        rows = self.rows("reads", "submit", file, "--dry-run", *self.owner, code=REFUSED)
+        self.assertEqual([[row["line"] for row in rows[status]] for status in ("known", "refused", "acceptable")],
+                         [[2], [3], [4]])
+        rows = self.rows("reads", "submit", file, "--dry-run", "--corrects", str(entry), *self.owner)
+        self.assertEqual(len(rows["acceptable"]), 3)
+        self.assertEqual(len(self.json("verification", "list", "--account", self.owner[3])["items"]), 1)
+
+    def test_evidence_that_stands_twice_is_recorded_once(self):
+        self.fleet(2)
+        rows, _ = self.submit(self.days([1, 1, 2]))
+        self.assertEachHas(rows["held"], [1000, 1001])
+        self.assertEqual([row["line"] for row in rows["known"]], [4, 5])
+        self.assertNotIn("knownHeld", rows["summary"][0])
+
+    def test_evidence_goes_on_where_the_row_before_has_ended(self):
+        self.fleet(1)
+        start = int(time.time()) + 1
+        stamp = [time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(start + second)) for second in range(3)]
+        poll("the windows have ended", lambda: time.time() > start + 3)
+        file = self.write("deltas.csv", "deviceExternalId,timezone,type,unit,value,startDate,endDate\n"
+                          f"0,UTC,Delta,Wh,1,{stamp[0]},{stamp[1]}\n0,UTC,Delta,Wh,2,,{stamp[2]}\n")
+        self.assertEachHas(self.rows("reads", "submit", file, *self.owner)["held"], [1, 2])
 
     def test_a_refused_row_keeps_no_other_one_back(self):
         self.fleet(4)

@@ -77,6 +77,22 @@ class PortalReviewTests(PortalNetwork):
         self.drec("reads", "submit", right, *developer)
         self.assertNotIn("were rejected", owner.ask("GET", "/my")[2])
 
+    def test_readings_that_a_job_finds_held_are_minted_when_released(self):
+        """As after a restart: the ledger has the rows, and the portal knows nothing of them."""
+        account, developer = self.register("developer")
+        _, auditor = self.register("auditor")
+        self.device(developer, "SHED")
+        usual = reads("SHED", range(62), 30_000) + reads("SHED", range(62, 68), 45_000)
+        text = "".join(["device,start,end,wh\n", *usual, *reads("SHED", [68], 150_000)])
+        entry = self.rows("reads", "submit", self.write("shed.csv", text), *developer)["held"][0]["entry"]
+        owner = self.member("shed", developer)
+        job = owner.upload(text + reads("SHED", [100], 20_000)[0], kind="reads")[1]
+        self.assertEqual(owner.ask("POST", job, {})[0], 303)
+        processes.poll("the job is done", lambda: "processing continues" not in owner.ask("GET", job)[2])
+        self.drec("reads", "review", str(entry), "--release", *auditor)
+        processes.poll("its certificates come by themselves",
+                       lambda: self.active(account) == 62 * 30 + 6 * 45 + 20 + 150)
+
     def test_a_month_is_judged_as_a_whole(self):
         account, developer = self.register("developer")
         self.device(developer, "BARN")

@@ -49,6 +49,8 @@ package struct ReadImport {
     var exceptional: [Intake.ReadRecord] = []
     /// Records of devices that an attested project has.
     var evidence: [Intake.ReadRecord] = []
+    /// Whether rows of this batch were recorded as evidence before.
+    var hasKnownEvidence = false
     /// Evidence that the next that is sent takes the place of.
     var corrects: LogIndex?
     /// Records whose predecessors were taken back, or cannot be.
@@ -80,16 +82,21 @@ package struct ReadImport {
         let (records, repeated) = ReadImport.apart(
             try await withoutKnownCounters(try await ofKnownDevices(items)))
         if corrects == nil {
-            try await submit(records)
+            try await submitAll(records)
         } else {
             // A dry run would refuse them: what they take the place of still has their time.
             try await submitCorrection(records)
         }
         // Recorded by now, unless they were refused.
-        try await submit(repeated)
+        try await submitAll(repeated)
+        try await countKnownThatWait()
+    }
+
+    /// Those too that others have to look at.
+    private mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
+        try await submit(records)
         try await submitExceptional()
         try await submitEvidence()
-        try await countKnownThatWait()
     }
 
     mutating func submit(_ records: [Intake.ReadRecord]) async throws {
@@ -202,7 +209,6 @@ package struct ReadImport {
             let refusals = try await signer.client.dryRun(
                 try rows(whole), account: signer.account
             ).filter { !plan.isDeferred || !ReadImport.isAboveExpected($0) }
-                .filter { !plan.isDryRun || !ReadImport.isAttested($0) }
             if refusals.isEmpty { break }
             var refused: [(record: Intake.ReadRecord, refusal: [String: Any])] = []
             for refusal in refusals {
@@ -221,13 +227,17 @@ package struct ReadImport {
             let attested = refused.filter { ReadImport.isAttested($0.refusal) }.map(\.record)
             let matches = try await recorded.find(repeated + attested)
             let freed = try await replace(repeated, matches)
+            let watched = Set(attested.map(\.externalID))
             for (record, refusal) in refused where !freed.contains(record.place) {
                 let match = matches[record.place]
-                if let match, match.isSame {
+                if ReadImport.isAttested(refusal) {
+                    takeAttested(record, match)
+                } else if let match, match.isSame {
                     report.recognise(record, match)
                 } else if ReadImport.isAboveExpected(refusal), !plan.isDryRun {
                     exceptional.append(record)
-                } else if ReadImport.isAttested(refusal), !plan.isDryRun {
+                } else if ReadImport.lacksStart(refusal), watched.contains(record.externalID) {
+                    // It goes on from a row that only evidence can bring.
                     evidence.append(record)
                 } else {
                     report.refuse(record, refusal, insteadOf: match)

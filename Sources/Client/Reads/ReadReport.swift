@@ -22,11 +22,17 @@ package struct ReadReport {
     private(set) var knownOfBatch: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
     /// Those that an earlier import left waiting for a review, likewise.
     private var stillHeld: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
+    /// Known rows that attestors have yet to vouch for.
+    private var stillUnattested = 0
+    /// Whether `--replace` would record a row that was refused.
+    private var hasReplaceable = false
     private var held = 0
     /// Those of them that attestors look at.
     private var unattested = 0
     /// Entries whose rows wait for a review.
-    package private(set) var heldEntries: [LogIndex] = []
+    private var heldEntries: Set<LogIndex> = []
+    /// Entries of this import whose rows wait for attestors.
+    private var unattestedEntries: Set<LogIndex> = []
     private var refused = 0
     private var wattHours: UInt64 = 0
 
@@ -63,8 +69,10 @@ package struct ReadReport {
         accepted += reads.count
         held += reads.count
         switch judge {
-        case .review: heldEntries.append(receipt.index)
-        case .attestors: unattested += reads.count
+        case .review: heldEntries.insert(receipt.index)
+        case .attestors:
+            unattested += reads.count
+            unattestedEntries.insert(receipt.index)
         }
         wattHours &+= NodeClient.number(receipt.event("readsAccepted")?["wattHours"]) ?? 0
         say(reads, status: "held", "  waits for \(judge.rawValue)", entry: receipt.index)
@@ -89,8 +97,12 @@ package struct ReadReport {
             ])
     }
 
-    /// Counts the known rows of the last batch that are in entries which wait for a review.
-    mutating func countKnown(waitingIn entries: Set<LogIndex>) {
+    /// Counts the known rows of the last batch that are in entries which wait for a review, or
+    /// for attestors.
+    mutating func countKnown(waitingIn entries: Set<LogIndex>, unattestedIn open: Set<LogIndex>) {
+        for entry in open.subtracting(unattestedEntries) {
+            stillUnattested += knownOfBatch[entry]?.rows ?? 0
+        }
         let waiting = entries.subtracting(heldEntries)
         stillHeld.merge(knownOfBatch.filter { waiting.contains($0.key) }) {
             ($0.rows + $1.rows, $0.wattHours &+ $1.wattHours)
@@ -126,15 +138,30 @@ package struct ReadReport {
             "line \(record.line), \(record.externalID): \(reason)", members)
     }
 
+    /// A row of an attested device for whose window other energy is recorded.
+    mutating func refuse(_ record: Intake.ReadRecord, insteadOfEvidence read: RecordedReads.Read) {
+        let (code, energy) = (RefusalCode.windowsOverlap, read.row.energy.rawValue)
+        refuse(
+            record.line, record.externalID,
+            "line \(record.line), \(record.externalID): \(code.rawValue) \(code.sentence) "
+                + "Already recorded: \(energy) Wh in entry \(read.entry). "
+                + "Attested readings are replaced with --corrects.",
+            ["refusal": .integer(Int64(code.rawValue)), "recordedWattHours": .unsigned(energy)],
+            hasRemedy: true)
+    }
+
+    /// - Parameter hasRemedy: whether the reason says what to do.
     mutating func refuse(
         _ line: Int, _ device: ExternalID?, _ reason: String,
-        _ members: [String: CanonicalJSON] = [:]
+        _ members: [String: CanonicalJSON] = [:], hasRemedy: Bool = false
     ) {
         refused += 1
         let code = members["refusal"]?.unsigned ?? 0
         // Lines have other numbers in the file that goes back.
         let start = reason.hasPrefix("line ") ? reason.range(of: ": ")?.upperBound : nil
-        let remedy = UInt16(exactly: code).flatMap { RefusalCode(rawValue: $0) }?.remedy
+        let cause = hasRemedy ? nil : UInt16(exactly: code).flatMap { RefusalCode(rawValue: $0) }
+        if cause == .windowsOverlap { hasReplaceable = true }
+        let remedy = cause?.remedy
         reasons[line] = reason[(start ?? reason.startIndex)...] + (remedy.map { " \($0)" } ?? "")
         codes[code, default: 0] += 1
         var object = members
@@ -178,6 +205,9 @@ package struct ReadReport {
         wattHours = reads.reduce(wattHours) { $0 &+ $1.wattHours.rawValue }
         if !quiet { say(reads, status: "acceptable", "  would be accepted", entry: nil) }
     }
+
+    /// Entries with rows of the file that wait for a review, whichever import recorded them.
+    package var entriesUnderReview: Set<LogIndex> { heldEntries.union(stillHeld.keys) }
 
     /// Rows so far.
     package var counts: (accepted: Int, known: Int, refused: Int) { (accepted, known, refused) }
@@ -225,7 +255,7 @@ package struct ReadReport {
                 text += "\n  \(count): " + (title ?? "cannot be read, or of an unknown meter")
             }
         }
-        if !replaces, codes[UInt64(RefusalCode.windowsOverlap.rawValue)] != nil {
+        if !replaces, hasReplaceable {
             text += "\n--replace records rows in place of others of the same time"
         }
         for (entry, part) in stillHeld.sorted(by: { $0.key < $1.key }) {
@@ -234,13 +264,18 @@ package struct ReadReport {
                 + "recorded (\(part.wattHours) Wh). Wait for a reviewer, or take them back and "
                 + "submit again: drec reads review '\(entry)' --free"
         }
+        if stillUnattested > 0 {
+            text +=
+                "\nstill waiting for attestors: \(ReadSummary.count(stillUnattested, "row")) "
+                + "already recorded"
+        }
         var summary: [String: CanonicalJSON] = [
             "status": "summary", "accepted": .integer(Int64(accepted)),
             "wattHours": .unsigned(wattHours), "known": .integer(Int64(known)),
             "refused": .integer(Int64(refused)), "blank": .integer(Int64(blankRows)),
         ]
         if held > 0 { summary["held"] = .integer(Int64(held)) }
-        let waiting = stillHeld.values.reduce(0) { $0 + $1.rows }
+        let waiting = stillHeld.values.reduce(stillUnattested) { $0 + $1.rows }
         if waiting > 0 { summary["knownHeld"] = .integer(Int64(waiting)) }
         tell.row(text + (accepted == 0 ? "\nnothing changed" : ""), .object(summary))
         return refused == 0

@@ -139,13 +139,15 @@ package final class JobService: Service {
             plan: ReadImport.Plan(
                 replaces: job.replaces, isQuiet: true, corrects: corrects),
             carries: "\(signer.path).carry", tell: RowReport())
+        var awaited: Set<LogIndex> = []
         while let batch = try rows.nextBatch() {
             try Task.checkCancellation()
-            let held = importer.report.heldEntries.count
             try await importer.submit(batch)
             if let key = signer.keys.first {
-                try await entrance.wait(
-                    for: Array(importer.report.heldEntries[held...]), of: job.account, with: key)
+                // Known ones too: they may have been recorded just before a restart.
+                let held = importer.report.entriesUnderReview.subtracting(awaited)
+                try await entrance.wait(for: held.sorted(), of: job.account, with: key)
+                awaited.formUnion(held)
             }
             let counts = importer.report.counts
             try await entrance.store.report(

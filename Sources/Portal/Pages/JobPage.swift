@@ -99,6 +99,9 @@ struct JobPage: VisitorPage {
             body += "<p>\(try await outcome(job))</p>\n"
         }
         if job.state == .done, job.kind == .reads, job.counts.known > 0 {
+            if job.counts.recorded == 0, let sentence = try await attestorsSay() {
+                body += "<p>\(sentence)</p>\n"
+            }
             body += try await stillHeld(before: job)
         }
         if !isOver { body += "<p>You can close this page: processing continues.</p>\n" }
@@ -132,7 +135,7 @@ struct JobPage: VisitorPage {
     /// Rows that are already known need not be certificates.
     private func stillHeld(before job: Job) async throws -> HTML {
         let path = "/v1/reviews?status=held&account=\(visitor.account)"
-        let waiting = try await routes.client.all(path, limit: 50)
+        let waiting = try await routes.client.all(path, limit: ReadImport.heldLimit)
             .filter { $0.time("submitted").rawValue < job.made }
             .reduce(0) { $0 + ($1.number("readsCount") ?? 0) }
         guard waiting > 0 else { return .empty }
@@ -144,17 +147,21 @@ struct JobPage: VisitorPage {
             """
     }
 
+    /// Nil where none of the account's readings wait for attestors.
+    private func attestorsSay() async throws -> HTML? {
+        let path = "/v1/verifications?status=open&account=\(visitor.account)"
+        guard try await !routes.client.all(path, limit: 1).isEmpty else { return nil }
+        return """
+            Readings of official plants become certificates when an auditor and a metering \
+            operator have vouched for them: see <a href="/my/market">their progress</a>.
+            """
+    }
+
     /// What comes of readings; some wait for others' eyes.
     private func outcome(_ job: Job) async throws -> HTML {
-        let own = "&account=\(visitor.account)"
-        let open = try await routes.client.all("/v1/verifications?status=open" + own, limit: 1)
-        if !open.isEmpty {
-            return """
-                Readings of official plants become certificates when an auditor and a metering \
-                operator have vouched for them: see <a href="/my/market">their progress</a>.
-                """
-        }
-        let waiting = try await routes.client.all("/v1/reviews?status=held" + own, limit: 50)
+        if let sentence = try await attestorsSay() { return sentence }
+        let path = "/v1/reviews?status=held&account=\(visitor.account)"
+        let waiting = try await routes.client.all(path, limit: ReadImport.heldLimit)
             .filter { $0.time("submitted").rawValue >= job.made }
             .reduce(0) { $0 + ($1.number("readsCount") ?? 0) }
         let review: HTML = """

@@ -163,6 +163,7 @@ struct ReadsPreview: Sendable {
                 ", as --kind aggregate, or the energy of each row, as --kind history",
                 ", or the energy of each row"
             ),
+            ("with --corrects", "under “Attestations”"),
             ("--dates", "“Dates”"), ("--decimal", "“Decimal mark”"), ("--unit", "“Unit”"),
             ("--column", "“Column of energy”"), ("--interval", "“Length”"),
             ("--time-zone", "“Time zone”"), ("--kind", "“Values”"), ("--device", "“Device”"),
