@@ -55,6 +55,21 @@ import Testing
         }
     }
 
+    @Test func `they and answers in chunks keep their own framing on one connection`() async throws
+    {
+        for page in ["short", String(repeating: "b", count: 20_000)] {
+            try await serving(page: page) { _ in
+            } _: { port in
+                let (ready, chunks) = (Self.get("/page"), Self.get("/v1/accounts?format=csv"))
+                let answers = try await Self.answers(to: [ready, chunks, ready, chunks], port)
+                try #require(answers.count == 4)
+                #expect(answers[2].hasPrefix("200") && answers[2].hasSuffix("\r\n\r\n" + page))
+                #expect(answers[1].hasSuffix("\r\n0\r\n\r\n"))
+                #expect(answers[3].hasSuffix("\r\n0\r\n\r\n"))
+            }
+        }
+    }
+
     @Test func `a large page comes whole every time, also after a client that went away`()
         async throws
     {

@@ -4,6 +4,9 @@ import NIOHTTP1
 /// What HTTP/1 asks of a server and the server library leaves out (RFC 9110, RFC 9112).
 ///
 /// It stands where messages still have their version: directly above the decoder.
+///
+/// An answer that begins with a body is one of ``ReadyHandler``, head and all. It passes the
+/// encoder by, which would frame it as it did the answer before.
 final class HTTP1Rules: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
@@ -24,12 +27,24 @@ final class HTTP1Rules: ChannelDuplexHandler, RemovableChannelHandler {
     private var unanswered = CircularBuffer<Asked>()
     /// Whether the head of a request came and its end did not.
     private var isReceiving = false
+    /// Whether the answer that is being written began with a head.
+    private var hasHead = false
+    /// The encoder's place in the pipeline: what is written there goes out as it is.
+    private var pastEncoder: ChannelHandlerContext?
+    /// Done when the file is sent with which the present answer ends.
+    private var fileSent: EventLoopFuture<Void>?
+
+    private init(pastEncoder: ChannelHandlerContext) { self.pastEncoder = pastEncoder }
+
+    func handlerRemoved(context: ChannelHandlerContext) { pastEncoder = nil }
 
     /// Puts one into the pipeline of a server's connection.
     static func add(to pipeline: ChannelPipeline) throws {
         let decoder = try pipeline.syncOperations.handler(
             type: ByteToMessageHandler<HTTPRequestDecoder>.self)
-        try pipeline.syncOperations.addHandler(HTTP1Rules(), position: .after(decoder))
+        let encoder = try pipeline.syncOperations.context(handlerType: HTTPResponseEncoder.self)
+        try pipeline.syncOperations.addHandler(
+            HTTP1Rules(pastEncoder: encoder), position: .after(decoder))
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -73,7 +88,14 @@ final class HTTP1Rules: ChannelDuplexHandler, RemovableChannelHandler {
             return context.write(data, promise: promise)
         }
         switch unwrapOutboundIn(data) {
+        case .body(let bytes) where !hasHead: writePastEncoder(bytes, promise)
+        case .end where !hasHead:
+            unanswered.removeFirst()
+            // Behind a file, an empty write would be another call to the system.
+            if let fileSent = fileSent.take() { return fileSent.cascade(to: promise) }
+            writePastEncoder(.byteBuffer(ByteBuffer()), promise)
         case .head(var head):
+            hasHead = true
             if asked.isOld { head.version = .http1_0 }
             if asked.isLast { head.headers.replaceOrAdd(name: "connection", value: "close") }
             // What the library says of a stream, of which `GET` would not say how long it is.
@@ -84,6 +106,7 @@ final class HTTP1Rules: ChannelDuplexHandler, RemovableChannelHandler {
         case .body: context.write(data, promise: promise)
         case .end:
             unanswered.removeFirst()
+            hasHead = false
             // The encoder would end a body that is not there.
             let nothing = wrapOutboundOut(.body(.byteBuffer(ByteBuffer())))
             context.write(asked.isHead ? nothing : data, promise: promise)
@@ -98,7 +121,16 @@ final class HTTP1Rules: ChannelDuplexHandler, RemovableChannelHandler {
         }
         let promise = promise ?? context.eventLoop.makePromise()
         let region = file.region(until: promise.futureResult)
-        context.write(wrapOutboundOut(.body(.fileRegion(region))), promise: promise)
+        fileSent = promise.futureResult
+        writePastEncoder(.fileRegion(region), promise)
+    }
+
+    private func writePastEncoder(_ data: IOData, _ promise: EventLoopPromise<Void>?) {
+        if let pastEncoder {
+            pastEncoder.write(NIOAny(data), promise: promise)
+        } else {
+            promise?.fail(ChannelError.ioOnClosedChannel)
+        }
     }
 }
 

@@ -59,7 +59,8 @@ package struct PortResponder: HTTPResponder {
         guard var reply = ready.reply(to: request) else { return nil }
         guard let verdict = count(client(of: request, from: address)) else { return reply }
         guard verdict.isAllowed else { return nil }
-        reply.head.headerFields.tell(policy, verdict)
+        reply.ownFields = [:]
+        reply.ownFields?.tell(policy, verdict)
         return reply
     }
 

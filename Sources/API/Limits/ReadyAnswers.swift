@@ -10,6 +10,8 @@ import Synchronization
 final class ReadyAnswers: Sendable {
     private struct Ready {
         let headers: HTTPFields
+        /// The same with the status, as they are sent.
+        let lines: ByteBuffer
         let tag: String
         let body: ByteBuffer
         /// Only what the program brings along has one, so that there are few.
@@ -26,11 +28,15 @@ final class ReadyAnswers: Sendable {
 
     /// What is sent of one.
     struct Reply {
-        var head: HTTPResponse
+        let head: HTTPResponse
+        /// The same as HTTP/1.1 has it, without the empty line that ends it.
+        let lines: ByteBuffer
         /// Nil where the client has it already.
         let body: ByteBuffer?
         /// The same bytes.
         var file: BodyFile?
+        /// Fields of this one request.
+        var ownFields: HTTPFields?
 
         var response: Response {
             var response = Response(
@@ -66,11 +72,12 @@ final class ReadyAnswers: Sendable {
             var headers = found.headers
             headers[.contentType] = nil
             headers[.contentLength] = nil
-            return Reply(head: HTTPResponse(status: .notModified, headerFields: headers), body: nil)
+            let head = HTTPResponse(status: .notModified, headerFields: headers)
+            return Reply(head: head, lines: ByteBuffer(linesOf: head), body: nil)
         }
         return Reply(
-            head: HTTPResponse(status: .ok, headerFields: found.headers), body: found.body,
-            file: found.file)
+            head: HTTPResponse(status: .ok, headerFields: found.headers), lines: found.lines,
+            body: found.body, file: found.file)
     }
 
     /// Whether an answer is the same as long as this process runs: what is final in any network,
@@ -94,7 +101,10 @@ final class ReadyAnswers: Sendable {
         try await response.body.write(collected)
         let body = collected.bytes
         let file = lastingPaths.contains(path) ? BodyFile(body) : nil
-        let ready = Ready(headers: response.headers, tag: tag, body: body, file: file)
+        var headers = response.headers
+        headers[.contentLength] = String(body.readableBytes)
+        let lines = ByteBuffer(linesOf: HTTPResponse(status: .ok, headerFields: headers))
+        let ready = Ready(headers: headers, lines: lines, tag: tag, body: body, file: file)
         state.withLock { keep(ready, path, in: &$0) }
         var response = response
         response.body = ResponseBody(byteBuffer: body)
@@ -104,12 +114,30 @@ final class ReadyAnswers: Sendable {
     private func keep(_ ready: Ready, _ path: String, in state: inout State) {
         // One thing has many addresses, and a client chooses how long. What else an answer takes is
         // counted as a KiB.
-        let size = ready.body.readableBytes + path.utf8.count + 1_024
+        let size = ready.body.readableBytes + ready.lines.capacity + path.utf8.count + 1_024
         if state.bytes + size > halfBytes {
             (state.old, state.new, state.bytes) = (state.new, [:], 0)
         }
         guard state.new.updateValue(ready, forKey: path) == nil else { return }
         state.bytes += size
+    }
+}
+
+extension ByteBuffer {
+    /// The status line and the fields (RFC 9112 §4, §5).
+    fileprivate init(linesOf head: HTTPResponse) {
+        self.init(string: "HTTP/1.1 \(head.status.code) \(head.status.reasonPhrase)\r\n")
+        writeLines(head.headerFields)
+    }
+
+    /// An `HTTPField` never has the end of a line in it.
+    mutating func writeLines(_ fields: HTTPFields) {
+        for field in fields {
+            writeString(field.name.rawName)
+            writeStaticString(": ")
+            field.withUnsafeBytesOfValue { _ = writeBytes($0) }
+            writeStaticString("\r\n")
+        }
     }
 }
 

@@ -4,12 +4,15 @@ import NIOCore
 import NIOHTTPTypes
 
 /// Sends answers that are ready from the connection's own thread: the way to a task and back takes
-/// longer than all the rest.
+/// longer than all the rest. Their heads are bytes already, which ``HTTP1Rules`` lets pass.
 ///
 /// ``ConnectionWatch`` before it passes one request at a time, so answers keep their order.
 final class ReadyHandler: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPRequestPart
     typealias OutboundOut = HTTPResponsePart
+
+    /// Up to this size a copy behind the head costs less than a write of its own.
+    private static let copiedBytes = 8_192
 
     private let responder: PortResponder
     private var address: ClientAddress?
@@ -17,7 +20,7 @@ final class ReadyHandler: ChannelInboundHandler, RemovableChannelHandler {
     private var reply: ReadyAnswers.Reply?
     /// Whether a request came behind which nothing is answered.
     private var hasSeenLast = false
-    private var date: (second: time_t, text: String) = (0, "")
+    private var ending: (second: time_t, lines: ByteBuffer) = (0, ByteBuffer())
 
     init(_ responder: PortResponder) { self.responder = responder }
 
@@ -40,40 +43,52 @@ final class ReadyHandler: ChannelInboundHandler, RemovableChannelHandler {
     }
 
     private func send(_ reply: ReadyAnswers.Reply, _ context: ChannelHandlerContext) {
-        var head = reply.head
-        head.headerFields.append(HTTPField(name: .date, value: presentDate))
-        head.headerFields.append(HTTPField(name: .server, value: ServerLimits.serverName))
-        if reply.file != nil { cork(true, context) }
-        context.write(wrapOutboundOut(.head(head)), promise: nil)
+        let ending = presentEnding
+        let copied = reply.body.flatMap { $0.readableBytes <= ReadyHandler.copiedBytes ? $0 : nil }
+        var bytes = context.channel.allocator.buffer(
+            capacity: reply.lines.readableBytes + ending.readableBytes
+                + (copied?.readableBytes ?? 0))
+        bytes.writeImmutableBuffer(reply.lines)
+        if let fields = reply.ownFields { bytes.writeLines(fields) }
+        bytes.writeImmutableBuffer(ending)
+        if let copied { bytes.writeImmutableBuffer(copied) }
+        let socket = reply.file == nil ? nil : context.channel as? any SocketOptionProvider
+        cork(true, socket)
+        context.write(wrapOutboundOut(.body(bytes)), promise: nil)
         if let file = reply.file {
             context.triggerUserOutboundEvent(file, promise: nil)
-        } else if let body = reply.body {
+        } else if copied == nil, let body = reply.body {
             context.write(wrapOutboundOut(.body(body)), promise: nil)
         }
         context.writeAndFlush(wrapOutboundOut(.end(nil)), promise: nil)
-        if reply.file != nil { cork(false, context) }
+        cork(false, socket)
     }
 
     /// Head and file are two calls to the system. While the socket is corked the head waits for the
     /// file; in a packet of its own it would wake the client for nothing.
-    private func cork(_ isOn: Bool, _ context: ChannelHandlerContext) {
+    private func cork(_ isOn: Bool, _ socket: (any SocketOptionProvider)?) {
         #if os(Linux)
             // Where it fails the answer is sent all the same.
-            _ = (context.channel as? any SocketOptionProvider)?.unsafeSetSocketOption(
+            _ = socket?.unsafeSetSocketOption(
                 level: .tcp, name: NIOBSDSocket.Option(rawValue: TCP_CORK),
                 value: CInt(isOn ? 1 : 0))
         #endif
     }
 
-    /// As RFC 9110 §5.6.7 has it. The program never leaves the locale "C", whose names these are.
-    private var presentDate: String {
+    /// The last fields of a head, and the empty line. The date is as RFC 9110 §5.6.7 has it: the
+    /// program never leaves the locale "C", whose names these are.
+    private var presentEnding: ByteBuffer {
         var second = time(nil)
-        guard second != date.second else { return date.text }
+        guard second != ending.second else { return ending.lines }
         var parts = tm()
         gmtime_r(&second, &parts)
         var text = [CChar](repeating: 0, count: 40)
         let count = strftime(&text, text.count, "%a, %d %b %Y %H:%M:%S GMT", &parts)
-        date = (second, String(decoding: text[..<count].map(UInt8.init), as: UTF8.self))
-        return date.text
+        let date = String(decoding: text[..<count].map(UInt8.init), as: UTF8.self)
+        var lines = ByteBuffer()
+        lines.writeLines([.date: date, .server: ServerLimits.serverName])
+        lines.writeStaticString("\r\n")
+        ending = (second, lines)
+        return lines
     }
 }
