@@ -95,15 +95,7 @@ struct JobPage: VisitorPage {
 
                 """
         }
-        if job.state == .done, job.kind == .reads, job.counts.recorded > 0 {
-            body += "<p>\(try await outcome(job))</p>\n"
-        }
-        if job.state == .done, job.kind == .reads, job.counts.known > 0 {
-            if job.counts.recorded == 0, let sentence = try await attestorsSay() {
-                body += "<p>\(sentence)</p>\n"
-            }
-            body += try await stillHeld(before: job)
-        }
+        if job.state == .done, job.kind == .reads { body += try await fate(of: job) }
         if !isOver { body += "<p>You can close this page: processing continues.</p>\n" }
         return .page(
             PortalPage(
@@ -132,12 +124,37 @@ struct JobPage: VisitorPage {
             == "\(visitor.account)"
     }
 
-    /// Rows that are already known need not be certificates.
-    private func stillHeld(before job: Job) async throws -> HTML {
+    /// What comes of the rows that were recorded, now or before.
+    private func fate(of job: Job) async throws -> HTML {
+        guard job.counts.recorded > 0 || job.counts.known > 0 else { return .empty }
+        let held = try await heldReads(around: job)
+        var body = HTML.empty
+        if let sentence = try await attestorsSay() {
+            body += "<p>\(sentence)</p>\n"
+        } else if job.counts.recorded > 0 {
+            body += "<p>\(outcome(job, waiting: held.since))</p>\n"
+        }
+        if job.counts.known > 0 { body += stillHeld(held.before) }
+        return body
+    }
+
+    /// How many of the account's readings wait for a review, by when they were sent.
+    private func heldReads(around job: Job) async throws -> (before: UInt64, since: UInt64) {
         let path = "/v1/reviews?status=held&account=\(visitor.account)"
-        let waiting = try await routes.client.all(path, limit: ReadImport.heldLimit)
-            .filter { $0.time("submitted").rawValue < job.made }
-            .reduce(0) { $0 + ($1.number("readsCount") ?? 0) }
+        var held: (before: UInt64, since: UInt64) = (0, 0)
+        for review in try await routes.client.all(path, limit: ReadImport.heldLimit) {
+            let count = review.number("readsCount") ?? 0
+            if review.time("submitted").rawValue < job.made {
+                held.before += count
+            } else {
+                held.since += count
+            }
+        }
+        return held
+    }
+
+    /// Rows that are already known need not be certificates.
+    private func stillHeld(_ waiting: UInt64) -> HTML {
         guard waiting > 0 else { return .empty }
         return """
             <p>Of what you sent earlier, \(count: waiting, "reading is", "readings are") still \
@@ -158,12 +175,7 @@ struct JobPage: VisitorPage {
     }
 
     /// What comes of readings; some wait for others' eyes.
-    private func outcome(_ job: Job) async throws -> HTML {
-        if let sentence = try await attestorsSay() { return sentence }
-        let path = "/v1/reviews?status=held&account=\(visitor.account)"
-        let waiting = try await routes.client.all(path, limit: ReadImport.heldLimit)
-            .filter { $0.time("submitted").rawValue >= job.made }
-            .reduce(0) { $0 + ($1.number("readsCount") ?? 0) }
+    private func outcome(_ job: Job, waiting: UInt64) -> HTML {
         let review: HTML = """
             <strong>\(count: waiting, "reading waits", "readings wait") for a
             <a href="/my/reviews">review</a></strong>: more energy than such a device is expected to
