@@ -106,6 +106,11 @@ final class LinkTable: Sendable {
         }
     }
 
+    /// Counts a message whose connection ended between the lookup and the queue.
+    func countUnsent(_ key: PublicKey) {
+        state.withLock { $0.machine.countUnsent(key) }
+    }
+
     var listening: PeerAddress? {
         get { state.withLock { $0.listening } }
         set { state.withLock { $0.listening = newValue } }

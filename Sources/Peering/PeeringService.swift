@@ -62,7 +62,9 @@ package struct PeeringService: Service {
         guard message.count <= limit else { return .tooLong }
         guard let link = table.link(to: key) else { return .notConnected }
         switch link.queue(message, lane) {
-        case nil: return .notConnected
+        case nil:
+            table.countUnsent(key)
+            return .notConnected
         case .queued: return .queued
         case .droppedVotes(let count):
             link.meter.dropped(votes: count)
