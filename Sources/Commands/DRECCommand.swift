@@ -35,17 +35,47 @@ struct DRECCommand: AsyncParsableCommand {
             Example: drec provenance DREC101-2021-42
             """,
         version: ProgramVersion.description,
-        subcommands: [
-            NetworkCommand.self, KeyCommand.self, GenesisCommand.self, NodeCommand.self,
-            ParametersCommand.self, YieldCommand.self, PendingCommand.self,
-            AuthorityCommand.self, AccountCommand.self, PortalCommand.self,
-            DeviceCommand.self, ReadsCommand.self, ReviewCommand.self,
-            MintCommand.self, TradeCommand.self,
-            RedeemCommand.self, RetireCommand.self, ShowCommand.self, ProvenanceCommand.self,
-            VerifyCommand.self, ExportCommand.self, ReservationCommand.self,
-            VerificationCommand.self, AttestorCommand.self, ProgrammeCommand.self,
-            EACCommand.self, MarketCommand.self, UnitsCommand.self,
-            LotCommand.self, ProjectCommand.self, RedemptionCommand.self,
-            RetirementCommand.self, TransactionCommand.self, BlockCommand.self, BenchCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Device and reading",
+                subcommands: [
+                    DeviceCommand.self, ReadsCommand.self, MintCommand.self, ReviewCommand.self,
+                    ProjectCommand.self,
+                ]),
+            CommandGroup(
+                name: "Certificate",
+                subcommands: [
+                    TradeCommand.self, RedeemCommand.self, RetireCommand.self,
+                    ReservationCommand.self, LotCommand.self, RedemptionCommand.self,
+                    RetirementCommand.self,
+                ]),
+            CommandGroup(
+                name: "Attestation and sales",
+                subcommands: [
+                    VerificationCommand.self, EACCommand.self, MarketCommand.self,
+                    UnitsCommand.self,
+                ]),
+            CommandGroup(
+                name: "Audit",
+                subcommands: [
+                    ShowCommand.self, ProvenanceCommand.self, VerifyCommand.self,
+                    ExportCommand.self, TransactionCommand.self, BlockCommand.self,
+                ]),
+            CommandGroup(
+                name: "Account",
+                subcommands: [
+                    AccountCommand.self, KeyCommand.self, PortalCommand.self,
+                ]),
+            CommandGroup(
+                name: "Node and network",
+                subcommands: [
+                    NetworkCommand.self, NodeCommand.self, GenesisCommand.self, BenchCommand.self,
+                ]),
+            CommandGroup(
+                name: "Governance",
+                subcommands: [
+                    ParametersCommand.self, YieldCommand.self, ProgrammeCommand.self,
+                    AttestorCommand.self, AuthorityCommand.self, PendingCommand.self,
+                ]),
         ])
 }

@@ -5,7 +5,7 @@ import Foundation
 struct BenchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bench",
-        abstract: "Measure, beside the machine's own rates.",
+        abstract: "Run benchmarks against this machine's baseline.",
         discussion: """
             Use a release build on a quiet machine. Ratios are to V2, the rate of signature checks \
             on two threads in the same run.

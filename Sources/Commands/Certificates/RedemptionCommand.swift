@@ -5,7 +5,7 @@ import Primitives
 
 struct RedemptionCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "redemption", abstract: "Show and list public statements of use.",
+        commandName: "redemption", abstract: "Show and list redemptions.",
         subcommands: [Show.self, List.self])
 
     struct Show: AsyncParsableCommand {

@@ -7,7 +7,7 @@ import Wire
 
 struct GenesisCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "genesis", abstract: "The founding document of a network.",
+        commandName: "genesis", abstract: "Create and check a genesis file.",
         subcommands: [New.self, Compose.self, Show.self, Verify.self])
 
     struct New: AsyncParsableCommand {

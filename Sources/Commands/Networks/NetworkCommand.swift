@@ -5,7 +5,7 @@ import Primitives
 
 struct NetworkCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "network", abstract: "Found and run a network.",
+        commandName: "network", abstract: "Create, join and run a network.",
         subcommands: [New.self, Join.self, Up.self, Status.self])
 
     struct Up: AsyncParsableCommand {

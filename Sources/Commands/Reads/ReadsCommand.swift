@@ -6,7 +6,7 @@ import Primitives
 
 struct ReadsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "reads", abstract: "Submit meter reads, and take back those that were wrong.",
+        commandName: "reads", abstract: "Submit meter readings, and withdraw wrong ones.",
         subcommands: [
             PreviewReadsCommand.self, Submit.self, Deferred.self, WithdrawReadsCommand.self,
             ReviewReadsCommand.self,

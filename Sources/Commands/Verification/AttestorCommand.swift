@@ -6,7 +6,8 @@ import Wire
 
 struct AttestorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "attestor", abstract: "Who may vouch for readings, as the initiative decides.",
+        commandName: "attestor",
+        abstract: "List attestors and, as the initiative, allow or ban them.",
         subcommands: [List.self, Allow.self, Ban.self])
 
     struct List: ListVerb {
