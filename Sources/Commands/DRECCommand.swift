@@ -17,7 +17,10 @@ public enum Program {
     }
 }
 
-/// The root of all verbs.
+/// The root of all commands.
+///
+/// Every command states its `commandName`. ArgumentParser would otherwise derive all names by
+/// reflection at each start, which takes longer than most commands do.
 struct DRECCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "drec",

@@ -7,6 +7,7 @@ import Wire
 extension AccountCommand {
     struct Delegation: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "delegation",
             abstract: "Set who may act for an account, and in which roles.",
             subcommands: [Grant.self, End.self, DelegationList.self])
     }
@@ -33,6 +34,7 @@ extension AccountCommand {
 
     struct End: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "end",
             abstract: "End a delegation at once.",
             discussion: """
                 Example: drec account delegation end A2 --account A4 --key developer.key

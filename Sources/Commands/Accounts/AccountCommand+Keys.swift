@@ -8,6 +8,7 @@ import Wire
 extension AccountCommand {
     struct Keys: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "keys",
             abstract: "List, add and remove an account's keys.",
             subcommands: [KeyList.self, Add.self, Remove.self])
     }
@@ -34,6 +35,7 @@ extension AccountCommand {
 
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "add",
             abstract: "Add keys with roles, and in the same step remove others.",
             discussion: """
                 The account's own admin key signs, and so does each new key.
@@ -63,6 +65,7 @@ extension AccountCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove keys permanently.",
             discussion: """
                 The account's own admin key signs; one admin key must be left.
@@ -82,6 +85,7 @@ extension AccountCommand {
 
     struct TakeOver: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "take-over",
             abstract: "Take an account over with its takeover key.",
             discussion: """
                 Ends every delegation, removes every key and puts one new key in their place. \

@@ -24,6 +24,7 @@ struct AccountCommand: AsyncParsableCommand {
 
     struct Register: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "register",
             abstract: "Register an account; the sponsor signs, and so does the new key.",
             discussion: """
                 The sponsor's key and account are --key and --account.
@@ -87,6 +88,7 @@ struct AccountCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show an account and what it holds.",
             discussion: "Example: drec account show A2")
         @OptionGroup var node: NodeOptions
@@ -107,6 +109,7 @@ struct AccountCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = AccountRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List accounts.",
             discussion: """
                 Example: drec account list --kind aggregator --country KEN --status pending
@@ -123,6 +126,7 @@ struct AccountCommand: AsyncParsableCommand {
     struct Approve: ActionVerb {
         static let action = AccountActions.approve
         static let configuration = CommandConfiguration(
+            commandName: "approve",
             abstract: "Approve or reinstate an account, as the initiative.",
             discussion: "Example: drec account approve A7 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
@@ -136,6 +140,7 @@ struct AccountCommand: AsyncParsableCommand {
     struct Suspend: ActionVerb {
         static let action = AccountActions.suspend
         static let configuration = CommandConfiguration(
+            commandName: "suspend",
             abstract: "Suspend an account at once, as the initiative.",
             discussion: "Example: drec account suspend A7 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions

@@ -9,6 +9,7 @@ struct KeyCommand: AsyncParsableCommand {
 
     struct New: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "new",
             abstract: "Generate a key in a new private file.",
             discussion: "Example: drec key new developer.key")
         @Argument(help: "The file; it must not exist.") var file: String
@@ -21,6 +22,7 @@ struct KeyCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show the public key of a file.",
             discussion: "Example: drec key show developer.key")
         @Argument(help: "The file.") var file: String

@@ -10,6 +10,7 @@ import Wire
 extension AuthorityCommand {
     struct Propose: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "propose",
             abstract: "Propose a change of the authorities, as the initiative.",
             discussion: """
                 A newcomer must have presented its keys first. If several accounts use the same \
@@ -64,6 +65,7 @@ extension AuthorityCommand {
 
     struct Approve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "approve",
             abstract: "Approve a change of the authorities, as one of them.",
             discussion: """
                 First the newcomers' claims are checked against the node at --public, which should \
@@ -115,6 +117,7 @@ extension AuthorityCommand {
     struct Withdraw: ActionVerb {
         static let action = AuthorityActions.withdraw
         static let configuration = CommandConfiguration(
+            commandName: "withdraw",
             abstract: "Withdraw a change of the authorities, as the initiative.",
             discussion: """
                 Until the block that ends the epoch is fixed.

@@ -7,11 +7,13 @@ import Wire
 extension AuthorityCommand {
     struct Evidence: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "evidence",
             abstract: "Authorities that signed twice: list them, and put them on record.",
             subcommands: [List.self, Submit.self])
 
         struct List: AsyncParsableCommand {
             static let configuration = CommandConfiguration(
+                commandName: "list",
                 abstract: "List double votes: on record, and seen by the node at --member.",
                 discussion: "Example: drec authority evidence list")
             @OptionGroup var member: MemberOptions
@@ -37,6 +39,7 @@ extension AuthorityCommand {
 
         struct Submit: AsyncParsableCommand {
             static let configuration = CommandConfiguration(
+                commandName: "submit",
                 abstract: "Put a double vote on record, as the initiative or an authority.",
                 discussion: """
                     The votes are those that the node at --member has seen; the network checks \

@@ -20,6 +20,7 @@ struct AuthorityCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show the authorities of the present epoch.",
             discussion: "Example: drec authority show")
         @OptionGroup var node: NodeOptions
@@ -41,6 +42,7 @@ struct AuthorityCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List changes of authorities, the newest first.",
             discussion: "Example: drec authority list --open")
         @OptionGroup var options: ListOptions
@@ -58,6 +60,7 @@ struct AuthorityCommand: AsyncParsableCommand {
 
     struct Joins: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "joins",
             abstract: "List the keys that were shown for a seat and not used yet.",
             discussion: "Example: drec authority joins")
         @OptionGroup var options: ListOptions
@@ -74,6 +77,7 @@ struct AuthorityCommand: AsyncParsableCommand {
 
     struct Join: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "join",
             abstract: "Show that you hold an authority's keys and that your node has caught up.",
             discussion: """
                 For an account of the kind authority that wants a seat, and for one that wants new \

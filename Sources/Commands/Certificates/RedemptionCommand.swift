@@ -10,6 +10,7 @@ struct RedemptionCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show the statement of a redemption.",
             discussion: "Example: drec redemption show '#1234'")
         @OptionGroup var node: NodeOptions
@@ -23,6 +24,7 @@ struct RedemptionCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = RedemptionRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List redemptions, newest first.",
             discussion: """
                 Example: drec redemption list --account A3 --beneficiary "Acme GmbH" \

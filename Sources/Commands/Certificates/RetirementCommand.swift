@@ -11,6 +11,7 @@ struct RetirementCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = RetirementRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List retirements, newest first.",
             discussion: """
                 Example: drec retirement list --account A2 --reason expired --vintage 2021 \

@@ -8,6 +8,7 @@ import Wire
 extension DeviceCommand {
     struct Update: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "update",
             abstract: "Change a device from a given time.",
             discussion: """
                 Fields that you omit are unchanged. The time must be after the device's last \
@@ -49,6 +50,7 @@ extension DeviceCommand {
     struct Close: ActionVerb {
         static let action = DeviceActions.close
         static let configuration = CommandConfiguration(
+            commandName: "close",
             abstract: "Close a device permanently: reads of windows after that are refused.",
             discussion: """
                 Example: drec device close D5 --effective 2026-06-30 --key developer.key \

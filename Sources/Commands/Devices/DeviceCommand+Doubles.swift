@@ -7,6 +7,7 @@ import Wire
 extension DeviceCommand {
     struct Doubles: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "doubles",
             abstract: "List devices that look like one plant registered more than once.",
             discussion: """
                 They have the same place, size and first day; where their energy is the same too, \

@@ -8,6 +8,7 @@ import Primitives
 extension DeviceCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show a device, on request with its revisions.",
             discussion: "Example: drec device show D5 --revisions")
         @OptionGroup var node: NodeOptions
@@ -24,6 +25,7 @@ extension DeviceCommand {
     struct List: ListVerb {
         typealias Item = DeviceRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List devices.",
             discussion: """
                 Example: drec device list --owner A2 --country KEN --kind rooftop \
@@ -59,6 +61,7 @@ extension DeviceCommand {
 
     struct Reads: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "reads",
             abstract: "List a device's accepted reads, newest first.",
             discussion: "Example: drec device reads D5 --month 2021-11 --limit 24")
         @OptionGroup var options: ListOptions
@@ -79,6 +82,7 @@ extension DeviceCommand {
 
     struct Months: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "months",
             abstract: "List a device's generation by month with its current ceilings.",
             discussion: "Example: drec device months D5")
         @OptionGroup var node: NodeOptions

@@ -7,6 +7,7 @@ import Primitives
 extension DeviceCommand {
     struct Template: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "template",
             abstract: "Write a table of devices to fill in.",
             discussion: """
                 As a workbook or as CSV, depending on the file name. The second row is an example: \

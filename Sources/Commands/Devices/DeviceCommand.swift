@@ -22,6 +22,7 @@ struct DeviceCommand: AsyncParsableCommand {
 
     struct Register: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "register",
             abstract: "Register one device.",
             discussion: """
                 Example: drec device register --external-id ROOF-1 --capacity-kw 24.5 \
@@ -71,6 +72,7 @@ struct DeviceCommand: AsyncParsableCommand {
 
     struct Import: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "import",
             abstract: "Register the devices of a table, CSV or .xlsx.",
             discussion: """
                 Columns, in any order: externalId, latitude, longitude, countryCode (KEN or \

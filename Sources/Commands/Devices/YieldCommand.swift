@@ -61,6 +61,7 @@ struct YieldCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List yields: current, pending and past.",
             discussion: "Example: drec yield list --country IND")
         @OptionGroup var options: ListOptions

@@ -13,6 +13,7 @@ struct ParametersCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show the parameters in force and pending changes.",
             discussion: "Example: drec parameters show")
         @OptionGroup var node: NodeOptions

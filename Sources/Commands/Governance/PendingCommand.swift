@@ -11,6 +11,7 @@ struct PendingCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List scheduled changes and accounts awaiting approval.",
             discussion: "Example: drec pending list")
         @OptionGroup var node: NodeOptions
@@ -50,6 +51,7 @@ struct PendingCommand: AsyncParsableCommand {
 
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "cancel",
             abstract: "Cancel a pending change, as the initiative.",
             discussion: """
                 Example: drec pending cancel IND --effective 2027-01-01 --key initiative.key \

@@ -11,6 +11,7 @@ struct LotCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = LotRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List lots in the order of their serials.",
             discussion: """
                 Example: drec lot list --owner A3 --status active --vintage 2021 --country KEN \
@@ -34,6 +35,7 @@ struct ProjectCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show a project.", discussion: "Example: drec project show P101")
         @OptionGroup var node: NodeOptions
         @Argument(help: "The project.") var id: ProjectID
@@ -46,6 +48,7 @@ struct ProjectCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = ProjectRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List projects: what each year issued, and the Wh still open.",
             discussion: "Example: drec project list --owner A4 --country KEN --vintage 2021")
         @OptionGroup var options: ListOptions
@@ -70,6 +73,7 @@ struct TransactionCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show a transaction and what it did.",
             discussion: "Example: drec transaction show '#1234'")
         @OptionGroup var node: NodeOptions
@@ -83,6 +87,7 @@ struct TransactionCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = TransactionRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List transactions, newest first.",
             discussion: """
                 Example: drec transaction list --account A3 --action trade --limit 20
@@ -107,6 +112,7 @@ struct BlockCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List blocks, newest first.",
             discussion: "Example: drec block list --limit 20")
         @OptionGroup var options: ListOptions

@@ -5,6 +5,7 @@ import Primitives
 extension EACCommand {
     struct Due: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "due",
             abstract: "List whole EACs that can be requested: their month or quarter is over.",
             discussion: """
                 They are active, belong to one account, and none of their energy lacks \

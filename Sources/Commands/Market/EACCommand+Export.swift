@@ -7,6 +7,7 @@ import Primitives
 extension EACCommand {
     struct Export: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "export",
             abstract: "Write the files that a request at the Evident registry requires.",
             discussion: """
                 issue.json has the request, meter-reads.csv the readings with their shares in \

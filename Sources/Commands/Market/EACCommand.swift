@@ -21,6 +21,7 @@ struct EACCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = CertificateRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List what was requested and issued.", discussion: "Example: drec eac list")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
@@ -35,6 +36,7 @@ struct EACCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show what an EAC is made of.",
             discussion: "Example: drec eac show EAC104-2026-3")
         @OptionGroup var node: NodeOptions
@@ -53,6 +55,7 @@ struct EACCommand: AsyncParsableCommand {
 
     struct Request: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "request",
             abstract: "Request certificates of a registry; their D-RECs are locked.",
             discussion: """
                 Example: drec eac request EAC104-2026-1..4 --programme 3 --key developer.key \
@@ -73,6 +76,7 @@ struct EACCommand: AsyncParsableCommand {
 
     struct Anchor: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "anchor",
             abstract: "As a registrar: the registry has issued them.",
             discussion: """
                 Example: drec eac anchor EAC104-2026-1..4 --number 501 --block NJ-2026 \
@@ -99,6 +103,7 @@ struct EACCommand: AsyncParsableCommand {
 
     struct Refuse: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "refuse",
             abstract:
                 "As a registrar: the registry refuses to issue them; their D-RECs are free again.",
             discussion: "Example: drec eac refuse EAC104-2026-1 --key registrar.key --account A7")
@@ -114,6 +119,7 @@ struct EACCommand: AsyncParsableCommand {
 
     struct Retired: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "retired",
             abstract: "As a registrar: the registry has retired them, too.",
             discussion: """
                 Example: drec eac retired EAC104-2026-1..2 --id R-77 --on 2026-09-01 \

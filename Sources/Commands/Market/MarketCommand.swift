@@ -18,6 +18,7 @@ struct MarketCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = OfferRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List what is for sale.", discussion: "Example: drec market list")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
@@ -32,6 +33,7 @@ struct MarketCommand: AsyncParsableCommand {
     struct Sell: ActionVerb {
         static let action = MarketActions.offer
         static let configuration = CommandConfiguration(
+            commandName: "sell",
             abstract: "Offer certificates.",
             discussion: """
                 Example: drec market sell EAC104-2026-1..2 --price 85 --until 2026-12-31 \
@@ -48,6 +50,7 @@ struct MarketCommand: AsyncParsableCommand {
     struct Extend: ActionVerb {
         static let action = MarketActions.extend
         static let configuration = CommandConfiguration(
+            commandName: "extend",
             abstract: "Extend one of your offers, even an expired one.",
             discussion: """
                 Example: drec market extend 123 --until 2027-03-31 --key developer.key --account A2
@@ -63,6 +66,7 @@ struct MarketCommand: AsyncParsableCommand {
     struct Reduce: ActionVerb {
         static let action = MarketActions.reduce
         static let configuration = CommandConfiguration(
+            commandName: "reduce",
             abstract: "Take units of your offer back; the rest stays for sale.",
             discussion: """
                 Example: drec market reduce 123 --units 2 --key developer.key --account A2
@@ -78,6 +82,7 @@ struct MarketCommand: AsyncParsableCommand {
     struct Withdraw: ActionVerb {
         static let action = MarketActions.withdraw
         static let configuration = CommandConfiguration(
+            commandName: "withdraw",
             abstract: "End one of your offers.",
             discussion: "Example: drec market withdraw 123 --key developer.key --account A2")
         @OptionGroup var signing: SigningOptions
@@ -91,6 +96,7 @@ struct MarketCommand: AsyncParsableCommand {
     struct Buy: ActionVerb {
         static let action = MarketActions.buy
         static let configuration = CommandConfiguration(
+            commandName: "buy",
             abstract: "Buy units of an offer.",
             discussion: """
                 Example: drec market buy 123 --units 2 --at-most 174 --key buyer.key --account A3
@@ -113,6 +119,7 @@ struct UnitsCommand: AsyncParsableCommand {
 
     struct Balance: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "balance",
             abstract: "Show an account's balance.", discussion: "Example: drec units balance A3")
         @OptionGroup var node: NodeOptions
         @Argument(help: "The account.") var id: AccountID
@@ -128,6 +135,7 @@ struct UnitsCommand: AsyncParsableCommand {
         static let action = MarketActions.transfer
         static let subject: Int? = 1
         static let configuration = CommandConfiguration(
+            commandName: "send",
             abstract: "Send units to another account.",
             discussion: "Example: drec units send 200 --to A3 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
@@ -140,6 +148,7 @@ struct UnitsCommand: AsyncParsableCommand {
 
     struct Found: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "found",
             abstract: "Create the supply of EDM, once, as the initiative.",
             discussion: """
                 They go to the initiative's account; quorum and fees are those of new networks.

@@ -8,6 +8,7 @@ package import Primitives
 extension GenesisCommand {
     struct Compose: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "compose",
             abstract: "Compose a document from the members' join requests.",
             discussion: """
                 Every request is checked. The initiative's authority comes first, the others by \

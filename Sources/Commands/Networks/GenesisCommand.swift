@@ -12,6 +12,7 @@ struct GenesisCommand: AsyncParsableCommand {
 
     struct New: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "new",
             abstract: "Write a document for a network of one authority, run by the initiative.",
             discussion: """
                 Example: drec genesis new genesis.json --name local --initiative-key a1.key \
@@ -48,6 +49,7 @@ struct GenesisCommand: AsyncParsableCommand {
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show what a document says.",
             discussion: "Example: drec genesis show genesis.json")
         @Argument(help: "The document.") var file: String
@@ -77,6 +79,7 @@ struct GenesisCommand: AsyncParsableCommand {
 
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "verify",
             abstract: "Check a document, its hash, and that it matches the members' requests.",
             discussion: """
                 With --request, which may be given several times, the network's name, the \

@@ -5,6 +5,7 @@ import Primitives
 extension NetworkCommand {
     struct Join: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "join",
             abstract: "Make a member's keys and its signed request to be in a new network.",
             discussion: """
                 The directory gets the member's keys, which never leave it, and join.json, which \

@@ -7,6 +7,7 @@ import Primitives
 extension NetworkCommand {
     struct New: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "new",
             abstract: "Found a network in a new directory.",
             discussion: """
                 Makes keys, the founding document, addresses and a directory for each node, all on \

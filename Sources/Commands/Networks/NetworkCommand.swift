@@ -10,6 +10,7 @@ struct NetworkCommand: AsyncParsableCommand {
 
     struct Up: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "up",
             abstract: "Run a network's nodes until they are stopped.",
             discussion: """
                 Each node is a process of its own, which writes its output to node.log in its \
@@ -41,6 +42,7 @@ struct NetworkCommand: AsyncParsableCommand {
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "status",
             abstract: "Show a network's health, as seen by one node or by all.",
             discussion: """
                 With the directory of a local network all its nodes are asked, and whether they \

@@ -14,6 +14,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Init: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "init",
             abstract: "Create a node's data directory and configuration.",
             discussion: """
                 An authority gives its vote key, and among several its TLS key and the others' \
@@ -73,6 +74,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Run: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "run",
             abstract: "Run a node until it is stopped; it must have been created first.",
             discussion: """
                 Settings come from flags, then from the environment (DREC_NODE_DATA, \
@@ -152,6 +154,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Status: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "status",
             abstract: "Show whether a node is healthy, and how it sees its network.",
             discussion: """
                 The first line says what is wrong and what to do, or that all is well. \
@@ -185,6 +188,7 @@ struct NodeCommand: AsyncParsableCommand {
 
     struct Inspect: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "inspect",
             abstract: "Examine a stopped node's chain.",
             discussion: """
                 With --replay every block is executed again from genesis into a new file, and \

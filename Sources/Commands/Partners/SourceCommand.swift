@@ -85,6 +85,7 @@ struct Span: ExpressibleByArgument {
 extension SourceCommand {
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "add",
             abstract: "Poll a partner's database for readings.",
             discussion: """
                 The program runs once now, and you see a preview; nothing is added if \
@@ -154,6 +155,7 @@ extension SourceCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List sources with their last result.",
             discussion: "Example: drec node source list --config node-0/node.json")
         @OptionGroup var place: Place
@@ -184,6 +186,7 @@ extension SourceCommand {
 
     struct Ask: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "ask",
             abstract: "Fetch from a source now, optionally older readings too.",
             discussion: """
                 Example: drec node source ask meters --since 2025-01-01 --config node-0/node.json
@@ -205,6 +208,7 @@ extension SourceCommand {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a source and revoke its key.",
             discussion: """
                 Example: drec node source remove meters --config node-0/node.json --account A2 \

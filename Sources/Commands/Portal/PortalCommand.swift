@@ -12,6 +12,7 @@ struct PortalCommand: AsyncParsableCommand {
 
     struct Invite: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "invite",
             abstract: "Create an invitation link to log in to an account.",
             discussion: """
                 Runs on the machine of the node whose portal it is, while the node runs. The link \

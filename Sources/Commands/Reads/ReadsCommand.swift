@@ -14,6 +14,7 @@ struct ReadsCommand: AsyncParsableCommand {
 
     struct Submit: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "submit",
             abstract: "Submit the reads of a file; D-RECs are minted for what is accepted.",
             discussion: """
                 Takes what portals, loggers and spreadsheets save: CSV in any of the usual forms, \
@@ -94,6 +95,7 @@ struct ReadsCommand: AsyncParsableCommand {
 
     struct Deferred: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "deferred",
             abstract: "List reads that were submitted with --defer and are not minted yet.",
             discussion: "Example: drec reads deferred --account A4")
         @OptionGroup var options: ListOptions

@@ -11,6 +11,7 @@ struct ReviewCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = ReviewRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List reviews, newest first; drec reads review decides one.",
             discussion: "Example: drec review list --account A2 --status held")
         @OptionGroup var options: ListOptions

@@ -7,6 +7,7 @@ import Wire
 extension ReservationCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "show",
             abstract: "Show a reservation and its monthly deliveries.",
             discussion: "Example: drec reservation show 123")
         @OptionGroup var node: NodeOptions
@@ -32,6 +33,7 @@ extension ReservationCommand {
     struct List: ListVerb {
         typealias Item = ReservationRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List reservations, newest first.",
             discussion: "Example: drec reservation list --owner A2")
         @OptionGroup var options: ListOptions

@@ -20,6 +20,7 @@ struct ReservationCommand: AsyncParsableCommand {
 
     struct Ask: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "ask",
             abstract: "Ask the owners of devices for their energy.",
             discussion: """
                 Example: drec reservation ask --country KEN --off-taker school --kwh 500000 \
@@ -123,6 +124,7 @@ struct ReservationCommand: AsyncParsableCommand {
 
     struct Give: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "give",
             abstract: "Give a buyer the energy of devices that a reservation asks for.",
             discussion: "Example: drec reservation give 123 --key developer.key --account A2")
         @OptionGroup var answer: Answer
@@ -132,6 +134,7 @@ struct ReservationCommand: AsyncParsableCommand {
 
     struct Decline: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "decline",
             abstract: "Decline a reservation for your devices.",
             discussion: "Example: drec reservation decline 123 --key developer.key --account A2")
         @OptionGroup var answer: Answer
@@ -141,6 +144,7 @@ struct ReservationCommand: AsyncParsableCommand {
 
     struct Change: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "change",
             abstract: "End a reservation earlier, or change its devices.",
             discussion: """
                 Energy generated earlier is still delivered.

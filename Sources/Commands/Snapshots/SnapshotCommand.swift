@@ -5,6 +5,7 @@ import Primitives
 extension NodeCommand {
     struct Snapshot: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "snapshot",
             abstract: "Write a node's state into a file, and found a node from such a file.",
             discussion: """
                 A snapshot holds the state after one final block, the log's edge, and the votes \
@@ -18,6 +19,7 @@ extension NodeCommand {
 extension NodeCommand.Snapshot {
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "create",
             abstract: "Write a snapshot of a node, which may be running.",
             discussion: """
                 Off-chain profiles, votes and keys are never part of it.
@@ -39,6 +41,7 @@ extension NodeCommand.Snapshot {
 
     struct Restore: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "restore",
             abstract: "Found a node whose chain begins after a snapshot's block.",
             discussion: """
                 Everything is proved before it is used: the votes from the founding document on, \

@@ -13,6 +13,7 @@ struct AttestorCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = AttestorRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List attestors.", discussion: "Example: drec attestor list")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
@@ -26,6 +27,7 @@ struct AttestorCommand: AsyncParsableCommand {
 
     struct Allow: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "allow",
             abstract: "List an auditor or an operator for up to a year.",
             discussion: """
                 Example: drec attestor allow A9 --until 2027-06-30 --key initiative.key --account A1
@@ -47,6 +49,7 @@ struct AttestorCommand: AsyncParsableCommand {
 
     struct Ban: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "ban",
             abstract: "Ban an attestor permanently and revoke its attestations.",
             discussion: "Example: drec attestor ban A9 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions

@@ -11,6 +11,7 @@ struct ProgrammeCommand: AsyncParsableCommand {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List programmes.",
             discussion: "Example: drec programme list --country USA")
         @OptionGroup var options: ListOptions

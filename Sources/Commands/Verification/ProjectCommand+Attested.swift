@@ -11,6 +11,7 @@ extension ProjectCommand {
         static let action = VerificationActions.openProject
         static let subject: Int? = nil
         static let configuration = CommandConfiguration(
+            commandName: "open",
             abstract: "Open a project whose energy attestors vouch for.",
             discussion: """
                 Example: drec project open --programme 3 --region US-NJ --facility NJ-4711 \
@@ -26,6 +27,7 @@ extension ProjectCommand {
 
     struct Assign: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "assign",
             abstract: "Let devices feed an attested project from a given day.",
             discussion: """
                 Example: drec project assign P104 --devices D3 --from 2026-06-01 \

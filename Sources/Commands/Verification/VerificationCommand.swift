@@ -21,6 +21,7 @@ struct VerificationCommand: AsyncParsableCommand {
     struct List: ListVerb {
         typealias Item = VerificationRecord
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "List submissions: who vouches for them, and whether they are issued.",
             discussion: "Example: drec verification list --account A2")
         @OptionGroup var options: ListOptions
@@ -38,6 +39,7 @@ struct VerificationCommand: AsyncParsableCommand {
 
     struct Attest: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "attest",
             abstract: "Compare readings with your own, and vouch for them where they agree.",
             discussion: """
                 The file has your own readings of the same windows, in any form that drec reads \
@@ -74,6 +76,7 @@ struct VerificationCommand: AsyncParsableCommand {
 
     struct Revoke: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "revoke",
             abstract: "Revoke an attestation; its certificates are frozen.",
             discussion: """
                 Example: drec verification revoke '#1234' --reason data-mismatch --key auditor.key \
@@ -102,6 +105,7 @@ struct VerificationCommand: AsyncParsableCommand {
 
     struct Issue: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "issue",
             abstract: "Issue the certificates of attested readings; any account may.",
             discussion: "Example: drec verification issue '#1234' --key buyer.key --account A3")
         @OptionGroup var signing: SigningOptions

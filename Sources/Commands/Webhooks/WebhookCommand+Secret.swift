@@ -6,6 +6,7 @@ import Webhooks
 extension NodeCommand.Webhook {
     struct Secret: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "secret",
             abstract: "Show the secret with which a receiver checks messages.",
             discussion: """
                 Libraries of Standard Webhooks accept it as it is. A webhook without one, which an \

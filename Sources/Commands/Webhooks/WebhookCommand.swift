@@ -8,6 +8,7 @@ import Webhooks
 extension NodeCommand {
     struct Webhook: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "webhook",
             abstract: "Addresses that receive a node's events: add, list, resume and remove.",
             discussion: """
                 Messages are those of Standard Webhooks, signed with the address's own secret (v1) \
@@ -61,6 +62,7 @@ extension NodeCommand.Webhook {
 
     struct Add: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "add",
             abstract: "Send events to a URL.",
             discussion: """
                 The address must be public: what is on the node's machine or in a private network \
@@ -165,6 +167,7 @@ extension NodeCommand.Webhook {
 
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "list",
             abstract: "Show which addresses get events, their progress and any failures.",
             discussion: "Example: drec node webhook list --config node-0/node.json")
         @OptionGroup var files: Files
@@ -187,6 +190,7 @@ extension NodeCommand.Webhook {
 
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "resume",
             abstract: "Resume a failed webhook where it stopped.",
             discussion: """
                 Example: drec node webhook resume 0011223344556677 --config node-0/node.json
@@ -205,6 +209,7 @@ extension NodeCommand.Webhook {
 
     struct Remove: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "remove",
             abstract: "Remove a webhook.",
             discussion: """
                 Example: drec node webhook remove 0011223344556677 --config node-0/node.json
