@@ -1,4 +1,4 @@
-// swift-tools-version: 6.2
+// swift-tools-version: 6.3
 import PackageDescription
 
 // Every target of ours: Swift 6 mode, no warnings, explicit existentials, imports that say what
@@ -80,6 +80,18 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-system.git", exact: "1.8.1"),
         // Runs the programs that partners' databases are asked by.
         .package(url: "https://github.com/swiftlang/swift-subprocess.git", exact: "1.0.2"),
+
+        // Used only through the packages above; see the target IndirectPackages.
+        .package(url: "https://github.com/apple/swift-algorithms.git", exact: "1.2.1"),
+        .package(url: "https://github.com/apple/swift-async-algorithms.git", exact: "1.1.4"),
+        .package(url: "https://github.com/apple/swift-atomics.git", exact: "1.3.0"),
+        .package(url: "https://github.com/apple/swift-collections.git", exact: "1.6.0"),
+        .package(url: "https://github.com/apple/swift-distributed-tracing.git", exact: "1.7.3"),
+        .package(url: "https://github.com/apple/swift-http-structured-headers.git", exact: "1.7.0"),
+        .package(url: "https://github.com/apple/swift-nio-http2.git", exact: "1.46.0"),
+        .package(url: "https://github.com/apple/swift-nio-transport-services.git", exact: "1.28.0"),
+        .package(url: "https://github.com/apple/swift-numerics.git", exact: "1.1.1"),
+        .package(url: "https://github.com/apple/swift-service-context.git", exact: "1.5.1"),
     ],
     targets: [
         .systemLibrary(
@@ -97,6 +109,21 @@ let package = Package(
             cSettings: [
                 .define("DREC_COMMIT", to: "\"\(Context.environment["DREC_COMMIT"] ?? "")\"")
             ]),
+        .target(
+            name: "IndirectPackages",
+            dependencies: [
+                .product(name: "Algorithms", package: "swift-algorithms"),
+                .product(name: "AsyncAlgorithms", package: "swift-async-algorithms"),
+                .product(name: "Atomics", package: "swift-atomics"),
+                .product(name: "DequeModule", package: "swift-collections"),
+                .product(name: "Tracing", package: "swift-distributed-tracing"),
+                .product(
+                    name: "RawStructuredFieldValues", package: "swift-http-structured-headers"),
+                .product(name: "NIOHTTP2", package: "swift-nio-http2"),
+                .product(name: "NIOTransportServices", package: "swift-nio-transport-services"),
+                .product(name: "RealModule", package: "swift-numerics"),
+                .product(name: "ServiceContextModule", package: "swift-service-context"),
+            ], swiftSettings: house),
         // What SQLite can be told from C only.
         .target(name: "CStorage", dependencies: [sqlite]),
         .target(
@@ -278,7 +305,8 @@ let package = Package(
             name: "PrimitivesTests", dependencies: ["Primitives", "Mutations"],
             exclude: ["make-signature-vectors.py"], swiftSettings: house),
         .testTarget(
-            name: "MerkleTests", dependencies: ["Merkle", "Primitives"], swiftSettings: house),
+            name: "MerkleTests", dependencies: ["Merkle", "Primitives"], exclude: ["Vectors"],
+            swiftSettings: house),
         .testTarget(
             name: "ConsensusTests",
             dependencies: ["Consensus", "Primitives", "Wire", "Mutations", protobuf],
@@ -287,10 +315,10 @@ let package = Package(
             name: "LedgerTests",
             dependencies: [
                 "Ledger", "Merkle", "Primitives", "Wire", "SampleNetworks", "Mutations", protobuf,
-            ], swiftSettings: house),
+            ], exclude: ["reservation_model.py"], swiftSettings: house),
         .testTarget(
             name: "IntakeTests", dependencies: ["Intake", "Primitives", "Wire", "Mutations"],
-            swiftSettings: house),
+            exclude: ["Exports"], swiftSettings: house),
         .testTarget(
             name: "PagesTests",
             dependencies: [
@@ -314,7 +342,7 @@ let package = Package(
                 "SampleNetworks", "Mutations", protobuf,
             ], swiftSettings: house),
         .testTarget(
-            name: "SimulatorTests", dependencies: ["Simulator"],
+            name: "SimulatorTests", dependencies: ["Simulator", "Mutations"],
             resources: [.copy("Seeds.txt")], swiftSettings: house),
         .testTarget(
             name: "StoreTests",

@@ -4,7 +4,7 @@
 #
 # It builds the package first. One that is there already goes in with
 # `--build-context package=DIR`, of the directory that has it.
-ARG BUILD_IMAGE=swift:6.2-bookworm
+ARG BUILD_IMAGE=swift:6.3.1-bookworm
 ARG RUNTIME_IMAGE=debian:bookworm-slim
 
 FROM ${BUILD_IMAGE} AS program

@@ -33,17 +33,30 @@ struct Asked {
     var body: [UInt8]?
 }
 
+/// Routers over the unchanged sample gateway. Building one takes far longer than a request.
+private let sampleResponders = Dictionary(
+    uniqueKeysWithValues: [Audience.everyone, .members].map { audience in
+        let router = makeRouter(
+            for: audience, gateway: SampleGateway(), metrics: { "drec_height 2\n" },
+            report: { _ in })
+        return (audience, router.buildResponder())
+    })
+
 /// Sends one request to a router over the sample gateway.
 func ask(
     _ uri: String, _ method: HTTPRequest.Method = .get, of audience: Audience = .everyone,
-    gateway: SampleGateway = SampleGateway(), headers: HTTPFields = [:], body: [UInt8]? = nil,
+    gateway: SampleGateway? = nil, headers: HTTPFields = [:], body: [UInt8]? = nil,
     events: EventFeed? = nil,
-    report: @escaping @Sendable (FailureReport) -> Void = { _ in }
+    report: (@Sendable (FailureReport) -> Void)? = nil
 ) async throws -> Seen {
-    let router = makeRouter(
-        for: audience, gateway: gateway, events: events, metrics: { "drec_height 2\n" },
-        report: report)
-    return try await Application(router: router).test(.router) { client in
+    let isSample = gateway == nil && events == nil && report == nil
+    let responder =
+        (isSample ? sampleResponders[audience] : nil)
+        ?? makeRouter(
+            for: audience, gateway: gateway ?? SampleGateway(), events: events,
+            metrics: { "drec_height 2\n" }, report: report ?? { _ in }
+        ).buildResponder()
+    return try await Application(responder: responder).test(.router) { client in
         try await seen(by: client, uri, method, headers, body)
     }
 }

@@ -6,7 +6,7 @@ import Wire
 
 @Suite("Tables in files")
 struct TableFileTests {
-    private func shared(_ name: String) -> URL { TestFiles.shared.appending(path: name) }
+    private func real(_ name: String) -> URL { URL(filePath: "\(TestFiles.realData)/\(name)") }
     private func sample(_ name: String) -> URL { TestFiles.sample.appending(path: name) }
 
     /// Writes bytes into a file for as long as `body` runs.
@@ -95,9 +95,11 @@ struct TableFileTests {
         }
     }
 
-    @Test("The files of the platform's users are read", .enabled(if: TestFiles.areSharedPresent))
+    @Test(
+        "The files of the platform's users are read",
+        .disabled(if: TestFiles.realData.isEmpty, "DREC_DATA is not set"))
     func sharedReads() throws {
-        let candi = try TestFiles.reads(shared("candi.csv")).compactMap(\.value)
+        let candi = try TestFiles.reads(real("candi.csv")).compactMap(\.value)
         #expect(candi.count == 60)
         #expect(Set(candi.map(\.externalID)).count == 7)
         let perWattHour = NanoWattHours.perWattHour
@@ -110,34 +112,36 @@ struct TableFileTests {
         let sum = whole.reads.reduce(UInt128(0)) { $0 + UInt128($1.wattHours.rawValue) }
         #expect(sum * perWattHour + open == exact)
 
-        let distributed = try TestFiles.reads(shared("distributed-energy.csv"))
+        let distributed = try TestFiles.reads(real("distributed-energy.csv"))
         #expect(distributed.compactMap(\.value).count == 21)
         #expect(distributed.first?.value?.nanoWattHours.wattHours == WattHours(412_000))
 
         let options = ReadOptions(deviceExternalID: ExternalID("inverter"))
-        let inverter = try TestFiles.reads(shared("inverter-27kw-hourly.csv"), options)
-        let lines = try String(contentsOf: shared("inverter-27kw-hourly.csv"), encoding: .utf8)
+        let inverter = try TestFiles.reads(real("inverter-27kw-hourly.csv"), options)
+        let lines = try String(contentsOf: real("inverter-27kw-hourly.csv"), encoding: .utf8)
             .split(whereSeparator: \.isNewline).count
         #expect(inverter.compactMap(\.value).count == lines - 1)
         #expect(inverter.allSatisfy { $0.value.map { $0.start != nil } == true })
     }
 
-    @Test("The platform's device files are read", .enabled(if: TestFiles.areSharedPresent))
+    @Test(
+        "The platform's device files are read",
+        .disabled(if: TestFiles.realData.isEmpty, "DREC_DATA is not set"))
     func sharedDevices() throws {
-        let candi = try TestFiles.devices(shared("candi-devices.csv"))
+        let candi = try TestFiles.devices(real("candi-devices.csv"))
             .compactMap(\.value)
         #expect(candi.map(\.externalID.text) == ["GIV", "GPI", "HIT", "SCH", "TR2", "TRB"])
         #expect(candi[0].details.capacityWatts == 319_000)
-        let distributed = try TestFiles.devices(shared("distributed-energy-devices.csv"))
+        let distributed = try TestFiles.devices(real("distributed-energy-devices.csv"))
             .compactMap(\.value)
         #expect(distributed.map(\.details.kind) == [.miniGrid, .miniGrid, .rooftop])
-        let template = try TestFiles.devices(shared("device-bulk-upload-template.csv")).compactMap(
+        let template = try TestFiles.devices(real("device-bulk-upload-template.csv")).compactMap(
             \.value)
         #expect(template.map(\.details.kind) == [.microGrid, .miniGrid])
         #expect(template.map(\.details.latitudeE2) == [3_405, 4_071])
     }
 
-    @Test("The product's own samples are read", .enabled(if: TestFiles.areSamplesPresent))
+    @Test("The product's own samples are read")
     func samples() throws {
         let devices = try TestFiles.devices(sample("devices.csv"))
         #expect(devices.count == 12)

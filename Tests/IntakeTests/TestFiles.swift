@@ -9,12 +9,8 @@ enum TestFiles {
     static let sample = repository.appending(path: "Network/Sample")
     /// Files as portals, loggers and people save them; all that is in them is invented.
     static let exports = repository.appending(path: "Tests/IntakeTests/Exports")
-    /// Real inputs that lie beside the repository and are not part of the product.
-    static let shared = repository.appending(path: "../shared/data")
-    static let areSharedPresent = FileManager.default.fileExists(
-        atPath: shared.appending(path: "candi.csv").path)
-    static let areSamplesPresent = FileManager.default.fileExists(
-        atPath: sample.appending(path: "devices.csv").path)
+    /// The folder with real meter data, which others own and the repository does not contain.
+    static let realData = ProcessInfo.processInfo.environment["DREC_DATA"] ?? ""
 
     /// Every read of a file.
     static func reads(_ file: URL, _ options: ReadOptions = ReadOptions()) throws -> [ReadRows.Item]

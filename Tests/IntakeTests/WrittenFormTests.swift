@@ -8,7 +8,7 @@ import Testing
 struct WrittenFormTests {
     @Test(
         "It reads back the same, or an option that is asked for makes it so",
-        arguments: 1...20 as ClosedRange<UInt64>)
+        arguments: TestTier.seeds(20, quick: 4))
     func same(seed: UInt64) throws {
         var random = SmallRandom(seed: seed)
         let path = NSTemporaryDirectory() + "drec-form-\(UUID().uuidString)"

@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 /// The platform's public reads, as published: devices, limits and sums must come out to the Wh.
-@Suite(.enabled(if: RealData.isThere, "skipped: no data at \(RealData.folder)"))
+@Suite(.disabled(if: RealData.folder.isEmpty, "DREC_DATA is not set"))
 struct RealDataTests {
     @Test("candi: 39 reads accepted, 20 refused with their devices, 1 of an unknown meter")
     func candi() throws {
@@ -70,14 +70,8 @@ struct RealDataTests {
 }
 
 enum RealData {
-    static var folder: String {
-        // Tests/LedgerTests/RealDataTests.swift, three levels below the project.
-        let file = #filePath.split(separator: "/", omittingEmptySubsequences: false)
-        return file.dropLast(4).joined(separator: "/") + "/shared/data"
-    }
-    static var isThere: Bool {
-        FileManager.default.fileExists(atPath: folder + "/candi.csv")
-    }
+    /// Others own this data, so the repository does not contain it.
+    static let folder = ProcessInfo.processInfo.environment["DREC_DATA"] ?? ""
 
     static func lines(_ name: String) throws -> [[Substring]] {
         let text = try String(contentsOfFile: "\(folder)/\(name)", encoding: .utf8)

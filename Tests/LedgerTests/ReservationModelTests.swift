@@ -110,23 +110,10 @@ private struct RandomReservation: Sendable {
     }
 }
 
-/// The design's own arithmetic, which lies beside the repository.
+/// The same rule in Python, written before the ledger's.
 enum ReservationScript {
-    static let folder = RealData.folder + "/../design/platform"
-    static var isThere: Bool { FileManager.default.fileExists(atPath: folder + "/reservation.py") }
-
-    private static let driver = """
-        import sys
-        sys.path.insert(0, sys.argv[1])
-        from reservation import Reservation
-        for line in open(sys.argv[2]):
-            name, *numbers = line.split()
-            if name == "new":
-                one = Reservation(*map(int, numbers))
-            else:
-                pieces = one.place(name, *map(int, numbers))
-                print(",".join(f"{int(buyer)} {end} {wh}" for buyer, _, end, wh in pieces))
-        """
+    private static let script = URL(filePath: #filePath).deletingLastPathComponent()
+        .appending(path: "reservation_model.py")
 
     /// The pieces of each row of all reservations, in their order.
     fileprivate static func pieces(of reservations: [RandomReservation]) throws -> [[Piece]] {
@@ -144,7 +131,7 @@ enum ReservationScript {
         defer { try? FileManager.default.removeItem(atPath: path) }
         let (process, output) = (Process(), Pipe())
         process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = ["python3", "-B", "-c", driver, folder, path]
+        process.arguments = ["python3", "-B", script.path(percentEncoded: false), path]
         process.standardOutput = output
         try process.run()
         let bytes = try output.fileHandleForReading.readToEnd() ?? Data()
@@ -186,9 +173,7 @@ struct ReservationModelTests {
         #expect(cut.count >= all.count / 2)
     }
 
-    @Test(
-        "The same are shared out as reservation.py does",
-        .enabled(if: ReservationScript.isThere, "skipped: no shared/design beside the repository"))
+    @Test("The same reservations are shared out as reservation_model.py does")
     func script() throws {
         let all = try Self.reservations.get()
         var answers = try ReservationScript.pieces(of: all)[...]

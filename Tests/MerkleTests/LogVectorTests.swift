@@ -2,9 +2,7 @@ import Merkle
 import Primitives
 import Testing
 
-@Suite(
-    "The shared log of 70 000 entries",
-    .enabled(if: SharedVectors.arePresent, Comment(rawValue: SharedVectors.areAbsent)))
+@Suite("Known answers for a log of 70 000 entries")
 struct LogVectorTests {
     struct Vectors: Decodable {
         let size: UInt64
@@ -34,7 +32,7 @@ struct LogVectorTests {
 
     @Test("Roots and proofs are those that Go's and C2SP's tools accepted")
     func log() throws {
-        let vectors = try SharedVectors.decode(Vectors.self, from: "log/vectors.json")
+        let vectors = try VectorFiles.decode(Vectors.self, from: "log.json")
         let leaves = Self.leafHashes(vectors.size)
         let nodes = try ReportedNodes(leaves)
         let (root, olderRoot) = (vectors.root.digest, vectors.olderRoot.digest)

@@ -2,9 +2,7 @@ import Merkle
 import Primitives
 import Testing
 
-@Suite(
-    "The shared state tree",
-    .enabled(if: SharedVectors.arePresent, Comment(rawValue: SharedVectors.areAbsent)))
+@Suite("Known answers for the state tree")
 struct StateVectorTests {
     struct Vectors: Decodable {
         let roots: [String: HexDigest]
@@ -70,7 +68,7 @@ struct StateVectorTests {
 
     @Test("Roots of all sizes are those of the independent reference", arguments: [1, 19, 512])
     func roots(buckets: Int) throws {
-        let vectors = try SharedVectors.decode(Vectors.self, from: "state-tree/vectors.json")
+        let vectors = try VectorFiles.decode(Vectors.self, from: "state-tree.json")
         #expect(vectors.roots.count == 14)
         for (size, root) in vectors.roots {
             let count = try #require(Int(size))
@@ -80,7 +78,7 @@ struct StateVectorTests {
 
     @Test("All sixteen proofs are judged as recorded, and the true ones are the ones we make")
     func proofs() throws {
-        let vectors = try SharedVectors.decode(Vectors.self, from: "state-tree/vectors.json")
+        let vectors = try VectorFiles.decode(Vectors.self, from: "state-tree.json")
         #expect(vectors.proofs.count == 16)
         for vector in vectors.proofs {
             let key = vector.key.digest

@@ -1,6 +1,7 @@
 import Consensus
 import Foundation
 import Ledger
+import Mutations
 import Primitives
 import Replica
 import SampleNetworks
@@ -40,7 +41,7 @@ struct CrashTests {
     func everyEffect(_ count: Int, _ index: Int) throws {
         let effects = try Self.effectCount(count, of: index)
         #expect(effects > 10)
-        for crash in 1...effects {
+        for crash in TestTier.sample(1...effects, quickStep: 3) {
             var network = try ReplicaNetwork(count)
             network.processes[index].crashAt = crash
             try network.start()

@@ -1,3 +1,4 @@
+import Mutations
 import Simulator
 import Testing
 
@@ -79,7 +80,7 @@ import Testing
 
     @Test("A change takes effect in good weather, and the network goes on", arguments: stories)
     func calm(_ story: Story) throws {
-        for seed in 1...2 as ClosedRange<UInt64> {
+        for seed in TestTier.seeds(2) {
             var scenario = scenario(story, seed: seed)
             scenario.checksIdleness = true
             scenario.checksStandstill = true
@@ -89,7 +90,7 @@ import Testing
 
     @Test("A change takes effect while the network is split again and again", arguments: stories)
     func split(_ story: Story) throws {
-        for seed in 1...3 as ClosedRange<UInt64> {
+        for seed in TestTier.seeds(3) {
             var scenario = scenario(story, seed: seed)
             scenario.hazards = [.split, .isolate, .cutOneWay]
             scenario.hazardPaceMilliseconds = 1_500
@@ -99,7 +100,7 @@ import Testing
 
     @Test("A change takes effect in a storm with crashes", arguments: stories)
     func storm(_ story: Story) throws {
-        for seed in 1...3 as ClosedRange<UInt64> {
+        for seed in TestTier.seeds(3) {
             var scenario = scenario(story, seed: seed)
             scenario.loss = 10
             scenario.delayMilliseconds = 500
@@ -126,7 +127,7 @@ import Testing
         "A process that dies before any one of its effects around an epoch's end",
         arguments: [(1, 0), (2, 0), (2, 1), (4, 1)])
     func everyEffect(_ members: Int, _ node: Int) throws {
-        for effect in 1...40 as ClosedRange<UInt64> {
+        for effect in TestTier.sample(1...40 as ClosedRange<UInt64>, quickStep: 7) {
             var scenario = Scenario(calm: members, seed: effect)
             scenario.submissions = 3
             scenario.chaosMilliseconds = 6_000

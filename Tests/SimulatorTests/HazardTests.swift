@@ -1,3 +1,4 @@
+import Mutations
 import Simulator
 import Testing
 
@@ -5,7 +6,7 @@ import Testing
 @Suite("Faults and lies") struct HazardTests {
     @Test("one kind of fault, again and again", arguments: Hazard.allCases)
     func alone(_ hazard: Hazard) throws {
-        for seed in 1...4 as ClosedRange<UInt64> {
+        for seed in TestTier.seeds(4) {
             var scenario = Scenario(calm: seed == 4 ? 3 : 4, seed: seed, observers: 1)
             scenario.hazards = [hazard]
             scenario.hazardPaceMilliseconds = 1_500
@@ -17,7 +18,7 @@ import Testing
 
     @Test("one kind of liar among four, and two of it among seven", arguments: LiarRole.allCases)
     func liars(_ role: LiarRole) throws {
-        for seed in 1...4 as ClosedRange<UInt64> {
+        for seed in TestTier.seeds(4) {
             var scenario = Scenario(calm: seed % 2 == 0 ? 7 : 4, seed: seed, observers: 1)
             scenario.liars = seed % 2 == 0 ? [1: role, 4: role] : [Int(seed): role]
             scenario.delayMilliseconds = seed > 2 ? 300 : 20
@@ -33,7 +34,7 @@ import Testing
         "messages that take longer than the base timers",
         arguments: [1, 2, 3, 4, 7], [1_500, 2_600, 6_000] as [UInt64])
     func distance(_ members: Int, _ distance: UInt64) throws {
-        for seed in 1...2 as ClosedRange<UInt64> {
+        for seed in TestTier.seeds(2) {
             var scenario = Scenario(calm: members, seed: seed, observers: 1)
             scenario.distanceMilliseconds = distance
             scenario.hazards = seed == 2 ? [.crash] : []
@@ -43,7 +44,7 @@ import Testing
         }
     }
 
-    @Test("a key that runs twice", arguments: 1...6)
+    @Test("a key that runs twice", arguments: TestTier.seeds(6, quick: 2))
     func clone(_ seed: UInt64) throws {
         var scenario = Scenario(calm: 4, seed: seed)
         scenario.clone = Int(seed % 4)
@@ -53,7 +54,7 @@ import Testing
         #expect(verdict.isSound, "seed \(seed): \(verdict.violations)")
     }
 
-    @Test("votes that are lost", arguments: [1, 2, 3, 4, 5, 7], 1...4)
+    @Test("votes that are lost", arguments: [1, 2, 3, 4, 5, 7], TestTier.seeds(4))
     func amnesia(_ members: Int, _ seed: UInt64) throws {
         var scenario = Scenario(calm: members, seed: seed)
         scenario.amnesiac = Int(seed) % members
@@ -67,7 +68,7 @@ import Testing
         "a process that dies before any one of its effects",
         arguments: [(1, 0), (2, 1), (4, 0), (4, 1), (4, 2)])
     func everyEffect(_ members: Int, _ node: Int) throws {
-        for effect in 1...90 as ClosedRange<UInt64> {
+        for effect in TestTier.sample(1...90 as ClosedRange<UInt64>, quickStep: 7) {
             var scenario = Scenario(calm: members, seed: effect)
             scenario.submissions = 4
             scenario.chaosMilliseconds = 4_000

@@ -1,11 +1,14 @@
 import Foundation
+import Mutations
 import Simulator
 import Testing
 
 /// Whole networks from seeds: all rules hold in each of them.
 @Suite("Seeds") struct SeedTests {
     /// Ten seeds make one case, so that cases are as many as cores can share.
-    @Test("nothing breaks and all goes on, whatever breaks around it", arguments: 0..<12)
+    @Test(
+        "nothing breaks and all goes on, whatever breaks around it",
+        arguments: TestTier.sample(0..<12, quickStep: 12))
     func seeds(_ batch: UInt64) throws {
         for seed in 10 * batch + 1...10 * batch + 10 {
             let verdict = try Simulation(Scenario(seed: seed)).run()
@@ -16,7 +19,7 @@ import Testing
 
     @Test(
         "every size of a network is sound", arguments: [1, 2, 3, 4, 5, 7, 10, 13],
-        [901, 902, 903] as [UInt64])
+        TestTier.sample(901...903 as ClosedRange<UInt64>, quickStep: 3))
     func sizes(_ members: Int, _ seed: UInt64) throws {
         let verdict = try Simulation(Scenario(seed: seed, members: members)).run()
         #expect(
@@ -45,7 +48,9 @@ import Testing
         }
     }
 
-    @Test("the same seed gives the same run, another seed another", arguments: [3, 17, 42, 56])
+    @Test(
+        "the same seed gives the same run, another seed another",
+        arguments: TestTier.sample([3, 17, 42, 56], quickStep: 4))
     func repeats(_ seed: UInt64) throws {
         let first = try Simulation(Scenario(seed: seed)).run()
         let second = try Simulation(Scenario(seed: seed)).run()

@@ -17,6 +17,27 @@ import Testing
         #expect(Housekeeping.versionViolations(in: loose).count == 1)
     }
 
+    @Test("every package that SwiftPM resolves is pinned")
+    func indirectPackagesObey() throws {
+        let manifest = try #require(Repository.text("Package.swift"))
+        let resolved = try #require(Repository.text("Package.resolved"))
+        let names = resolved.matches(of: /"identity" : "([^"]+)"/).map(\.1)
+        #expect(names.contains("swift-atomics"))
+        #expect(names.filter { !manifest.lowercased().contains("/\($0).git\"") } == [])
+    }
+
+    @Test("the manifest, the README and the container image name the tested Swift version")
+    func swiftVersionsAgree() throws {
+        let script = try #require(Repository.text("Network/ensure-packages.sh"))
+        let match = try #require(script.firstMatch(of: /swift_version=((\d+\.\d+)\.\d+)/))
+        for (path, text) in [
+            ("Package.swift", "swift-tools-version: \(match.2)\n"),
+            ("README.md", "Swift \(match.1)"), ("Docker/Dockerfile", "=swift:\(match.1)-"),
+        ] {
+            #expect(Repository.text(path)?.contains(text) == true, "\(path) lacks \(text)")
+        }
+    }
+
     @Test("no file names a path of one machine")
     func filesObey() {
         let directories = ["Sources", "Tests", "Network", "Genesis", "Docker", ".ci"]

@@ -123,6 +123,7 @@ struct ImportMatrix {
                     "CStorage",
                 ]),
                 others: nil),
+            Row("IndirectPackages", level: 0, own: []),
             Row("drec", level: 9, own: ["Commands"]),
             Row("simulate", level: 9, own: ["Simulator"], others: ["ArgumentParser"]),
         ])

@@ -46,7 +46,7 @@ struct SealedMutationTests {
 
     @Test(
         "They are refused, or are the very proof of another subject",
-        arguments: [1, 2, 3, 4] as [UInt64])
+        arguments: TestTier.seeds(4))
     func parts(seed: UInt64) throws {
         let chain = try ProofChain.busy()
         let subjects: [ProofSubject] = [

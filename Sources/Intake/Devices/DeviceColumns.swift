@@ -3,7 +3,7 @@ import Primitives
 import Wire
 
 /// How each column of a device becomes what the ledger takes. The tables are published in the
-/// target's DocC page.
+/// manual's page Import formats.
 enum DeviceColumns {
     /// Below this a position is told to half a degree only (ledger §4).
     static let finePosition = Watts(10_000)

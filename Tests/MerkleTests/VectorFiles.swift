@@ -1,21 +1,13 @@
 import Foundation
 import Primitives
 
-/// Known answers that other programs made, beside the repository (`shared/vectors/README.md`).
-enum SharedVectors {
-    private static let folder: String = {
-        let file = #filePath
-        let directory = file[..<(file.lastIndex(of: "/") ?? file.startIndex)]
-        return directory + "/../../../shared/vectors"
-    }()
-
-    static let areAbsent = "no shared/vectors beside the repository"
-
-    static var arePresent: Bool { FileManager.default.fileExists(atPath: folder) }
-
+/// Known answers in the folder `Vectors`, computed by programs that share no code with drec: a
+/// separate reference of the state tree, and a log that Go's x/mod and tlog-scales accept.
+enum VectorFiles {
     static func decode<Value: Decodable>(_ type: Value.Type, from name: String) throws -> Value {
-        let data = try Data(contentsOf: URL(fileURLWithPath: "\(folder)/\(name)"))
-        return try JSONDecoder().decode(type, from: data)
+        let file = URL(filePath: #filePath).deletingLastPathComponent()
+            .appending(components: "Vectors", name)
+        return try JSONDecoder().decode(type, from: Data(contentsOf: file))
     }
 }
 
