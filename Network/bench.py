@@ -35,7 +35,7 @@ import urllib.request
 sys.dont_write_bytecode = True
 
 import beside  # noqa: E402
-import processes  # noqa: E402 (beside.py made it known)
+from harness import processes  # noqa: E402 (beside.py made it known)
 
 AUTHORITIES = 4
 CLIENTS = beside.CLIENTS

@@ -18,7 +18,7 @@ import threading
 import time
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "Tests"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "Tests" / "EndToEnd"))
 
 PAGES = ("/my", "/my/devices", "/my/certificates")
 DEVICES = 50
@@ -57,7 +57,7 @@ def main():
     arguments = parser.parse_args()
     os.environ["DREC"] = os.path.abspath(arguments.drec)
     # They take the program's path from the environment as they are loaded.
-    from portal_client import PASSWORD, Client, PortalNetwork
+    from harness.portal_client import PASSWORD, Client, PortalNetwork
 
     PortalNetwork.setUpClass()
     network = PortalNetwork()

@@ -22,7 +22,7 @@ import urllib.request
 sys.dont_write_bytecode = True
 
 import beside  # noqa: E402,F401 (it makes processes known)
-import processes  # noqa: E402
+from harness import processes  # noqa: E402
 
 CONNECTIONS = 32
 THREADS = 2

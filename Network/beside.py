@@ -30,8 +30,8 @@ import time
 import urllib.request
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "Tests"))
-import processes  # noqa: E402 (it is beside the tests)
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "Tests" / "EndToEnd"))
+from harness import processes  # noqa: E402 (it is beside the tests)
 
 CLIENTS = 64
 VALUE_BYTES = 300

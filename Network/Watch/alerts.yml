@@ -24,7 +24,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} sees that the network makes nothing final"
-          do: "drec node status names the authorities that are missing; the manual's page When it stands still"
+          do: "drec node status names the authorities that are missing; the manual's page Troubleshooting"
       - alert: DrecSignsNothing
         expr: drec_signs_nothing == 1
         for: 1m

@@ -106,7 +106,7 @@ def python(found):
 def files():
     found = tables()
     return {ROOT / "Sources/Pages/Verification/fields.js": javascript(found),
-            ROOT / "Tests/proof_fields.py": python(found)}
+            ROOT / "Tests/ReferenceVerifier/proof_fields.py": python(found)}
 
 
 if __name__ == "__main__":

@@ -1,0 +1,46 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154  # root is the script's
+# Builds with SwiftPM, in the same way for every script, so that they share one build. To be sourced after
+# interrupts.sh:
+#
+#     build debug --product drec     the configuration, then arguments of `swift build`
+
+# Prints a line each minute, and errors in full. SwiftPM's whole output is in .build/build.log.
+build() {
+    local configuration=$1 flags=() log reporter status=0
+    shift
+    # Line tables are enough for backtraces and profiles, and are quicker to write and to link.
+    if [ "$configuration" = debug ]; then flags=(-Xswiftc -gline-tables-only -Xcc -gline-tables-only); fi
+    mkdir -p -- "$root/.build"
+    log=$root/.build/build.log
+    : >"$log"
+    report_progress "$log" &
+    reporter=$!
+    # SwiftPM passes the traits of packages on in a random order, and another order recompiles them and all
+    # their dependents. Deterministic hashing fixes the order.
+    run_interruptible env SWIFT_DETERMINISTIC_HASHING=1 swift build -c "$configuration" "${flags[@]}" "$@" \
+        >"$log" 2>&1 || status=$?
+    kill "$reporter" 2>/dev/null || true
+    wait "$reporter" 2>/dev/null || true
+    if [ $status -eq 0 ]; then
+        tail -n 1 -- "$log"
+    else
+        grep -vE '^\[[0-9]+/[0-9]+\]' -- "$log" | tail -n 200 >&2 || true
+        if grep -q 'Failed to clone repository' -- "$log"; then
+            echo "SwiftPM could not fetch its packages: check the connection to github.com, then start again." >&2
+        fi
+    fi
+    return $status
+}
+
+# Reports each minute the last step, such as `[12/340] Compiling …`, in the build's log $1.
+report_progress() {
+    local step minute=0 began=$SECONDS
+    while kill -0 $$ 2>/dev/null && sleep 1; do
+        [ $(((SECONDS - began) / 60)) -gt $minute ] || continue
+        minute=$(((SECONDS - began) / 60))
+        step=$(tail -c 2000 -- "$1" | grep -oE '^\[[0-9]+/[0-9]+\]' | tail -n 1 | tr -d '[]') || true
+        if [ -n "$step" ]; then step="step ${step%/*} of ${step#*/}"; fi
+        echo "   after $minute min: ${step:-fetching packages}"
+    done
+}

@@ -1,0 +1,105 @@
+"""A node with a portal, and a browser as far as forms and cookies go."""
+
+import http.client
+import json
+import os
+import urllib.parse
+
+from harness import processes
+from harness.processes import PATIENCE
+from harness.running_network import RunningNetwork
+from harness.settings import ROOT
+
+PASSWORD = "correct horse battery staple"
+
+
+class PortalNetwork(RunningNetwork):
+    """The network's one node has a portal."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.config = cls.path("net/node-0/node.json")
+        cls.port = processes.free_port()
+        with open(cls.config, encoding="utf-8") as file:
+            settings = json.load(file)
+        settings["node"]["portal"] = {"port": cls.port, "sponsor": "A1", "mail": cls.mail_program()}
+        with open(cls.config, "w", encoding="utf-8") as file:
+            json.dump(settings, file)
+        cls.network.kill()
+        cls.network.start()
+        cls.home = f"http://127.0.0.1:{cls.port}"
+
+    @classmethod
+    def mail_program(cls):
+        """Keeps what it is given."""
+        path = cls.path("mail")
+        with open(path, "w", encoding="utf-8") as file:
+            file.write(f"#!/bin/sh\ncat >>'{cls.path('letters')}'\n")
+        os.chmod(path, 0o700)
+        return path
+
+    def invite(self, name, who):
+        link = self.drec("portal", "invite", name, "--config", self.config, *who).stdout.strip()
+        self.assertTrue(link.startswith(f"{self.home}/my/join?code="), link)
+        return link
+
+    def member(self, login, who):
+        client = Client(self.port)
+        self.assertEqual(client.join(self.invite(login, who), login)[:2], (303, "/my"))
+        return client
+
+    def attested_project(self, account):
+        """An attested project of the account with the device ROOF, and its attestors."""
+        people = {kind: self.register(kind) for kind in ("auditor", "metering-operator", "registry")}
+        self.drec("programme", "set", os.path.join(ROOT, "Genesis", "programmes.csv"), "--only", "3",
+                  "--registrar", people["registry"][0], *self.initiative)
+        for kind in ("auditor", "metering-operator"):
+            self.drec("attestor", "allow", people[kind][0], *self.initiative)
+        device = self.rows(
+            "device", "register", "--external-id", "ROOF", "--capacity-kw", "150", "--country", "USA",
+            "--commissioned", "2020-01-01", "--latitude", "40", "--longitude", "-74", *account)["registered"][0]
+        opened = self.drec("project", "open", "--programme", "3", "--region", "US-NJ", "--facility", "F-1", *account)
+        project = opened.stdout.split()[0]
+        self.drec("project", "assign", project, "--devices", device["device"], "--from", "2023-01-01", *account)
+        return project[1:], people
+
+
+class Client:
+    """A browser as far as forms and cookies go."""
+
+    def __init__(self, port):
+        self.port, self.cookies = port, {}
+
+    def ask(self, method, path, values=None, headers=None, body=None):
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
+        own = {"Cookie": "; ".join(f"{name}={value}" for name, value in self.cookies.items())}
+        if values is not None:
+            body = urllib.parse.urlencode(values)
+            own["Content-Type"] = "application/x-www-form-urlencoded"
+        if method == "POST":
+            own["Sec-Fetch-Site"] = "same-origin"
+        connection.request(method, path, body, {**own, **(headers or {})})
+        answer = connection.getresponse()
+        for name, value in answer.getheaders():
+            if name.lower() == "set-cookie":
+                key, content = value.split(";")[0].split("=", 1)
+                self.cookies[key] = content
+        text = answer.read().decode()
+        connection.close()
+        if "?answer=" in (answer.getheader("Location") or ""):
+            return self.ask("GET", answer.getheader("Location"))
+        return answer.status, answer.getheader("Location") or "", text
+
+    def join(self, link, login):
+        code = link.split("code=")[1]
+        return self.ask("POST", "/my/join", {
+            "code": code, "login": login, "name": login, "password": PASSWORD})
+
+    def upload(self, text, place="/my/upload", **values):
+        parts = [f'--b\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{value}\r\n'
+                 for name, value in values.items()]
+        parts.append('--b\r\nContent-Disposition: form-data; name="file"; filename="reads.csv"'
+                     f"\r\n\r\n{text}\r\n--b--\r\n")
+        return self.ask("POST", place, body="".join(parts).encode(),
+                        headers={"Content-Type": "multipart/form-data; boundary=b"})

@@ -1,0 +1,114 @@
+"""The base class for tests of commands against a running node, and the exit codes of commands."""
+
+import collections
+import json
+import os
+import shutil
+import unittest
+
+from harness import processes
+from harness.settings import DREC
+from harness.single_node import Network
+
+REFUSED, FAILED, USAGE = 1, 2, 64
+
+
+class RunningNetwork(unittest.TestCase):
+    """A network of one authority with an aggregator A2, a buyer A3 and a developer A4."""
+
+    #: Options of `drec network new`.
+    founding = ()
+
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = processes.folder("drec commands ")  # with a space in it
+        cls.network = Network(os.path.join(cls.folder, "net"), *cls.founding)
+        cls.network.start()
+        cls.initiative = ["--key", cls.path("net/keys/initiative.key"), "--account", "A1"]
+        cls.aggregator = ["--key", cls.path("aggregator.key"), "--account", "A2"]
+        cls.buyer = ["--key", cls.path("buyer.key"), "--account", "A3"]
+        cls.developer = ["--key", cls.path("developer.key"), "--account", "A4"]
+        cls.delegate = ["--key", cls.path("aggregator.key"), "--account", "A4"]
+        cls.network.run(
+            "account", "register", "--kind", "aggregator", "--name", "Aggregator", "--country",
+            "KEN", "--new-key", cls.path("aggregator.key"), *cls.initiative)
+        cls.network.run(
+            "account", "register", "--kind", "buyer", "--name", "Buyer", "--country", "DEU",
+            "--new-key", cls.path("buyer.key"), *cls.initiative)
+        cls.network.run("key", "new", cls.path("vault.key"))
+        cls.network.run(
+            "account", "register", "--kind", "developer", "--name", "Developer", "--country",
+            "KEN", "--new-key", cls.path("developer.key"), "--delegate", "A2",
+            "--delegate-roles", "devices,metering", "--takeover-key", cls.path("vault.key"),
+            *cls.aggregator)
+
+    @classmethod
+    def tearDownClass(cls):
+        if cls.network.process and cls.network.process.poll() is None:
+            cls.network.kill()
+        shutil.rmtree(cls.folder, ignore_errors=True)
+
+    @classmethod
+    def keep_still(cls):
+        """From here on no block comes but with a transaction, however long a test takes: what is
+        asked for twice is the same."""
+        cls.network.run("parameters", "set", "--heartbeat-milliseconds", "0", *cls.initiative)
+
+    @classmethod
+    def path(cls, name):
+        return os.path.join(cls.folder, name)
+
+    def drec(self, *arguments, code=0, says=(), environment=None):
+        """Runs a verb; checks its exit code and what its error output says."""
+        result = processes.run(
+            [DREC, *arguments], env={**self.network.environment(), **(environment or {})})
+        told = f"{arguments}: {result.returncode}\n{result.stdout}{result.stderr}"
+        self.assertEqual(result.returncode, code, told)
+        for text in [says] if isinstance(says, str) else says:
+            self.assertIn(text, result.stdout + result.stderr, told)
+        if code == FAILED:
+            self.assertEqual(len(result.stderr.splitlines()), 1, told)
+        return result
+
+    def json(self, *arguments, code=0):
+        return json.loads(self.drec(*arguments, "--json", code=code).stdout)
+
+    def rows(self, *arguments, code=0):
+        """The JSON objects that a verb tells, one a line, by their status."""
+        rows = collections.defaultdict(list)
+        for line in self.drec(*arguments, "--json", code=code).stdout.splitlines():
+            row = json.loads(line)
+            rows[row["status"]].append(row)
+        return rows
+
+    def write(self, name, text):
+        with open(self.path(name), "w", encoding="utf-8") as file:
+            file.write(text)
+        return self.path(name)
+
+    def register(self, kind, code=0, extra=(), sponsor=None):
+        """Registers an account with a new key of its own; gives its id and its options."""
+        name = f"{kind}-{len(os.listdir(self.folder))}.key"
+        result = self.json(
+            "account", "register", "--kind", kind, "--name", name, "--country", "IND",
+            "--new-key", self.path(name), *extra, *(sponsor or self.initiative), code=code)
+        account = result["events"][0]["account"]
+        return account, ["--key", self.path(name), "--account", account]
+
+    def device(self, owner, external_id, *more):
+        rows = self.rows(
+            "device", "register", "--external-id", external_id, "--capacity-kw", "20",
+            "--country", "KEN", "--commissioned", "2021-03-01", "--latitude", "-1.28",
+            "--longitude", "36.82", "--kind", "Rooftop Solar", "--off-taker", "School", *more,
+            *owner)
+        return rows["registered"][0]["device"]
+
+    def assertConserved(self):
+        """Wh issued are whole D-RECs of some status and what is open, in every series."""
+        for project in self.json("project", "list")["items"]:
+            for series in project["series"]:
+                whole = sum(
+                    series[f"{status}KilowattHours"] for status in
+                    ("active", "listed", "registryLocked", "redeemed", "retired"))
+                self.assertEqual(
+                    int(series["issuedWattHours"]), 1000 * whole + series["openWattHours"])

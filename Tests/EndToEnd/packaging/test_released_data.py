@@ -1,0 +1,143 @@
+"""Networks and proofs that released versions wrote still open, give the same results and go on."""
+
+import json
+import tarfile
+
+import pytest
+
+import verify_proofs
+from harness import processes
+from harness.cluster import Node, bare_environment
+from harness.portal_client import Client
+from harness.processes import poll
+from harness.settings import DREC, RELEASED
+
+VERSIONS = sorted(path.name for path in RELEASED.iterdir() if path.is_dir())
+PROOFS = sorted(RELEASED.glob("*/proofs/*"))
+#: In each network the owner's key, the carry file that holds half a watt-hour, and a new reading of that device.
+CARRIED = {
+    "0.1.0": ("fresh.key", "aggregator.key.carry", "NG-School-Ilorin,2025-09-05T00:00:00Z,10.0005,kWh"),
+    "0.6.0": ("developer.key", "developer.key.carry", "STORE,2025-03-06T00:00:00Z,10.0005,kWh"),
+}
+
+
+class ReleasedNetwork:
+    """A release's network, unpacked and given free ports."""
+
+    def __init__(self, version, folder):
+        with tarfile.open(RELEASED / version / "network.tar.xz") as archive:
+            archive.extraction_filter = getattr(tarfile, "tar_filter", None)
+            archive.extractall(folder)
+        self.directory = folder / "net"
+        self.ids = json.loads((self.directory / "ids.json").read_text())
+        self.portal_port = processes.free_port()
+        for path in self.directory.glob("node-*/**/*.json"):
+            path.write_text(
+                path.read_text().replace("@NET@", str(self.directory)).replace("@HOOK@", str(processes.free_port())))
+        for path in self.directory.glob("node-*/node.json"):
+            settings = json.loads(path.read_text())
+            for endpoint in ("public", "member", "peer"):
+                settings["node"][endpoint]["port"] = processes.free_port()
+            settings["node"].get("portal", {})["port"] = self.portal_port
+            path.write_text(json.dumps(settings))
+        self.nodes = [Node(str(self.directory), f"node-{number}") for number in range(4)]
+        for name, address in (("peers", "127.0.0.1:{0.peer}"), ("members", "http://127.0.0.1:{0.public}")):
+            (self.directory / f"{name}.json").write_text(json.dumps(
+                {f"authority-{number}": address.format(node) for number, node in enumerate(self.nodes)}))
+
+    def start(self):
+        for node in self.nodes:
+            node.start()
+        for node in self.nodes:
+            poll(node.said, node.is_ready)
+
+    def drec(self, *arguments):
+        """Runs a command in the network's directory against its first node; returns the output."""
+        node = self.nodes[0]
+        environment = {**bare_environment(), "DREC_PUBLIC": f"http://127.0.0.1:{node.public}",
+                       "DREC_MEMBER": f"http://127.0.0.1:{node.member}"}
+        return processes.run([DREC, *arguments], cwd=self.directory, env=environment, check=True).stdout
+
+
+def without_additions(new, old):
+    """The new value without the fields that the old one lacks."""
+    if isinstance(new, dict) and isinstance(old, dict):
+        return {name: without_additions(value, old[name]) for name, value in new.items() if name in old}
+    if isinstance(new, list) and isinstance(old, list) and len(new) == len(old):
+        return list(map(without_additions, new, old))
+    return new
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("proof", PROOFS, ids=lambda path: f"{path.parents[1].name}-{path.name}")
+def test_a_saved_proof_holds_for_its_network_only(proof):
+    own = proof.parents[1]
+    for version in VERSIONS:
+        genesis = RELEASED / version / "genesis.json"
+        result = processes.run([DREC, "verify", proof, "--genesis", genesis])
+        assert result.returncode == (0 if version == own.name else 1), result.stdout + result.stderr
+        assert verify_proofs.Proof(proof.read_bytes(), genesis.read_bytes()).run().holds == (version == own.name)
+
+
+@pytest.mark.smoke
+def test_every_released_proof_format_is_saved():
+    formats = {json.loads(path.read_text())["mediaType"] for path in PROOFS if path.name.endswith(".proof.json")}
+    assert formats == {f"application/vnd.drec.proof.v{number}+json" for number in range(1, 6)}
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("version", VERSIONS)
+def test_a_stored_chain_gives_the_recorded_responses_and_replays(version, folder):
+    network = ReleasedNetwork(version, folder)
+    # Without the other authorities no block is added.
+    node = network.nodes[0]
+    node.start()
+    poll(node.said, node.status)
+    for path, recorded in json.loads((RELEASED / version / "responses.json").read_text()).items():
+        assert without_additions(node.ask(path), recorded) == recorded, path
+    assert node.stop() == 0, node.said()
+    assert "all tables are equal" in network.drec("node", "inspect", "--config", node.configuration, "--replay")
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize("version", VERSIONS)
+def test_a_stored_network_records_readings_with_its_keys_and_carry_file(version, folder):
+    network = ReleasedNetwork(version, folder)
+    network.start()
+    key, carry, reading = CARRIED[version]
+    (network.directory / "next.csv").write_text(f"id,timestamp,value,unit\n{reading}\n")
+    owner = network.ids.get("developer") or network.ids["dev"]
+    output = network.drec(
+        "reads", "submit", "next.csv", "--json", "--key", f"keys/{key}", "--carry", f"keys/{carry}", "--account", owner)
+    rows = [json.loads(line) for line in output.splitlines()]
+    assert [row["wattHours"] for row in rows if row["status"] == "accepted"] == [10_001]
+    issued = next(row["range"] for row in rows if row["status"] == "minted")
+    network.drec("provenance", issued, "--proof", "new.proof.json")
+    assert "The proof holds." in network.drec("verify", "new.proof.json", "--genesis", "genesis.json")
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize("version", VERSIONS)
+def test_a_stored_snapshot_starts_a_node_that_catches_up(version, folder):
+    network = ReleasedNetwork(version, folder)
+    network.start()
+    public, member, peer = map(str, processes.free_ports(3))
+    network.drec(
+        "node", "snapshot", "restore", "net.snapshot", "restored", "--genesis", "genesis.json", "--peers", "peers.json",
+        "--public-port", public, "--member-port", member, "--peer-port", peer, "--tls-key", "keys/node-3/tls.key")
+    restored = Node(str(network.directory), "restored")
+    # Peers admit known keys only, so the new node takes the place of one of them.
+    assert network.nodes[3].stop() == 0
+    restored.start()
+    poll(restored.said, restored.is_ready)
+    poll(restored.said, lambda: restored.await_status()["stateRoot"] == network.nodes[0].await_status()["stateRoot"])
+
+
+@pytest.mark.heavy
+def test_a_stored_portal_accepts_its_passwords(folder):
+    network = ReleasedNetwork("0.6.0", folder)
+    network.start()
+    client, password = Client(network.portal_port), network.ids["password"]
+    assert client.ask("POST", "/my/login", {"login": "dora", "password": password + "!"})[0] == 401
+    assert client.ask("POST", "/my/login", {"login": "dora", "password": password})[:2] == (303, "/my")
+    assert "BARN-7" in client.ask("GET", "/my/devices")[2]

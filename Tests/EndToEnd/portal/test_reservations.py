@@ -1,0 +1,123 @@
+"""A buyer secures energy in a browser, two of three owners give it, it comes by itself and is used; a stranger
+checks the proof.
+
+Needs Chromium and Playwright.
+"""
+
+import datetime
+import json
+import re
+import unittest
+import urllib.parse
+
+from harness.portal_browser import PortalWalk
+from harness.portal_client import PASSWORD
+from harness.processes import PATIENCE
+from harness.settings import CHROMIUM
+
+
+@unittest.skipUnless(CHROMIUM, "there is no Chromium")
+class ReservationWalkTests(PortalWalk):
+    def enter(self, page, name, who):
+        page.goto(self.invite(name, who))
+        self.fill(page, login=name.lower(), password=PASSWORD)
+        page.click("text=Begin")
+
+    def generate(self, mark, month, energy, owners):
+        path = self.write("day.csv", f"device,start,end,wh\nschool-{mark},{month}-01,{month}-02,{energy}\n")
+        for owner in owners:
+            self.drec("reads", "submit", path, *owner)
+
+    def column(self, page, caption, place):
+        cells = page.locator(f"table:has(caption:has-text('{caption}')) tbody tr > :nth-child({place})")
+        return [text.strip() for text in cells.all_text_contents()]
+
+    def redeem(self, page, country, year):
+        """Uses what has come; the address of its statement."""
+        self.fill(page.locator("form:has([name=beneficiary])"), amount="50", beneficiary="Lake Foods",
+                  location="Germany", purpose="Scope 2", period=str(year))
+        page.click("text=Preview the statement")
+        page.click("text=Yes, sign it")
+        page.click("main a[href^='/redemptions/']")
+        for words in ("Lake Foods", "50\u00a0kWh of solar energy", f"from {country}"):
+            self.assertIn(words, page.inner_text("article"))
+        self.look(page)
+        return urllib.parse.urlsplit(page.url).path
+
+    def check_as_a_stranger(self, statement):
+        """Somebody without a login, at the public port."""
+        context = self.browser.new_context()
+        self.addCleanup(context.close)
+        page, home = context.new_page(), f"http://127.0.0.1:{self.network.public}"
+        page.set_default_timeout(1_000 * PATIENCE)
+        page.goto(home + statement)
+        with page.expect_download() as download:
+            page.click(".downloads a:text-is('proof')")
+        page.goto(f"{home}/verify")
+        page.set_input_files("#proof", download.value.path())
+        page.wait_for_selector("#result[data-outcome]", state="attached")
+        report = json.loads(page.text_content("#report"))
+        self.assertTrue(report["holds"], report["steps"])
+        sources = report["statement"]["sources"]
+        self.assertEqual((sum(source["shareWattHours"] for source in sources),
+                          len({source["device"] for source in sources})), (50_000, 2))
+
+    def test_a_buyer_secures_energy_and_uses_it(self):
+        year = datetime.date.today().year
+        second, third = (self.register("developer")[1] for _ in range(2))
+        owners = self.developer, second, third
+        for mark, page in self.small_and_large():
+            country = {"s": "Kenya", "l": "Uganda"}[mark]
+            code = country[:3].upper()
+            for owner in owners:
+                self.device(owner, f"school-{mark}", "--country", code, "--latitude", "1.3", "--longitude", "34")
+            self.enter(page, f"Bea{mark}", self.buyer)
+            page.goto(f"{self.home}/find?country={country}")
+            self.look(page)
+            page.click("text=Reserve the selection")
+            self.look(page)
+            form = page.locator("form:has([name=amount])")
+            self.fill(form, country="Atlantis", amount="50", **{"from": f"{year - 1}-01-01"},
+                      to=f"{year}-12-31")
+            page.click("text=Find devices")
+            page.wait_for_selector("text=No country has this")
+            self.fill(form, country=country, offTaker="school")
+            page.click("text=Find devices")
+            self.assertIn("3 devices", page.inner_text("main"))
+            self.look(page)
+            page.click("text=Yes, ask for it")
+            page.wait_for_selector("text=The owners are asked")
+            page.click("text=Log out")
+            # The owner hears of it on the first page.
+            self.enter(page, f"Dan{mark}", self.developer)
+            page.click("text=A buyer asks for")
+            self.look(page)
+            page.click("text=Give them")
+            self.look(page)
+            page.click("text=Yes, give them")
+            page.wait_for_selector("text=You have given 1 device")
+            self.assertNotIn("not yet", page.inner_text("main"))
+            entry = re.search(r"/reservations/(\d+)", page.url).group(1)
+            page.click("text=Log out")
+            self.drec("reservation", "give", entry, *second, says="1 device given")
+            self.drec("reservation", "decline", entry, *third, says="1 device declined")
+            # June brings a part, of those who said yes.
+            self.generate(mark, f"{year - 1}-06", 15_200, owners)
+            self.enter(page, f"Bob{mark}", self.buyer)
+            page.click("nav >> text=Reservations")
+            page.click("tbody tr:first-child a")
+            self.assertIn("30 kWh have been delivered, 2 devices were given", page.inner_text("main"))
+            self.assertEqual(self.column(page, "Newest first", 2), ["no", "yes, 1 device", "yes, 1 device"])
+            # In July exactly what was wanted has come.
+            self.generate(mark, f"{year - 1}-07", 30_400, owners[:2])
+            page.reload()
+            for words in ("50 kWh have been delivered", "The target is met"):
+                self.assertIn(words, page.inner_text("main"))
+            self.assertEqual([self.column(page, "By the month", place) for place in (1, 2)],
+                             [[f"{year - 1}-07", f"{year - 1}-06"], ["19.6", "30.4"]])
+            self.look(page)
+            page.click("text=Use or transfer it")
+            self.assertIn(country, page.inner_text("table"))
+            self.check_as_a_stranger(self.redeem(page, country, year - 1))
+        items = self.json("reservation", "list")["items"]
+        self.assertEqual([item["completedKilowattHours"] for item in items], [50, 50])

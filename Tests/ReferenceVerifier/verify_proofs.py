@@ -1,0 +1,639 @@
+#!/usr/bin/env python3
+"""A verifier of proof files that shares nothing with drec: it was written from the page
+Sources/drec/Manual/Proof-format.md and the .proto files alone. The steps are here; proof_pieces.py has what
+files are made of, proof_axes.py what entries did with energy and D-RECs, proof_verified.py what verified energy needs
+besides, proof_disclosed.py fields of profiles, proof_fields.py the messages' fields.
+
+    verify_proofs.py FILE --genesis genesis.json [--require-witness K] [--min-checkpoint FILE]
+
+Prints a line for each step, and where all that is mandatory holds who verified the energy, what is frozen, what
+official registries issued and retired, and the fields shown of a profile. It ends with 0 only then. Needs PyNaCl.
+"""
+
+import argparse
+import base64
+import re
+import sys
+import urllib.parse
+
+import proof_disclosed
+import proof_verified
+from proof_axes import (
+    check_placed, check_range, common, event, placed_by, ranges, read_of, version_of, withdrawal)
+from proof_pieces import (
+    ACCOUNT, AUTHORITY_SET, BODY, DELEGATION, DETAILS, DEVICE, FINALIZATION, H, HEADER, KEY, LOT, RECEIPT, VERSIONS,
+    Refused, canonical, data, decode, encode_authorities, hashes, is_consistent, is_in_state, is_signed,
+    is_signed_as, items, log_root, members, need, number, parse, pieces, tagged, u64)
+
+STEPS = ["format", "genesis", "authorities", "head", "log", "signatures", "state", "keys",
+         "lineage", "energy", "witnesses"]
+MEDIA_TYPES = [f"application/vnd.drec.proof.v{place + 1}+json" for place in range(len(VERSIONS))]
+MEDIA_TYPE = MEDIA_TYPES[0]
+# What an action needs a signer for: admin 1, devices 2, metering 4, trading 8.
+ROLES = {"submit_reads": 4, "withdraw_reads": 4, "mint": 4, "trade": 8, "redeem": 8, "retire": 8, "reserve": 8,
+         "register_account": 1, "change_delegation": 1, "register_devices": 2, "update_device": 2, "close_device": 2,
+         "hand_over_meter": 2, "commit_profile": 2}
+ACTIONS = [name for number, (name, _) in BODY.items() if number >= 16]
+
+
+def unwrapped(raw):
+    """The proof file in a page, whose only element of its type it is; other bytes as they are."""
+    if not raw.startswith(b"<"):
+        return raw
+    need(raw.lower().count(b"application/vnd.drec.proof.v") == 2, "a page without exactly one proof in it")
+    found = [(name, parts[1]) for name in map(str.encode, MEDIA_TYPES)
+             for parts in [raw.split(b'<script type="' + name + b'">')] if len(parts) == 2]
+    need(len(found) == 1 and b"</script>" in found[0][1], "a page without exactly one proof in it")
+    name, rest = found[0]
+    content = rest.split(b"</script>")[0]
+    need(b"<" not in content and name in content, "a proof that is not written as it must be")
+    return content.replace(b"\\u003c", b"<")
+
+
+class Proof(proof_verified.VerifiedEnergy):
+    def __init__(self, raw, genesis, witnesses=0, minimum=None):
+        self.raw, self.genesis = raw, genesis
+        self.demanded, self.minimum = witnesses, minimum
+        self.verdicts, self.reasons, self.witnesses = {}, {}, 0
+        # What is judged once: entries that moved lots, and verifications.
+        self.moved, self.verified = {}, {}
+        self.disclosure = None
+
+    def run(self):
+        needs = {"genesis": ["format"], "authorities": ["genesis"], "head": ["authorities"],
+                 "log": ["head"], "signatures": ["log"], "state": ["head"],
+                 "keys": ["signatures", "state"], "lineage": ["keys"], "energy": ["lineage"],
+                 "witnesses": ["head"]}
+        for step in STEPS:
+            if any(self.verdicts[other] != "holds" for other in needs.get(step, [])):
+                self.verdicts[step] = "unchecked"
+                continue
+            try:
+                self.verdicts[step] = getattr(self, "check_" + step)() or "holds"
+            except Refused as refused:
+                self.verdicts[step], self.reasons[step] = "fails", str(refused)
+        return self
+
+    @property
+    def is_proved(self):
+        return all(verdict in ("holds", "not asked") for verdict in self.verdicts.values())
+
+    @property
+    def holds(self):
+        return self.is_proved and (self.disclosure is None or self.is_registered)
+
+    @property
+    def is_registered(self):
+        """Whether the fields shown are those of the subject's profile."""
+        return self.kind in ("account", "device") and self.disclosure.is_of(
+            proof_disclosed.profile_root(self.kind, self.state[self.leaf_key]))
+
+    @property
+    def disclosed(self):
+        return self.disclosure.told if self.disclosure and self.holds else []
+
+    def check_format(self):
+        need(len(self.raw) <= 16 * 1024 * 1024, "too large")
+        if self.raw.startswith(b'{"count":'):
+            self.disclosure = proof_disclosed.Disclosure(self.raw)
+        raw = self.disclosure.proof if self.disclosure else unwrapped(self.raw)
+        root = parse(raw)
+        need(isinstance(root, dict) and canonical(root) == raw, "not in canonical form")
+        kind, network, subject, transitions, head, log, entries, reads, state, seal = members(
+            root, "mediaType", "network", "subject", "transitions", "head", "log", "entries",
+            "reads", "state", "sha256")
+        need(kind in MEDIA_TYPES, "another media type")
+        self.version = MEDIA_TYPES.index(kind) + 1
+        need(isinstance(network, str) and re.fullmatch("[0-9a-f]{64}", network), "no network")
+        self.network = bytes.fromhex(network)
+        self.read_subject(*members(subject, "kind", "id"))
+        self.transitions = [
+            [data(part) for part in members(item, "header", "certificate", "nextAuthorities")]
+            for item in items(transitions)]
+        self.head_parts = [data(part) for part in members(head, "header", "certificate")]
+        self.checkpoint, self.earlier = members(log, "checkpoint", "earlier")
+        need(self.checkpoint is None or isinstance(self.checkpoint, str), "no checkpoint")
+        if self.earlier is not None:
+            size, earlier_root, path = members(self.earlier, "size", "root", "consistency")
+            self.earlier = number(size), data(earlier_root), hashes(path)
+            need(len(self.earlier[1]) == 32, "no root")
+        self.entries = []
+        for item in items(entries):
+            index, body, signatures, receipt, path = members(
+                item, "index", "body", "signatures", "receipt", "inclusion")
+            self.entries.append({
+                "index": number(index), "raw": data(body), "signatures": pieces(signatures, 64),
+                "raw_receipt": data(receipt), "path": hashes(path)})
+        self.reads = []
+        for item in items(reads):
+            entry, position, placement, placement_path, record, record_path = members(
+                item, "entry", "position", "placement", "placementInclusion", "record",
+                "recordInclusion")
+            need(number(position) < 2**32, "a position too large")
+            self.reads.append((number(entry), number(position), data(placement),
+                               hashes(placement_path), data(record), hashes(record_path)))
+        self.leaves = []
+        for item in items(state):
+            key, value, bitmap, siblings = members(item, "key", "value", "bitmap", "siblings")
+            self.leaves.append((data(key), data(value), data(bitmap), hashes(siblings)))
+        seal = data(seal)
+        del root["sha256"]
+        need(seal == H(canonical(root)), "changed since it was sealed")
+
+    def read_subject(self, kind, text):
+        need(isinstance(kind, str) and isinstance(text, str), "no subject")
+        self.kind = kind
+        digits = "(0|[1-9][0-9]{0,19})"
+        if kind == "drecs":
+            match = re.fullmatch(f"DREC{digits}-{digits}-{digits}(?:\\.\\.{digits})?", text)
+            need(match, "no D-RECs")
+            project, vintage, first = (int(match[part]) for part in (1, 2, 3))
+            last = first if match[4] is None else int(match[4])
+            need(match[4] is None or last > first, "a range in another spelling")
+            self.ranges = [check_range(project, vintage, first, last)]
+        elif kind == "redemption":
+            match = re.fullmatch(f"#{digits}", text)
+            need(match and int(match[1]) < 2**64, "no entry")
+            self.redemption = int(match[1])
+        elif kind == "account":
+            match = re.fullmatch("A([1-9][0-9]{0,19})", text)
+            need(match and int(match[1]) < 2**64, "no account")
+            self.leaf_key = b"\2" + u64(int(match[1]))
+        else:
+            match = re.fullmatch(f"D([1-9][0-9]{{0,19}})@{digits}", text)
+            need(kind == "device" and match and int(match[1]) < 2**64 > int(match[2]), "no device")
+            self.leaf_key = b"\5" + u64(int(match[1])) + u64(int(match[2]))
+
+    def check_genesis(self):
+        need(len(self.genesis) <= 1024 * 1024, "too large")
+        root = parse(self.genesis)
+        need(isinstance(root, dict) and root.get("format") == "drec-genesis-1", "no genesis")
+        need(H(canonical(root)) == self.network, "a proof of another network")
+        self.name, account, self.authorities = root.get("name"), 1, []
+        need(isinstance(self.name, str), "no name")
+        for item in items(root.get("authorities")):
+            need(isinstance(item, dict) and isinstance(item.get("name"), str)
+                 and "operatedBy" in item, "no authority")
+            authority = {"account": 1, "name": item["name"]}
+            if item["operatedBy"] is not None:
+                account += 1
+                authority["account"] = account
+            for name, member in (("vote_key", "voteKey"), ("tls_key", "tlsKey"),
+                                 ("log_key", "logKey")):
+                key = item.get(member)
+                need(isinstance(key, str) and re.fullmatch("[0-9a-fA-F]{64}", key), "no key")
+                authority[name] = bytes.fromhex(key)
+            self.authorities.append(authority)
+        need(1 <= len(self.authorities) <= 50, "no authorities")
+        self.epoch, self.last = 0, None
+        self.set_hash = tagged("drec/authorities/v1", encode_authorities(self.authorities))
+
+    def final_header(self, raw, certificate):
+        need(len(raw) <= 2**10 and len(certificate) <= 2**13, "too large")
+        header, votes = decode(HEADER, raw), decode(FINALIZATION, certificate)
+        need(header["version"] == 1 and header["network"] == self.network
+             and header["epoch"] == self.epoch, "a header of another network or epoch")
+        need(header["authorities_hash"] == self.set_hash, "a header of other authorities")
+        need(len(header["log_root"]) == len(header["state_root"]) == 32, "no roots")
+        if self.last:
+            need(header["height"] > self.last["height"]
+                 and header["time_milliseconds"] > self.last["time_milliseconds"]
+                 and header["log_size"] >= self.last["log_size"], "not after the last one")
+        block_hash = tagged("drec/header/v1", raw)
+        need(votes["epoch"] == self.epoch and votes["block_hash"] == block_hash, "other votes")
+        count, bits = len(self.authorities), votes["signers"]
+        signers = [bit for bit in range(len(bits) * 8) if bits[bit // 8] & 1 << bit % 8]
+        need(bits and bits[-1] and signers[-1] < count, "signers that there are not")
+        need(len(signers) == len(votes["signatures"]), "another number of signatures")
+        need(len(signers) >= count - (count - 1) // 3, "no quorum")
+        payload = (self.network + u64(votes["epoch"]) + u64(votes["view"])
+                   + u64(votes["parent_view"]) + block_hash)
+        for signer, signature in zip(signers, votes["signatures"]):
+            key = self.authorities[signer]["vote_key"]
+            need(is_signed_as("drec/vote/finalize/v1", signature, key, payload), "no vote")
+        return header
+
+    def check_authorities(self):
+        for raw, certificate, following in self.transitions:
+            header = self.final_header(raw, certificate)
+            need(len(following) <= 2**16, "too large")
+            authorities = decode(AUTHORITY_SET, following)["authorities"]
+            need(header["next_authorities_hash"] != header["authorities_hash"], "no change")
+            self.set_hash = tagged("drec/authorities/v1", following)
+            need(header["next_authorities_hash"] == self.set_hash, "another set")
+            need(1 <= len(authorities) <= 50, "a set too large or empty")
+            self.authorities, self.last = authorities, header
+            self.epoch += 1
+
+    def check_head(self):
+        self.head = self.final_header(*self.head_parts)
+
+    def check_log(self):
+        last_index, last_height = -1, 0
+        seconds = self.head["time_milliseconds"] // 1000
+        for entry in self.entries:
+            need(len(entry["raw"]) <= 2**20 and len(entry["raw_receipt"]) <= 2**20, "too large")
+            entry["body"] = decode(BODY, entry["raw"])
+            entry["actions"] = [name for name in ACTIONS if entry["body"][name] is not None]
+            entry["receipt"] = receipt = decode(RECEIPT, entry["raw_receipt"])
+            for told in receipt["events"]:
+                need(sum(value is not None for value in told.values()) <= 1, "two in one event")
+            need(len(entry["actions"]) <= 1, "two actions")
+            entry["version"] = version_of(entry)
+            leaf = H(b"\0", H(entry["raw"], *entry["signatures"]), H(entry["raw_receipt"]))
+            root = log_root(leaf, entry["index"], self.head["log_size"], entry["path"])
+            need(root == self.head["log_root"], "an entry that is not in the log")
+            need(receipt["log_index"] == entry["index"] > last_index, "entries do not ascend")
+            need(max(1, last_height) <= receipt["height"] <= self.head["height"]
+                 and receipt["time"] <= seconds, "a receipt of another moment")
+            last_index, last_height = entry["index"], receipt["height"]
+        need(max([1, *(entry["version"] for entry in self.entries)]) == self.version,
+             "not the first version that knows all of it")
+
+    def check_signatures(self):
+        for entry in self.entries:
+            body = entry["body"]
+            need(body["version"] == 1 and body["network"] == self.network, "another network")
+            keys = [signer["public_key"] for signer in body["signers"]]
+            need(1 <= len(keys) <= 64 and len(set(keys)) == len(keys)
+                 and len(keys) == len(entry["signatures"]), "other signers")
+            for key, signature in zip(keys, entry["signatures"]):
+                need(is_signed_as("drec/transaction/v1", signature, key, entry["raw"]),
+                     "a signature that is none")
+
+    def check_state(self):
+        kinds = {2: ("account", 8), 3: ("key", 32), 4: ("delegation", 16), 5: ("device", 16),
+                 15: ("lot", 24)}
+        if self.version >= 4:
+            kinds.update({kind: (name, size) for kind, (name, size, _) in proof_verified.LEAVES.items()})
+        last, self.state, self.lots = b"", {}, []
+        for key, value, bitmap, siblings in self.leaves:
+            need(key > last and value, "leaves that do not ascend")
+            name, size = kinds.get(key[0], ("", -1))
+            need(len(key) == 1 + size, "a leaf of another kind")
+            path = H(b"drec/state/v1\0", name.encode(), b"\0", key[1:])
+            need(is_in_state(path, value, bitmap, siblings, self.head["state_root"]),
+                 "a leaf that is not in the state")
+            last, self.state[key] = key, value
+            if name == "lot":
+                project, vintage, first = (
+                    int.from_bytes(key[at:at + 8], "big") for at in (1, 9, 17))
+                lot = decode(LOT, value)
+                lot["range"] = check_range(project, vintage, first, lot["last"])
+                lot["key"] = key
+                self.lots.append(lot)
+        self.unused = set(self.state)
+
+    def leaf(self, key, schema):
+        if key not in self.state:
+            return None
+        self.unused.discard(key)
+        need(len(self.state[key]) <= 2**16, "too large")
+        return decode(schema, self.state[key])
+
+    def check_keys(self):
+        self.explaining = set()
+        for entry in self.entries:
+            need(entry["actions"], "no action")
+            action, index = entry["actions"][0], entry["index"]
+            role, is_own = (ROLES[action], action == "change_delegation") if action in ROLES \
+                else proof_verified.role_for(entry)
+            need(role != 0, "an action of no use")
+            if action == "commit_profile" and not entry["body"][action]["device"]:
+                role = 1
+
+            def in_force(leaf):
+                removed = leaf["removed_at"]
+                return leaf["added_at"] <= index and (removed == 0 or index < removed)
+
+            permitted = False
+            for signer in entry["body"]["signers"]:
+                self.granting = None
+                key = self.leaf(b"\3" + signer["public_key"], KEY)
+                # Who is registered signs the registration too.
+                new = key and action == "register_account" and key["added_at"] == index + 1
+                need(key and (new or in_force(key)), "a key that was not in force")
+                may = not new and (role is None or key["roles"] & role)
+                if key["account"] != entry["body"]["account"]:
+                    delegation = self.leaf(
+                        b"\4" + u64(entry["body"]["account"]) + u64(key["account"]), DELEGATION)
+                    may = may and delegation and not is_own \
+                        and self.delegated(entry, key["account"], delegation, in_force) & role
+                if may and self.granting is not None:
+                    self.explaining.add(self.granting)
+                permitted = permitted or bool(may)
+            need(permitted, "nobody who may")
+
+    def delegated(self, entry, delegate, leaf, in_force):
+        """The roles that a delegation gave at an entry."""
+        if leaf["added_at"] <= entry["index"]:
+            return leaf["roles"] if in_force(leaf) else 0
+        account = entry["body"]["account"]
+        for other in reversed(self.entries):
+            change = event(other, "delegation_changed")
+            if other["index"] >= entry["index"] or not change or not other["actions"] \
+                    or (change["account"], change["delegate"]) != (account, delegate):
+                continue
+            action = other["body"][other["actions"][0]]
+            agrees = {
+                "change_delegation": lambda: other["body"]["account"] == account
+                and (action["delegate"], action["roles"]) == (delegate, change["roles"]),
+                "register_account": lambda: (action["delegate"], action["delegate_roles"])
+                == (delegate, change["roles"]),
+            }.get(other["actions"][0], lambda: False)()
+            if agrees:
+                # Of use only where it is what lets the delegate act.
+                self.granting = other["index"]
+                return change["roles"]
+        return 0
+
+    def check_lineage(self):
+        self.by_index = {entry["index"]: entry for entry in self.entries}
+        if self.kind == "redemption":
+            entry = self.by_index.get(self.redemption)
+            need(entry and entry["actions"] == ["redeem"], "no redemption")
+            self.ranges = ranges(entry["body"]["redeem"]["ranges"])
+        if self.kind in ("account", "device"):
+            self.ranges = []
+            self.check_origin()
+        pending, self.retired = [], []
+        for wanted in self.ranges:
+            place = wanted[2]
+            for lot in self.lots:
+                part = common(lot["range"], wanted)
+                if not part:
+                    continue
+                need(part[2] == place, "no lot")
+                place = part[3] + 1
+                self.unused.discard(lot["key"])
+                if self.kind == "redemption":
+                    need(lot["status"] == 4 and lot["entry"] == self.redemption, "not redeemed")
+                pending.append((lot["entry"], part, lot["owner"], lot["status"]))
+            need(place == wanted[3] + 1, "no lot")
+        while pending:
+            pending.sort(key=lambda part: part[0])
+            index, part, owner, status = pending.pop()
+            entry = self.by_index.get(index)
+            need(entry, f"entry {index} is missing")
+            self.explaining.add(index)
+            if event(entry, "energy_placed") or event(entry, "energy_issued"):
+                issue = self.issues(entry).get(part[:2])
+                need(issue and issue["first"] and issue["first"] <= part[2]
+                     and part[3] <= issue["last"], "not minted there")
+                need(owner == issue["owner"] and status == 1, "minted for another")
+                self.use_reservation(issue, entry)
+            else:
+                before = self.origins(entry, part, owner, status)
+                if entry["actions"] == ["withdraw_reads"]:
+                    self.retired += [(index, place) for _, place, _, _ in before]
+                # What an entry completed itself has no earlier one.
+                pending += [one for one in before if one[0] < index]
+        for lot in self.lots:
+            if lot["status"] == 4:
+                entry = self.by_index.get(lot["entry"])
+                need(entry and entry["actions"] == ["redeem"], "no redemption")
+        for project, *_ in self.ranges:
+            self.attested(project)
+        self.check_certificates()
+        # From the fourth version on the energy asks for leaves, too.
+        need(self.version >= 4 or not self.unused, "a leaf of no use")
+
+    def check_origin(self):
+        """An account or a device: its leaf, and the entry that made it so."""
+        number = int.from_bytes(self.leaf_key[1:9], "big")
+        leaf = self.leaf(self.leaf_key, ACCOUNT if self.kind == "account" else DEVICE)
+        need(leaf, "no leaf")
+        if self.kind == "account" and leaf["registered_at"] == 0:
+            return
+        index = leaf["registered_at"] - 1 if self.kind == "account" else leaf["entry"]
+        entry = self.by_index.get(index)
+        need(entry, f"entry {index} is missing")
+        self.explaining.add(index)
+        name = entry["actions"][0]
+        action = entry["body"][name]
+        if self.kind == "account":
+            registered = event(entry, "account_registered")
+            need(name == "register_account" and registered and registered["account"] == number
+                 and all(action[same] == leaf[same] for same in ("kind", "legal_name", "country"))
+                 and entry["body"]["account"] == leaf["sponsor"], "not registered there")
+            return
+        need(entry["body"]["account"] == leaf["owner"], "not by its owner")
+        details = leaf["details"] or decode(DETAILS, b"")
+        if name == "register_devices":
+            registered = event(entry, "devices_registered")
+            need(registered and registered["count"] == len(action["devices"])
+                 and 0 <= number - registered["first"] < registered["count"], "not there")
+            made = action["devices"][number - registered["first"]]
+            same = (made["details"] or decode(DETAILS, b"")) == details \
+                and made["external_id_hash"] == leaf["external_id_hash"]
+        else:
+            same = action.get("device") == number and {
+                "update_device": lambda: (action["details"] or decode(DETAILS, b"")) == details,
+                "close_device": lambda: leaf["status"] == 2,
+                **dict.fromkeys(("hand_over_meter", "replace_meter"), lambda: all(
+                    action[part] == details[part] for part in ("meter_hash", "meter_key"))),
+                "commit_profile": lambda: action["root"] == details["profile_root"],
+            }.get(name, lambda: False)()
+        need(same, "not made so there")
+
+    def issues(self, entry):
+        """What a mint appended, by series."""
+        if event(entry, "energy_issued"):
+            return self.issued(entry)
+        placed = event(entry, "energy_placed")
+        need(placed, "nothing placed")
+        action = entry["actions"][0]
+        need(action == "mint" or action == "submit_reads"
+             and not entry["body"]["submit_reads"]["defer_mint"], "another action")
+        if action == "mint":
+            need(placed["evidence"] == entry["body"]["mint"]["evidence"] + 1, "other evidence")
+        else:
+            accepted, body = event(entry, "reads_accepted"), entry["body"]
+            need(accepted and not accepted["deferred"] and not placed["evidence"], "not accepted")
+            need((accepted["reads_root"], accepted["count"])
+                 == (body["reads_root"], body["reads_count"]), "other reads accepted")
+        return placed_by(placed["issues"], entry)
+
+    def use_reservation(self, issue, entry):
+        """Who gets what others' devices generated had asked for it."""
+        if not issue["reservation"]:
+            return
+        asked = self.by_index.get(issue["reservation"] - 1)
+        told = event(asked, "reservation_changed") if asked else None
+        need(told and asked["actions"] == ["reserve"] and asked["index"] < entry["index"]
+             and asked["body"]["account"] == issue["owner"] == told["buyer"]
+             and told["reservation"] == asked["index"], "minted for who had not reserved it")
+        self.explaining.add(asked["index"])
+
+    def check_energy(self):
+        withdrawals = {entry["index"]: withdrawal(entry) for entry in self.entries
+                       if entry["actions"] == ["withdraw_reads"]}
+        filled = {series + (issue["offset"],): issue["offset"] + issue["length"]
+                  for _, _, issues in withdrawals.values() for series, issue in issues.items()}
+        placed, last = [], None
+        for entry_index, position, placement, placement_path, record, record_path in self.reads:
+            entry = self.by_index.get(entry_index)
+            need(entry, "a read of an entry that is missing")
+            issued = event(entry, "energy_issued")
+            issues, used = self.issues(entry), issued or event(entry, "energy_placed")
+            self.explaining.add(entry_index)
+            read = read_of(placement, record)
+            read["entry"] = entry_index
+            if issued:
+                self.check_issued(entry, read)
+            else:
+                check_placed(read, any(issue["reservation"] for issue in issues.values()))
+            place = read["series"] + (read["offset"],)
+            need(last is None or place > last, "placements that do not ascend")
+            last = place
+            root = log_root(H(b"\0", placement), position, used["placements_count"],
+                            placement_path)
+            need(root is not None and root == used["placements_root"], "no such placement")
+            root = log_root(H(b"\0", record), read["row"], entry["body"]["reads_count"],
+                            record_path)
+            need(root is not None and root == entry["body"]["reads_root"], "no such read")
+            places = [issues[read["series"]]] if read["series"] in issues else []
+            places += [place for place in (issued or {}).get("filled", ())
+                       if (place["project"], place["vintage"]) == read["series"]]
+            need(any(proof_verified.lies_in(read, place) for place in places), "not issued")
+            if not issued:
+                self.use_reservation(places[0], entry)
+            placed.append(read)
+        of_use, holes = set(), self.check_holes(placed)
+        for wanted in self.ranges:
+            project, vintage, first, final = wanted
+            if self.attested(project):
+                of_use.update(self.check_covered(wanted, placed, holes))
+                continue
+            at, end = 1000 * (first - 1), 1000 * final
+            for place, read in enumerate(placed):
+                low, high = max(at, read["offset"]), min(end, read["end_offset"])
+                if read["series"] != (project, vintage) or \
+                        read["end_offset"] <= 1000 * (first - 1) or read["offset"] >= end:
+                    continue
+                at = filled.get((project, vintage, at), at)
+                need(low == at and read["offset"] <= at < high, "energy without a read")
+                at = high
+                of_use.add(place)
+            need(filled.get((project, vintage, at), at) == end, "energy without a read")
+        need(len(of_use) == len(placed), "a placement of no use")
+        taken = {index: [read for read in placed if read["entry"] == source
+                         and (not rows or read["row"] in rows)]
+                 for index, (source, rows, _) in withdrawals.items()}
+        for index, part in self.retired:
+            serials = {serial for read in taken.get(index, ()) if read["series"] == part[:2]
+                       for serial in range(max(read["offset"] // 1000 + 1, part[2]),
+                                           min((read["end_offset"] - 1) // 1000 + 1, part[3]) + 1)}
+            need(index not in taken or len(serials) == part[3] - part[2] + 1, "nothing was taken back")
+        gone = [read for reads in taken.values() for read in reads]
+        claims = sorted((read for read in self.claims(placed) if read not in gone),
+                        key=lambda read: (read["device"], read["start"]))
+        for read, following in zip(claims, claims[1:]):
+            need(read["device"] != following["device"] or read["end"] <= following["start"],
+                 "counted twice")
+        measured = {}
+        for read in placed:
+            key = (read["entry"], read["row"])
+            measured[key] = measured.get(key, 0) + read["end_offset"] - read["offset"]
+            need(measured[key] <= read["watt_hours"], "placed with more than was measured")
+        ends = {}
+        for entry in self.entries:
+            is_mint = event(entry, "energy_placed") or event(entry, "energy_issued")
+            if is_mint or entry["index"] in withdrawals:
+                found = self.issues(entry) if is_mint else withdrawals[entry["index"]][2]
+                for series, issue in found.items():
+                    need(event(entry, "energy_issued") or not self.attested(series[0]), "energy that nobody verified")
+                    need(ends.get(series, 0) <= issue["offset"], "issued over another entry's")
+                    ends[series] = issue["offset"] + issue["length"]
+        need(self.explaining == set(self.by_index), "an entry of no use")
+        need(not self.unused, "a leaf of no use")
+
+    def check_witnesses(self):
+        if not (self.demanded or self.minimum or self.checkpoint is not None or self.earlier):
+            return "not asked"
+        size, root = self.head["log_size"], self.head["log_root"]
+        count = 0
+        if self.checkpoint is not None:
+            need(len(self.checkpoint.encode()) <= 2**16, "too large")
+            origin = f"drec/{self.name}/{self.network.hex()[:16]}"
+            logs = [(size, root)] + ([self.earlier[:2]] if self.earlier else [])
+            texts = {f"{origin}\n{log[0]}\n{base64.b64encode(log[1]).decode()}\n": log[0]
+                     for log in logs}
+            text = "".join(line + "\n" for line in self.checkpoint.split("\n")[:3])
+            need(text in texts, "a checkpoint of another log")
+            rest = self.checkpoint[len(text):]
+            need(not rest or rest.startswith("\n") and rest.endswith("\n") and len(rest) > 2,
+                 "no note")
+            lines = rest[1:-1].split("\n") if rest else []
+            need(len(lines) <= 128, "too many lines")
+            self.signed = set()
+            count = len({signer for signer, kind in map(
+                lambda line: self.signer(line, text), lines) if kind == 4})
+            if any(entry["index"] >= texts[text] for entry in self.entries):
+                count = 0
+        need(count >= self.demanded, "too few witnesses")
+        if self.earlier:
+            need(is_consistent(self.earlier[0], self.earlier[1], size, root, self.earlier[2]),
+                 "the log does not go on from the earlier one")
+        if self.minimum:
+            need(self.minimum in ((size, root), self.earlier and self.earlier[:2]),
+                 "the log does not go on from the demanded one")
+        self.witnesses = count
+        return None
+
+    def signer(self, line, text):
+        parts = line.split(" ")
+        need(len(parts) == 3 and parts[0] == "—" and parts[1], "no signature line")
+        raw = data(parts[2])
+        need((parts[1], raw[:4]) not in self.signed, "a line that comes twice")
+        self.signed.add((parts[1], raw[:4]))
+        for kind in (4, 1):
+            for place, authority in enumerate(self.authorities):
+                key, name = authority["log_key"], text.split("\n")[0]
+                if kind == 4:
+                    name += "/" + urllib.parse.quote(authority["name"], safe="-._")\
+                        .replace("~", "%7E")
+                if parts[1] != name \
+                        or H(name.encode(), b"\n", bytes([kind]), key)[:4] != raw[:4]:
+                    continue
+                signature, message = raw[4:], text
+                if kind == 4:
+                    time, signature = int.from_bytes(raw[4:12], "big"), raw[12:]
+                    message = f"cosignature/v1\ntime {time}\n{text}"
+                need(is_signed(signature, key, message.encode()), "a line that is not signed")
+                return place, kind
+        raise Refused("a line of a stranger")
+
+
+def checkpoint_of(text):
+    """Size and root of a signed note's first three lines."""
+    lines = text.split("\n")
+    need(len(lines) > 3 and re.fullmatch("0|[1-9][0-9]*", lines[1]), "no checkpoint")
+    return int(lines[1]), data(lines[2])
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
+    parser.add_argument("file")
+    parser.add_argument("--genesis", required=True)
+    parser.add_argument("--require-witness", type=int, default=0)
+    parser.add_argument("--min-checkpoint")
+    asked = parser.parse_args()
+    minimum = None
+    if asked.min_checkpoint:
+        with open(asked.min_checkpoint, encoding="utf-8") as note:
+            minimum = checkpoint_of(note.read())
+    with open(asked.file, "rb") as file, open(asked.genesis, "rb") as genesis:
+        proof = Proof(file.read(), genesis.read(), asked.require_witness, minimum).run()
+    for step in STEPS:
+        print(f"{step:12}{proof.verdicts[step]:11}{proof.reasons.get(step, '')}".rstrip())
+    if proof.holds:
+        found = [*proof.findings(), *(proof.disclosure.findings() if proof.disclosure else ())]
+        print("".join(line + "\n" for line in found), end="")
+    elif proof.is_proved:
+        print("The fields that it shows of a profile are not the registered ones.")
+    return 0 if proof.holds else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

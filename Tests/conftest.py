@@ -1,0 +1,54 @@
+"""Decides which tests run, which of them run side by side, and which may be skipped."""
+
+import os
+import zlib
+
+import pytest
+
+SLOW_FOLDERS = ("packaging", "portal")
+
+
+def pytest_addoption(parser):
+    parser.addoption(
+        "--strict-skips", action="store_true",
+        help="fail a skipped test, unless it needs root and this user is not root, or needs DREC_DATA")
+
+
+@pytest.hookimpl(tryfirst=True)  # before xdist reads the groups
+def pytest_collection_modifyitems(config, items):
+    if not os.environ.get("DREC_OLDER"):
+        config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("upgrade")])
+        items[:] = [item for item in items if not item.get_closest_marker("upgrade")]
+    # The longest groups start first, so that no core is idle at the end.
+    items.sort(key=lambda item: (not item.get_closest_marker("heavy"), item.path.parent.name not in SLOW_FOLDERS))
+    lanes = (len(os.sched_getaffinity(0)) + 3) // 4
+    for item in items:
+        # The tests of a class share a network, so they stay in one worker and keep their order.
+        scope = item.cls.__name__ if item.cls else ""
+        if item.get_closest_marker("heavy"):
+            group = f"heavy-{zlib.crc32(item.path.name.encode()) % lanes}"
+        else:
+            group = f"{item.path.stem}-{scope}"
+        item.add_marker(pytest.mark.xdist_group(group))
+
+
+def is_expected_skip(item, reason):
+    return "DREC_DATA is not set" in reason or bool(item.get_closest_marker("root")) and os.geteuid() != 0
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item):
+    report = yield
+    if report.skipped and item.config.getoption("strict_skips") and not hasattr(report, "wasxfail"):
+        reason = report.longrepr[2]
+        if not is_expected_skip(item, reason):
+            report.outcome, report.longrepr = "failed", f"Unexpected skip. {reason}"
+    return report
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(collector):
+    report = yield
+    if report.skipped and collector.config.getoption("strict_skips"):
+        report.outcome, report.longrepr = "failed", f"Unexpected skip. {report.longrepr[2]}"
+    return report
