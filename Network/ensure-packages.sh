@@ -75,7 +75,7 @@ ensure_packages() {
     command -v apt-get >/dev/null ||
         fail "Install your system's equivalents of these Debian packages, then start again: $missing"
     as_root true 2>/dev/null ||
-        fail "System packages are missing, so run this and start again: sudo apt-get install $missing"
+        fail "System packages are missing, so run this and start again: sudo apt-get update && sudo apt-get install $missing"
     echo "== Installing system packages: $missing" >&2
     # A stale index of one archive need not be in the way, so a failed update is no failure yet.
     as_root apt-get update -q >/dev/null 2>&1 || true

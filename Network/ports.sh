@@ -1,5 +1,4 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2034  # the ports are for the script
 # Chooses the ports of the demo network. To be sourced by Network/run.
 
 # Prints the first busy port of $2 ports from $1 on, $3 apart; fails if all are free.
@@ -30,8 +29,13 @@ choose_port() {
 
 # Sets the first node's ports in a network of $1 nodes. Public and member ports alternate.
 choose_ports() {
+    local node shared
     public_port=$(choose_port DREC_PUBLIC_PORT 8080 "$1" 2)
     member_port=$(choose_port DREC_MEMBER_PORT $((public_port + 1)) "$1" 2)
     peer_port=$(choose_port DREC_PEER_PORT 7600 "$1" 1)
     portal_port=$(choose_port DREC_PORTAL_PORT 8060 1 1)
+    shared=$(for ((node = 0; node < $1; node++)); do
+        printf '%s\n' $((public_port + 2 * node)) $((member_port + 2 * node)) $((peer_port + node))
+    done | sort -n - <(echo "$portal_port") | uniq -d | sed -n 1p)
+    [ -z "$shared" ] || fail "Port $shared would have two uses: set the DREC_…_PORT variables further apart, or unset them."
 }

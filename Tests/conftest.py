@@ -1,6 +1,7 @@
 """Decides which tests run, which of them run side by side, and which may be skipped."""
 
 import os
+import subprocess
 import zlib
 
 import pytest
@@ -11,7 +12,7 @@ SLOW_FOLDERS = ("packaging", "portal")
 def pytest_addoption(parser):
     parser.addoption(
         "--strict-skips", action="store_true",
-        help="fail a skipped test, unless it needs root and this user is not root, or needs DREC_DATA")
+        help="fail a skipped test, unless it lacks root's privileges or DREC_DATA")
 
 
 @pytest.hookimpl(tryfirst=True)  # before xdist reads the groups
@@ -32,8 +33,13 @@ def pytest_collection_modifyitems(config, items):
         item.add_marker(pytest.mark.xdist_group(group))
 
 
+def is_privileged():
+    """False for users other than root, and for root in an ordinary container."""
+    return subprocess.run(["unshare", "--mount", "true"], capture_output=True).returncode == 0
+
+
 def is_expected_skip(item, reason):
-    return "DREC_DATA is not set" in reason or bool(item.get_closest_marker("root")) and os.geteuid() != 0
+    return "DREC_DATA is not set" in reason or bool(item.get_closest_marker("root")) and not is_privileged()
 
 
 @pytest.hookimpl(wrapper=True)

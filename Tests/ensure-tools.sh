@@ -2,8 +2,8 @@
 # shellcheck disable=SC2154  # root is the script's
 # Installs what the tests need besides a build. To be sourced after Network/ensure-packages.sh:
 #
-#     ensure_python    a virtual environment with Tests/requirements.txt, first on the PATH
-#     ensure_tools     the programs that end-to-end tests compare drec with, or drive it by
+#     ensure_python    a virtual environment with Tests/requirements.txt, first on the PATH; after missing_python
+#     ensure_tools     that, and the programs that end-to-end tests compare drec with, or drive it by
 
 # Prints a Python that is new enough for Tests/requirements.txt and can make virtual environments.
 find_python() {
@@ -32,7 +32,6 @@ ensure_python() {
     wanted=$(echo "$environment"; cat -- "$root/Tests/requirements.txt")
     if [ "$(cat -- "$environment/installed" 2>/dev/null)" != "$wanted" ] ||
         ! "$environment/bin/python" -c '' 2>/dev/null; then
-        ensure_packages missing_python
         echo "== Installing Python packages into .build/python"
         run_interruptible "$(find_python)" -m venv --clear "$environment"
         # Without dependencies: the file pins them all, and `pip check` notices one that it lacks.
@@ -81,7 +80,8 @@ ensure_tools() {
         as_root mkdir -p ${settings%/*} 2>/dev/null; then
         echo "create_main_cluster = false" | as_root tee $settings >/dev/null
     fi
-    ensure_packages missing_tools missing_packaging_tools
+    ensure_packages missing_libraries missing_python missing_tools missing_packaging_tools
+    ensure_python
     ensure_promtool
     run_interruptible "$root/Tests/build-older-sodium" "$root/.build/older-sodium" ||
         fail "libsodium 1.0.18 could not be fetched from PyPI or built: check the connection, then start again."

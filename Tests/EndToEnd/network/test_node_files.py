@@ -219,6 +219,7 @@ class FileTests(unittest.TestCase):
                 ["mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", disk],
                 capture_output=True).returncode != 0:
             self.skipTest("no small disk can be made here")
+        processes.at_end(processes.unmount, disk)
         self.addCleanup(processes.unmount, disk)
         done = self.inspect("--replay", env=dict(environment, TMPDIR=disk))
         self.assertEqual(done.returncode, 2)

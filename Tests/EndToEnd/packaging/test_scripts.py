@@ -141,6 +141,11 @@ def test_an_invalid_port_is_refused(clone, port):
     assert "set it to a port between" in last_sentence(clone.run("Network/run", DREC_PUBLIC_PORT=port))
 
 
+def test_overlapping_ports_are_refused(clone):
+    first = str(processes.consecutive_ports(10))
+    assert "two uses" in last_sentence(clone.run("Network/run", DREC_PUBLIC_PORT=first, DREC_PEER_PORT=first))
+
+
 @pytest.mark.parametrize("script", ["Network/run", "Tests/run"])
 def test_a_missing_swift_is_named(clone, script):
     # The scripts also look where installers leave a toolchain, so every version must look too old.
@@ -154,7 +159,7 @@ def test_a_user_without_root_gets_the_command_that_installs(clone, script):
     clone.replace("id", "echo 1000")
     clone.replace("sudo", "echo 'a password is required' >&2; exit 1")
     clone.replace("apt-get", "exit 100")
-    assert last_sentence(clone.run(script)).endswith("start again: sudo apt-get install libsodium-dev")
+    assert last_sentence(clone.run(script)).endswith("sudo apt-get update && sudo apt-get install libsodium-dev")
 
 
 def test_an_unreachable_package_index_is_named_before_the_build(clone):
@@ -164,7 +169,8 @@ def test_an_unreachable_package_index_is_named_before_the_build(clone):
     assert "Build" not in result.stdout
 
 
-@pytest.mark.parametrize("arguments", [["--everything"], ["--e2e"], ["--all", "cli"], ["LogTree"]], ids=" ".join)
+@pytest.mark.parametrize("arguments", [["--everything"], ["--e2e"], ["--all", "cli"], ["LogTree"],
+                                       ["--upgrade-from", "HEAD", "-x"]], ids=" ".join)
 def test_wrong_arguments_are_refused_before_anything_is_installed(clone, arguments):
     assert last_sentence(clone.run("Tests/run", *arguments), code=64).endswith("see Tests/run --help.")
     assert not (clone.root / ".build").exists()

@@ -7,8 +7,8 @@ import os
 import pathlib
 import pwd
 import shutil
+import signal
 import subprocess
-import tempfile
 import time
 import unittest
 
@@ -28,7 +28,7 @@ class Database:
     """A server that listens at a socket of its own, and nowhere else."""
 
     def __init__(self):
-        self.folder = tempfile.mkdtemp(prefix="partner-")
+        self.folder = processes.folder("partner-")
         # It refuses to run as root.
         self.user = "postgres" if os.getuid() == 0 else None
         if self.user:
@@ -41,11 +41,16 @@ class Database:
             user=self.user, cwd=self.folder).stdout
 
     def start(self):
-        self.run("pg_ctl", "start", "-w", "-D", f"{self.folder}/data", "-l", f"{self.folder}/log",
-                 "-o", f"-c listen_addresses='' -c timezone=Africa/Nairobi -k {self.folder}")
+        # Not by pg_ctl, whose daemon would outlive an interrupted test.
+        self.server = processes.start(
+            [f"{PROGRAMS}/postgres", "-D", f"{self.folder}/data", "-c", "listen_addresses=",
+             "-c", "timezone=Africa/Nairobi", "-k", self.folder], user=self.user, cwd=self.folder)
+        processes.poll("PostgreSQL accepts connections", lambda: processes.run(
+            [f"{PROGRAMS}/pg_isready", "-h", self.folder, "-U", "partner"]).returncode == 0)
 
     def stop(self):
-        self.run("pg_ctl", "stop", "-w", "-m", "immediate", "-D", f"{self.folder}/data")
+        self.server.send_signal(signal.SIGQUIT)
+        self.server.wait(timeout=processes.PATIENCE)
 
     @property
     def client(self):
@@ -62,7 +67,6 @@ class PartnerDatabaseTests(PortalNetwork):
     def setUpClass(cls):
         super().setUpClass()
         cls.database = Database()
-        cls.addClassCleanup(shutil.rmtree, cls.database.folder, True)
         cls.database.start()
         cls.addClassCleanup(cls.database.stop)
         cls.database.do("""
