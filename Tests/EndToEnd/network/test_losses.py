@@ -5,8 +5,7 @@ same blocks and roots, and every watt-hour is in one place. What is waited for i
 deadline; nothing is slept away.
 
 The links between nodes go through proxies of this test, which can cut them; test_links.py
-does that. DREC_SEED
-chooses whom the harm befalls.
+does that. DREC_SEED chooses whom the harm befalls.
 """
 
 import json
