@@ -1,6 +1,7 @@
 import Consensus
 import Foundation
 import Ledger
+import Mutations
 import Primitives
 import Replica
 import SampleNetworks
@@ -50,7 +51,9 @@ struct AgreementTests {
         }
     }
 
-    @Test("Lost, doubled and delayed messages change nothing", arguments: 1...6)
+    @Test(
+        "Lost, doubled and delayed messages change nothing",
+        arguments: TestTier.sample(1...6, quickStep: 3))
     func lossy(_ seed: Int) throws {
         var network = try ReplicaNetwork(
             seed % 2 == 0 ? 4 : 5, seed: UInt64(seed),

@@ -77,7 +77,9 @@ struct CrashTests {
         }
     }
 
-    @Test("All die again and again, and still end with one chain", arguments: 1...6)
+    @Test(
+        "All die again and again, and still end with one chain",
+        arguments: TestTier.sample(1...6, quickStep: 3))
     func storms(_ seed: Int) throws {
         var network = try ReplicaNetwork(
             4, seed: UInt64(seed),

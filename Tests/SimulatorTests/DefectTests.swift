@@ -1,3 +1,4 @@
+import Mutations
 import Simulator
 import Testing
 
@@ -18,7 +19,9 @@ import Testing
         return scenario
     }
 
-    @Test("a defect is reported under its rule", arguments: Defect.allCases)
+    @Test(
+        "a defect is reported under its rule",
+        arguments: TestTier.sample(Defect.allCases, quickStep: 4))
     func reported(_ defect: Defect) throws {
         let verdict = try Simulation(scenario(defect)).run()
         #expect(
