@@ -146,6 +146,9 @@ package nonisolated enum ProtoCertificateStatus: SwiftProtobuf.Enum, Swift.CaseI
 
   /// by the registry
   case retired // = 4
+
+  /// by the registry, after it had issued them; from rules 7 on
+  case cancelled // = 5
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -159,6 +162,7 @@ package nonisolated enum ProtoCertificateStatus: SwiftProtobuf.Enum, Swift.CaseI
     case 2: self = .issued
     case 3: self = .refused
     case 4: self = .retired
+    case 5: self = .cancelled
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -170,6 +174,7 @@ package nonisolated enum ProtoCertificateStatus: SwiftProtobuf.Enum, Swift.CaseI
     case .issued: return 2
     case .refused: return 3
     case .retired: return 4
+    case .cancelled: return 5
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -181,6 +186,7 @@ package nonisolated enum ProtoCertificateStatus: SwiftProtobuf.Enum, Swift.CaseI
     .issued,
     .refused,
     .retired,
+    .cancelled,
   ]
 
 }
@@ -689,6 +695,10 @@ package nonisolated struct ProtoReadsWithdrawn: Sendable {
   /// what a last D-REC lacked, so that it is whole and retired
   package var filled: [ProtoSeriesIssue] = []
 
+  /// From rules 7 on. A replacement has one event for each entry that it withdraws from; the first has
+  /// the lost energy, the filling and the skipped D-RECs of all.
+  package var skipped: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -710,6 +720,9 @@ package nonisolated struct ProtoEnergyPlaced: Sendable {
 
   /// log index + 1 of the deferred submission, where there was one
   package var evidence: UInt64 = 0
+
+  /// from rules 7 on
+  package var vintages: [ProtoVintageRun] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -887,6 +900,17 @@ package nonisolated struct ProtoEnergyIssued: Sendable {
 
   package var issues: [ProtoSeriesIssue] = []
 
+  /// From rules 7 on. The rows' energy, by year and then by row, is laid over the places in their order.
+  package var places: [ProtoSeriesInterval] = []
+
+  /// rows that a correction has replaced
+  package var skipped: [ProtoRowRun] = []
+
+  package var vintages: [ProtoVintageRun] = []
+
+  /// inherited places that a correction leaves frozen, ascending
+  package var shortfall: [ProtoSeriesInterval] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1028,7 +1052,7 @@ nonisolated extension ProtoEvidenceStep: SwiftProtobuf._ProtoNameProviding {
 }
 
 nonisolated extension ProtoCertificateStatus: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0CERTIFICATE_STATUS_UNSPECIFIED\0\u{1}CERTIFICATE_STATUS_REQUESTED\0\u{1}CERTIFICATE_STATUS_ISSUED\0\u{1}CERTIFICATE_STATUS_REFUSED\0\u{1}CERTIFICATE_STATUS_RETIRED\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0CERTIFICATE_STATUS_UNSPECIFIED\0\u{1}CERTIFICATE_STATUS_REQUESTED\0\u{1}CERTIFICATE_STATUS_ISSUED\0\u{1}CERTIFICATE_STATUS_REFUSED\0\u{1}CERTIFICATE_STATUS_RETIRED\0\u{1}CERTIFICATE_STATUS_CANCELLED\0")
 }
 
 nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -2073,7 +2097,7 @@ nonisolated extension ProtoReadsAccepted: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoReadsWithdrawn: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReadsWithdrawn"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entry\0\u{1}count\0\u{3}watt_hours\0\u{3}lost_watt_hours\0\u{1}filled\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entry\0\u{1}count\0\u{3}watt_hours\0\u{3}lost_watt_hours\0\u{1}filled\0\u{1}skipped\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2086,6 +2110,7 @@ nonisolated extension ProtoReadsWithdrawn: SwiftProtobuf.Message, SwiftProtobuf.
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.wattHours) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.lostWattHours) }()
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.filled) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.skipped) }()
       default: break
       }
     }
@@ -2107,6 +2132,9 @@ nonisolated extension ProtoReadsWithdrawn: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.filled.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.filled, fieldNumber: 5)
     }
+    if self.skipped != 0 {
+      try visitor.visitSingularUInt64Field(value: self.skipped, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2116,6 +2144,7 @@ nonisolated extension ProtoReadsWithdrawn: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.wattHours != rhs.wattHours {return false}
     if lhs.lostWattHours != rhs.lostWattHours {return false}
     if lhs.filled != rhs.filled {return false}
+    if lhs.skipped != rhs.skipped {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2123,7 +2152,7 @@ nonisolated extension ProtoReadsWithdrawn: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".EnergyPlaced"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}placements_root\0\u{3}placements_count\0\u{1}issues\0\u{1}evidence\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}placements_root\0\u{3}placements_count\0\u{1}issues\0\u{1}evidence\0\u{1}vintages\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2135,6 +2164,7 @@ nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._M
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.placementsCount) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.issues) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.evidence) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.vintages) }()
       default: break
       }
     }
@@ -2153,6 +2183,9 @@ nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.evidence != 0 {
       try visitor.visitSingularUInt64Field(value: self.evidence, fieldNumber: 4)
     }
+    if !self.vintages.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.vintages, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2161,6 +2194,7 @@ nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.placementsCount != rhs.placementsCount {return false}
     if lhs.issues != rhs.issues {return false}
     if lhs.evidence != rhs.evidence {return false}
+    if lhs.vintages != rhs.vintages {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2507,7 +2541,7 @@ nonisolated extension ProtoSeriesInterval: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoEnergyIssued: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".EnergyIssued"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}verification\0\u{3}placements_root\0\u{3}placements_count\0\u{1}filled\0\u{1}issues\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}verification\0\u{3}placements_root\0\u{3}placements_count\0\u{1}filled\0\u{1}issues\0\u{1}places\0\u{1}skipped\0\u{1}vintages\0\u{1}shortfall\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2520,6 +2554,10 @@ nonisolated extension ProtoEnergyIssued: SwiftProtobuf.Message, SwiftProtobuf._M
       case 3: try { try decoder.decodeSingularUInt32Field(value: &self.placementsCount) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.filled) }()
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.issues) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.places) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.skipped) }()
+      case 8: try { try decoder.decodeRepeatedMessageField(value: &self.vintages) }()
+      case 9: try { try decoder.decodeRepeatedMessageField(value: &self.shortfall) }()
       default: break
       }
     }
@@ -2541,6 +2579,18 @@ nonisolated extension ProtoEnergyIssued: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.issues.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.issues, fieldNumber: 5)
     }
+    if !self.places.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.places, fieldNumber: 6)
+    }
+    if !self.skipped.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.skipped, fieldNumber: 7)
+    }
+    if !self.vintages.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.vintages, fieldNumber: 8)
+    }
+    if !self.shortfall.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.shortfall, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2550,6 +2600,10 @@ nonisolated extension ProtoEnergyIssued: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.placementsCount != rhs.placementsCount {return false}
     if lhs.filled != rhs.filled {return false}
     if lhs.issues != rhs.issues {return false}
+    if lhs.places != rhs.places {return false}
+    if lhs.skipped != rhs.skipped {return false}
+    if lhs.vintages != rhs.vintages {return false}
+    if lhs.shortfall != rhs.shortfall {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -425,6 +425,30 @@ package nonisolated struct ProtoDeviceValue: @unchecked Sendable {
     set {_uniqueStorage()._channel = newValue}
   }
 
+  /// From rules 7 on:
+  package var countsFrom: UInt64 {
+    get {_storage._countsFrom}
+    set {_uniqueStorage()._countsFrom = newValue}
+  }
+
+  /// device that was sold to its owner; 0: none
+  package var predecessor: UInt64 {
+    get {_storage._predecessor}
+    set {_uniqueStorage()._predecessor = newValue}
+  }
+
+  /// account that a closed device was sold to; 0: none
+  package var buyer: UInt64 {
+    get {_storage._buyer}
+    set {_uniqueStorage()._buyer = newValue}
+  }
+
+  /// device that the buyer registered; 0: none yet
+  package var successor: UInt64 {
+    get {_storage._successor}
+    set {_uniqueStorage()._successor = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -481,12 +505,16 @@ package nonisolated struct ProtoBaselineValue: Sendable {
   package init() {}
 }
 
+/// A device or a project found by another key.
 package nonisolated struct ProtoReferenceValue: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   package var number: UInt64 = 0
+
+  /// of a meter: seconds, when its device gave it up; 0: in use
+  package var released: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -550,6 +578,9 @@ package nonisolated struct ProtoSeriesValue: Sendable {
 
   /// given up while they were frozen
   package var voidWattHours: UInt64 = 0
+
+  /// of the frozen ones: kept for their own evidence
+  package var awaitedWattHours: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -682,6 +713,11 @@ package nonisolated struct ProtoIntakeValue: Sendable {
 
   /// where energy went that did not go to the owner
   package var routes: [ProtoIntakeRoute] = []
+
+  package var vintages: [ProtoVintageRun] = []
+
+  /// entries that withdrew rows and skipped some of their D-RECs
+  package var withdrawnBy: [UInt64] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -934,6 +970,9 @@ package nonisolated struct ProtoFrozenValue: Sendable {
   /// log index of the entry that froze last
   package var entry: UInt64 = 0
 
+  /// kept for its own evidence; else a shortfall that any may fill
+  package var awaited: Bool = false
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -985,6 +1024,16 @@ package nonisolated struct ProtoVerificationValue: Sendable {
 
   /// seconds, of the submission
   package var time: UInt64 = 0
+
+  /// From rules 7 on. `watt_hours` and `standing` are of the rows in force, and `corrected_by` is set
+  /// when none is left.
+  package var awaited: [ProtoAxisInterval] = []
+
+  /// bit i of byte i/8 for row i; no trailing zeros
+  package var correctedRows: Data = Data()
+
+  /// fixed by its first issue
+  package var vintages: [ProtoVintageRun] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1348,7 +1397,7 @@ nonisolated extension ProtoDelegationValue: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoDeviceValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DeviceValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}details\0\u{1}status\0\u{3}external_id_hash\0\u{1}registered\0\u{1}entry\0\u{1}channel\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}details\0\u{1}status\0\u{3}external_id_hash\0\u{1}registered\0\u{1}entry\0\u{1}channel\0\u{3}counts_from\0\u{1}predecessor\0\u{1}buyer\0\u{1}successor\0")
 
   fileprivate class _StorageClass {
     var _owner: UInt64 = 0
@@ -1358,6 +1407,10 @@ nonisolated extension ProtoDeviceValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     var _registered: UInt64 = 0
     var _entry: UInt64 = 0
     var _channel: ProtoChannel = .unspecified
+    var _countsFrom: UInt64 = 0
+    var _predecessor: UInt64 = 0
+    var _buyer: UInt64 = 0
+    var _successor: UInt64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -1375,6 +1428,10 @@ nonisolated extension ProtoDeviceValue: SwiftProtobuf.Message, SwiftProtobuf._Me
       _registered = source._registered
       _entry = source._entry
       _channel = source._channel
+      _countsFrom = source._countsFrom
+      _predecessor = source._predecessor
+      _buyer = source._buyer
+      _successor = source._successor
     }
   }
 
@@ -1400,6 +1457,10 @@ nonisolated extension ProtoDeviceValue: SwiftProtobuf.Message, SwiftProtobuf._Me
         case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._registered) }()
         case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._entry) }()
         case 7: try { try decoder.decodeSingularEnumField(value: &_storage._channel) }()
+        case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._countsFrom) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._predecessor) }()
+        case 10: try { try decoder.decodeSingularUInt64Field(value: &_storage._buyer) }()
+        case 11: try { try decoder.decodeSingularUInt64Field(value: &_storage._successor) }()
         default: break
         }
       }
@@ -1433,6 +1494,18 @@ nonisolated extension ProtoDeviceValue: SwiftProtobuf.Message, SwiftProtobuf._Me
       if _storage._channel != .unspecified {
         try visitor.visitSingularEnumField(value: _storage._channel, fieldNumber: 7)
       }
+      if _storage._countsFrom != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._countsFrom, fieldNumber: 8)
+      }
+      if _storage._predecessor != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._predecessor, fieldNumber: 9)
+      }
+      if _storage._buyer != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._buyer, fieldNumber: 10)
+      }
+      if _storage._successor != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._successor, fieldNumber: 11)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -1449,6 +1522,10 @@ nonisolated extension ProtoDeviceValue: SwiftProtobuf.Message, SwiftProtobuf._Me
         if _storage._registered != rhs_storage._registered {return false}
         if _storage._entry != rhs_storage._entry {return false}
         if _storage._channel != rhs_storage._channel {return false}
+        if _storage._countsFrom != rhs_storage._countsFrom {return false}
+        if _storage._predecessor != rhs_storage._predecessor {return false}
+        if _storage._buyer != rhs_storage._buyer {return false}
+        if _storage._successor != rhs_storage._successor {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -1560,7 +1637,7 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoReferenceValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReferenceValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}number\0\u{1}released\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1569,6 +1646,7 @@ nonisolated extension ProtoReferenceValue: SwiftProtobuf.Message, SwiftProtobuf.
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.number) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.released) }()
       default: break
       }
     }
@@ -1578,11 +1656,15 @@ nonisolated extension ProtoReferenceValue: SwiftProtobuf.Message, SwiftProtobuf.
     if self.number != 0 {
       try visitor.visitSingularUInt64Field(value: self.number, fieldNumber: 1)
     }
+    if self.released != 0 {
+      try visitor.visitSingularUInt64Field(value: self.released, fieldNumber: 2)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoReferenceValue, rhs: ProtoReferenceValue) -> Bool {
     if lhs.number != rhs.number {return false}
+    if lhs.released != rhs.released {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1655,7 +1737,7 @@ nonisolated extension ProtoProjectValue: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoSeriesValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SeriesValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}issued_watt_hours\0\u{1}active\0\u{1}listed\0\u{3}registry_locked\0\u{1}redeemed\0\u{1}retired\0\u{1}owner\0\u{3}frozen_watt_hours\0\u{3}void_watt_hours\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}issued_watt_hours\0\u{1}active\0\u{1}listed\0\u{3}registry_locked\0\u{1}redeemed\0\u{1}retired\0\u{1}owner\0\u{3}frozen_watt_hours\0\u{3}void_watt_hours\0\u{3}awaited_watt_hours\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1672,6 +1754,7 @@ nonisolated extension ProtoSeriesValue: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.owner) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.frozenWattHours) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.voidWattHours) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.awaitedWattHours) }()
       default: break
       }
     }
@@ -1705,6 +1788,9 @@ nonisolated extension ProtoSeriesValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.voidWattHours != 0 {
       try visitor.visitSingularUInt64Field(value: self.voidWattHours, fieldNumber: 9)
     }
+    if self.awaitedWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.awaitedWattHours, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1718,6 +1804,7 @@ nonisolated extension ProtoSeriesValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.owner != rhs.owner {return false}
     if lhs.frozenWattHours != rhs.frozenWattHours {return false}
     if lhs.voidWattHours != rhs.voidWattHours {return false}
+    if lhs.awaitedWattHours != rhs.awaitedWattHours {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1975,7 +2062,7 @@ nonisolated extension ProtoEvidenceValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".IntakeValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}windows_root\0\u{1}count\0\u{1}account\0\u{1}places\0\u{1}withdrawn\0\u{1}routes\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}windows_root\0\u{1}count\0\u{1}account\0\u{1}places\0\u{1}withdrawn\0\u{1}routes\0\u{1}vintages\0\u{3}withdrawn_by\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1989,6 +2076,8 @@ nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.places) }()
       case 5: try { try decoder.decodeSingularBytesField(value: &self.withdrawn) }()
       case 6: try { try decoder.decodeRepeatedMessageField(value: &self.routes) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.vintages) }()
+      case 8: try { try decoder.decodeRepeatedUInt64Field(value: &self.withdrawnBy) }()
       default: break
       }
     }
@@ -2013,6 +2102,12 @@ nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.routes.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.routes, fieldNumber: 6)
     }
+    if !self.vintages.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.vintages, fieldNumber: 7)
+    }
+    if !self.withdrawnBy.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.withdrawnBy, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2023,6 +2118,8 @@ nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.places != rhs.places {return false}
     if lhs.withdrawn != rhs.withdrawn {return false}
     if lhs.routes != rhs.routes {return false}
+    if lhs.vintages != rhs.vintages {return false}
+    if lhs.withdrawnBy != rhs.withdrawnBy {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2511,7 +2608,7 @@ nonisolated extension ProtoReservationValue: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoFrozenValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FrozenValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}length\0\u{1}entry\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}length\0\u{1}entry\0\u{1}awaited\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2521,6 +2618,7 @@ nonisolated extension ProtoFrozenValue: SwiftProtobuf.Message, SwiftProtobuf._Me
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.length) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.awaited) }()
       default: break
       }
     }
@@ -2533,12 +2631,16 @@ nonisolated extension ProtoFrozenValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.entry != 0 {
       try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 2)
     }
+    if self.awaited != false {
+      try visitor.visitSingularBoolField(value: self.awaited, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoFrozenValue, rhs: ProtoFrozenValue) -> Bool {
     if lhs.length != rhs.length {return false}
     if lhs.entry != rhs.entry {return false}
+    if lhs.awaited != rhs.awaited {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2581,7 +2683,7 @@ nonisolated extension ProtoAttestorValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoVerificationValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".VerificationValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}project\0\u{3}reads_root\0\u{1}count\0\u{1}attestations\0\u{1}standing\0\u{3}issued_at\0\u{1}corrects\0\u{3}corrected_by\0\u{3}watt_hours\0\u{1}time\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}project\0\u{3}reads_root\0\u{1}count\0\u{1}attestations\0\u{1}standing\0\u{3}issued_at\0\u{1}corrects\0\u{3}corrected_by\0\u{3}watt_hours\0\u{1}time\0\u{1}awaited\0\u{3}corrected_rows\0\u{1}vintages\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2600,6 +2702,9 @@ nonisolated extension ProtoVerificationValue: SwiftProtobuf.Message, SwiftProtob
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.correctedBy) }()
       case 10: try { try decoder.decodeSingularUInt64Field(value: &self.wattHours) }()
       case 11: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 12: try { try decoder.decodeRepeatedMessageField(value: &self.awaited) }()
+      case 13: try { try decoder.decodeSingularBytesField(value: &self.correctedRows) }()
+      case 14: try { try decoder.decodeRepeatedMessageField(value: &self.vintages) }()
       default: break
       }
     }
@@ -2639,6 +2744,15 @@ nonisolated extension ProtoVerificationValue: SwiftProtobuf.Message, SwiftProtob
     if self.time != 0 {
       try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 11)
     }
+    if !self.awaited.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.awaited, fieldNumber: 12)
+    }
+    if !self.correctedRows.isEmpty {
+      try visitor.visitSingularBytesField(value: self.correctedRows, fieldNumber: 13)
+    }
+    if !self.vintages.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.vintages, fieldNumber: 14)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2654,6 +2768,9 @@ nonisolated extension ProtoVerificationValue: SwiftProtobuf.Message, SwiftProtob
     if lhs.correctedBy != rhs.correctedBy {return false}
     if lhs.wattHours != rhs.wattHours {return false}
     if lhs.time != rhs.time {return false}
+    if lhs.awaited != rhs.awaited {return false}
+    if lhs.correctedRows != rhs.correctedRows {return false}
+    if lhs.vintages != rhs.vintages {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -1755,28 +1755,43 @@ package nonisolated struct ProtoDeviceDetails: Sendable {
   package init() {}
 }
 
-package nonisolated struct ProtoDeviceRegistration: Sendable {
+package nonisolated struct ProtoDeviceRegistration: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// uniqueness hash of (owner, external id)
-  package var externalIDHash: Data = Data()
+  package var externalIDHash: Data {
+    get {_storage._externalIDHash}
+    set {_uniqueStorage()._externalIDHash = newValue}
+  }
 
   package var details: ProtoDeviceDetails {
-    get {_details ?? ProtoDeviceDetails()}
-    set {_details = newValue}
+    get {_storage._details ?? ProtoDeviceDetails()}
+    set {_uniqueStorage()._details = newValue}
   }
   /// Returns true if `details` has been explicitly set.
-  package var hasDetails: Bool {self._details != nil}
+  package var hasDetails: Bool {_storage._details != nil}
   /// Clears the value of `details`. Subsequent reads from it will return its default value.
-  package mutating func clearDetails() {self._details = nil}
+  package mutating func clearDetails() {_uniqueStorage()._details = nil}
+
+  /// From rules 7 on:
+  package var countsFrom: UInt64 {
+    get {_storage._countsFrom}
+    set {_uniqueStorage()._countsFrom = newValue}
+  }
+
+  /// device that was sold to this account; 0: none
+  package var succeeds: UInt64 {
+    get {_storage._succeeds}
+    set {_uniqueStorage()._succeeds = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
-  fileprivate var _details: ProtoDeviceDetails? = nil
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 package nonisolated struct ProtoRegisterDevices: Sendable {
@@ -1825,6 +1840,9 @@ package nonisolated struct ProtoCloseDevice: Sendable {
 
   package var effective: UInt64 = 0
 
+  /// account that may register its successor; from rules 7 on
+  package var buyer: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1854,6 +1872,92 @@ package nonisolated struct ProtoSubmitReads: Sendable {
 
   /// record the evidence now, mint it later
   package var deferMint: Bool = false
+
+  /// From rules 7 on. The rows then state their windows and energy, and none is an aggregate.
+  package var replaces: [ProtoReplacedReads] = []
+
+  /// only with replaces; ascending by device
+  package var counters: [ProtoCorrectedCounter] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Rows of an earlier submission that new rows replace.
+package nonisolated struct ProtoReplacedReads: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// that placed their energy
+  package var entry: UInt64 = 0
+
+  /// all its rows, each with its window
+  package var recorded: ProtoReadColumns {
+    get {_recorded ?? ProtoReadColumns()}
+    set {_recorded = newValue}
+  }
+  /// Returns true if `recorded` has been explicitly set.
+  package var hasRecorded: Bool {self._recorded != nil}
+  /// Clears the value of `recorded`. Subsequent reads from it will return its default value.
+  package mutating func clearRecorded() {self._recorded = nil}
+
+  /// to withdraw: from 0, ascending; none for all
+  package var rows: [UInt32] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _recorded: ProtoReadColumns? = nil
+}
+
+/// The right value of the counter at the end of a corrected window. It becomes the device's baseline
+/// if it is the last counter of the present meter.
+package nonisolated struct ProtoCorrectedCounter: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var device: UInt64 = 0
+
+  /// seconds
+  package var at: UInt64 = 0
+
+  package var wattHours: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Consecutive rows of a submission.
+package nonisolated struct ProtoRowRun: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var first: UInt32 = 0
+
+  package var count: UInt32 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Consecutive rows whose energy goes whole to one year by solar time, where UTC would decide otherwise.
+package nonisolated struct ProtoVintageRun: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var first: UInt32 = 0
+
+  package var count: UInt32 = 0
+
+  package var vintage: UInt32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2003,6 +2107,9 @@ package nonisolated struct ProtoReserve: Sendable {
   /// no energy unless every device is given
   package var allOrNone: Bool = false
 
+  /// solar time decides at start and end; from rules 7 on
+  package var localDays: Bool = false
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2088,6 +2195,9 @@ package nonisolated struct ProtoRoutePolicy: Sendable {
 
   /// account that receives the rest
   package var treasury: UInt64 = 0
+
+  /// µEDM that an attestor must hold; from rules 7 on
+  package var attestorBond: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2233,6 +2343,9 @@ package nonisolated struct ProtoOpenProject: Sendable {
 
   package var facility: String = String()
 
+  /// device whose predecessor fed the facility; from rules 7 on
+  package var successor: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2297,6 +2410,12 @@ package nonisolated struct ProtoSubmitEvidence: Sendable {
   package var hasCorrected: Bool {self._corrected != nil}
   /// Clears the value of `corrected`. Subsequent reads from it will return its default value.
   package mutating func clearCorrected() {self._corrected = nil}
+
+  /// From rules 7 on:
+  package var rows: [ProtoRowRun] = []
+
+  /// ascending by device
+  package var counters: [ProtoCorrectedCounter] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2395,7 +2514,7 @@ package nonisolated struct ProtoAnchorCertificates: Sendable {
 
   package var last: UInt64 = 0
 
-  /// and then nothing below
+  /// and then nothing below, but the document of a cancellation
   package var refused: Bool = false
 
   /// within which the registry's numbers are unique
@@ -4691,38 +4810,90 @@ nonisolated extension ProtoDeviceDetails: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoDeviceRegistration: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".DeviceRegistration"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}external_id_hash\0\u{1}details\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}external_id_hash\0\u{1}details\0\u{3}counts_from\0\u{1}succeeds\0")
+
+  fileprivate class _StorageClass {
+    var _externalIDHash: Data = Data()
+    var _details: ProtoDeviceDetails? = nil
+    var _countsFrom: UInt64 = 0
+    var _succeeds: UInt64 = 0
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _externalIDHash = source._externalIDHash
+      _details = source._details
+      _countsFrom = source._countsFrom
+      _succeeds = source._succeeds
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularBytesField(value: &self.externalIDHash) }()
-      case 2: try { try decoder.decodeSingularMessageField(value: &self._details) }()
-      default: break
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularBytesField(value: &_storage._externalIDHash) }()
+        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._details) }()
+        case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._countsFrom) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._succeeds) }()
+        default: break
+        }
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if !self.externalIDHash.isEmpty {
-      try visitor.visitSingularBytesField(value: self.externalIDHash, fieldNumber: 1)
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if !_storage._externalIDHash.isEmpty {
+        try visitor.visitSingularBytesField(value: _storage._externalIDHash, fieldNumber: 1)
+      }
+      try { if let v = _storage._details {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+      } }()
+      if _storage._countsFrom != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._countsFrom, fieldNumber: 3)
+      }
+      if _storage._succeeds != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._succeeds, fieldNumber: 4)
+      }
     }
-    try { if let v = self._details {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
-    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoDeviceRegistration, rhs: ProtoDeviceRegistration) -> Bool {
-    if lhs.externalIDHash != rhs.externalIDHash {return false}
-    if lhs._details != rhs._details {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._externalIDHash != rhs_storage._externalIDHash {return false}
+        if _storage._details != rhs_storage._details {return false}
+        if _storage._countsFrom != rhs_storage._countsFrom {return false}
+        if _storage._succeeds != rhs_storage._succeeds {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4804,7 +4975,7 @@ nonisolated extension ProtoUpdateDevice: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoCloseDevice: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".CloseDevice"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}effective\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}effective\0\u{1}buyer\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4814,6 +4985,7 @@ nonisolated extension ProtoCloseDevice: SwiftProtobuf.Message, SwiftProtobuf._Me
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.effective) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.buyer) }()
       default: break
       }
     }
@@ -4826,12 +4998,16 @@ nonisolated extension ProtoCloseDevice: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.effective != 0 {
       try visitor.visitSingularUInt64Field(value: self.effective, fieldNumber: 2)
     }
+    if self.buyer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.buyer, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoCloseDevice, rhs: ProtoCloseDevice) -> Bool {
     if lhs.device != rhs.device {return false}
     if lhs.effective != rhs.effective {return false}
+    if lhs.buyer != rhs.buyer {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4879,7 +5055,7 @@ nonisolated extension ProtoHandOverMeter: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoSubmitReads: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SubmitReads"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}defer_mint\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}defer_mint\0\u{1}replaces\0\u{1}counters\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4888,6 +5064,8 @@ nonisolated extension ProtoSubmitReads: SwiftProtobuf.Message, SwiftProtobuf._Me
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularBoolField(value: &self.deferMint) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.replaces) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.counters) }()
       default: break
       }
     }
@@ -4897,11 +5075,178 @@ nonisolated extension ProtoSubmitReads: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.deferMint != false {
       try visitor.visitSingularBoolField(value: self.deferMint, fieldNumber: 1)
     }
+    if !self.replaces.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.replaces, fieldNumber: 2)
+    }
+    if !self.counters.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.counters, fieldNumber: 3)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoSubmitReads, rhs: ProtoSubmitReads) -> Bool {
     if lhs.deferMint != rhs.deferMint {return false}
+    if lhs.replaces != rhs.replaces {return false}
+    if lhs.counters != rhs.counters {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReplacedReads: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReplacedReads"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entry\0\u{1}recorded\0\u{1}rows\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._recorded) }()
+      case 3: try { try decoder.decodeRepeatedUInt32Field(value: &self.rows) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 1)
+    }
+    try { if let v = self._recorded {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    if !self.rows.isEmpty {
+      try visitor.visitPackedUInt32Field(value: self.rows, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReplacedReads, rhs: ProtoReplacedReads) -> Bool {
+    if lhs.entry != rhs.entry {return false}
+    if lhs._recorded != rhs._recorded {return false}
+    if lhs.rows != rhs.rows {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoCorrectedCounter: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".CorrectedCounter"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}at\0\u{3}watt_hours\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.at) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.wattHours) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.device != 0 {
+      try visitor.visitSingularUInt64Field(value: self.device, fieldNumber: 1)
+    }
+    if self.at != 0 {
+      try visitor.visitSingularUInt64Field(value: self.at, fieldNumber: 2)
+    }
+    if self.wattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.wattHours, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoCorrectedCounter, rhs: ProtoCorrectedCounter) -> Bool {
+    if lhs.device != rhs.device {return false}
+    if lhs.at != rhs.at {return false}
+    if lhs.wattHours != rhs.wattHours {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRowRun: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RowRun"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}first\0\u{1}count\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.first) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.count) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.first != 0 {
+      try visitor.visitSingularUInt32Field(value: self.first, fieldNumber: 1)
+    }
+    if self.count != 0 {
+      try visitor.visitSingularUInt32Field(value: self.count, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRowRun, rhs: ProtoRowRun) -> Bool {
+    if lhs.first != rhs.first {return false}
+    if lhs.count != rhs.count {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoVintageRun: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".VintageRun"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}first\0\u{1}count\0\u{1}vintage\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.first) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.count) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.vintage) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.first != 0 {
+      try visitor.visitSingularUInt32Field(value: self.first, fieldNumber: 1)
+    }
+    if self.count != 0 {
+      try visitor.visitSingularUInt32Field(value: self.count, fieldNumber: 2)
+    }
+    if self.vintage != 0 {
+      try visitor.visitSingularUInt32Field(value: self.vintage, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoVintageRun, rhs: ProtoVintageRun) -> Bool {
+    if lhs.first != rhs.first {return false}
+    if lhs.count != rhs.count {return false}
+    if lhs.vintage != rhs.vintage {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5179,7 +5524,7 @@ nonisolated extension ProtoDeviceRange: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoReserve: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Reserve"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}devices\0\u{1}target\0\u{1}start\0\u{1}end\0\u{3}late_seconds\0\u{3}answer_by\0\u{1}frequency\0\u{3}all_or_none\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}devices\0\u{1}target\0\u{1}start\0\u{1}end\0\u{3}late_seconds\0\u{3}answer_by\0\u{1}frequency\0\u{3}all_or_none\0\u{3}local_days\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5195,6 +5540,7 @@ nonisolated extension ProtoReserve: SwiftProtobuf.Message, SwiftProtobuf._Messag
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.answerBy) }()
       case 7: try { try decoder.decodeSingularEnumField(value: &self.frequency) }()
       case 8: try { try decoder.decodeSingularBoolField(value: &self.allOrNone) }()
+      case 9: try { try decoder.decodeSingularBoolField(value: &self.localDays) }()
       default: break
       }
     }
@@ -5225,6 +5571,9 @@ nonisolated extension ProtoReserve: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if self.allOrNone != false {
       try visitor.visitSingularBoolField(value: self.allOrNone, fieldNumber: 8)
     }
+    if self.localDays != false {
+      try visitor.visitSingularBoolField(value: self.localDays, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -5237,6 +5586,7 @@ nonisolated extension ProtoReserve: SwiftProtobuf.Message, SwiftProtobuf._Messag
     if lhs.answerBy != rhs.answerBy {return false}
     if lhs.frequency != rhs.frequency {return false}
     if lhs.allOrNone != rhs.allOrNone {return false}
+    if lhs.localDays != rhs.localDays {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5364,7 +5714,7 @@ nonisolated extension ProtoReviewEvidence: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoRoutePolicy: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".RoutePolicy"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}auditors\0\u{1}operators\0\u{3}buyer_fee_ppm\0\u{3}seller_fee_ppm\0\u{3}burn_ppm\0\u{1}floor\0\u{1}treasury\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}auditors\0\u{1}operators\0\u{3}buyer_fee_ppm\0\u{3}seller_fee_ppm\0\u{3}burn_ppm\0\u{1}floor\0\u{1}treasury\0\u{3}attestor_bond\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5379,6 +5729,7 @@ nonisolated extension ProtoRoutePolicy: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.burnPpm) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.floor) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.treasury) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.attestorBond) }()
       default: break
       }
     }
@@ -5406,6 +5757,9 @@ nonisolated extension ProtoRoutePolicy: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.treasury != 0 {
       try visitor.visitSingularUInt64Field(value: self.treasury, fieldNumber: 7)
     }
+    if self.attestorBond != 0 {
+      try visitor.visitSingularUInt64Field(value: self.attestorBond, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -5417,6 +5771,7 @@ nonisolated extension ProtoRoutePolicy: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.burnPpm != rhs.burnPpm {return false}
     if lhs.floor != rhs.floor {return false}
     if lhs.treasury != rhs.treasury {return false}
+    if lhs.attestorBond != rhs.attestorBond {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5682,7 +6037,7 @@ nonisolated extension ProtoSetAttestor: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".OpenProject"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}programme\0\u{1}region\0\u{1}facility\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}programme\0\u{1}region\0\u{1}facility\0\u{1}successor\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5693,6 +6048,7 @@ nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.programme) }()
       case 2: try { try decoder.decodeSingularStringField(value: &self.region) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.facility) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.successor) }()
       default: break
       }
     }
@@ -5708,6 +6064,9 @@ nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.facility.isEmpty {
       try visitor.visitSingularStringField(value: self.facility, fieldNumber: 3)
     }
+    if self.successor != 0 {
+      try visitor.visitSingularUInt64Field(value: self.successor, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -5715,6 +6074,7 @@ nonisolated extension ProtoOpenProject: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.programme != rhs.programme {return false}
     if lhs.region != rhs.region {return false}
     if lhs.facility != rhs.facility {return false}
+    if lhs.successor != rhs.successor {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5812,7 +6172,7 @@ nonisolated extension ProtoReplaceMeter: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoSubmitEvidence: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SubmitEvidence"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}corrects\0\u{1}corrected\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}corrects\0\u{1}corrected\0\u{1}rows\0\u{1}counters\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5822,6 +6182,8 @@ nonisolated extension ProtoSubmitEvidence: SwiftProtobuf.Message, SwiftProtobuf.
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.corrects) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._corrected) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.rows) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.counters) }()
       default: break
       }
     }
@@ -5838,12 +6200,20 @@ nonisolated extension ProtoSubmitEvidence: SwiftProtobuf.Message, SwiftProtobuf.
     try { if let v = self._corrected {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
+    if !self.rows.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.rows, fieldNumber: 3)
+    }
+    if !self.counters.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.counters, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoSubmitEvidence, rhs: ProtoSubmitEvidence) -> Bool {
     if lhs.corrects != rhs.corrects {return false}
     if lhs._corrected != rhs._corrected {return false}
+    if lhs.rows != rhs.rows {return false}
+    if lhs.counters != rhs.counters {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -59,7 +59,8 @@ MESSAGES = {
     },
     "DeviceValue": {
         1: ("owner", "u64"), 2: ("details", "DeviceDetails"), 3: ("status", "enum"), 4: ("external_id_hash", "bytes"),
-        5: ("registered", "u64"), 6: ("entry", "u64"), 7: ("channel", "enum"),
+        5: ("registered", "u64"), 6: ("entry", "u64"), 7: ("channel", "enum"), 8: ("counts_from", "u64"),
+        9: ("predecessor", "u64"), 10: ("buyer", "u64"), 11: ("successor", "u64"),
     },
     "LotValue": {
         1: ("last", "u64"), 2: ("owner", "u64"), 3: ("status", "enum"), 4: ("entry", "u64"),
@@ -69,7 +70,7 @@ MESSAGES = {
         5: ("programme", "u64"), 6: ("region", "text"), 7: ("facility", "text"), 8: ("reservation", "u64"),
     },
     "FrozenValue": {
-        1: ("length", "u64"), 2: ("entry", "u64"),
+        1: ("length", "u64"), 2: ("entry", "u64"), 3: ("awaited", "bool"),
     },
     "AttestorValue": {
         1: ("until", "u64"), 2: ("banned_at", "u64"),
@@ -78,6 +79,7 @@ MESSAGES = {
         1: ("account", "u64"), 2: ("project", "u64"), 3: ("reads_root", "bytes"), 4: ("count", "u32"),
         5: ("attestations", ["Attestation"]), 6: ("standing", ["AxisInterval"]), 7: ("issued_at", "u64"),
         8: ("corrects", "u64"), 9: ("corrected_by", "u64"), 10: ("watt_hours", "u64"), 11: ("time", "u64"),
+        12: ("awaited", ["AxisInterval"]), 13: ("corrected_rows", "bytes"), 14: ("vintages", ["VintageRun"]),
     },
     "CertificateValue": {
         1: ("last", "u64"), 2: ("programme", "u64"), 3: ("block", "text"), 4: ("number", "u64"), 5: ("issued", "u64"),
@@ -153,7 +155,7 @@ MESSAGES = {
         1: ("device", "u64"), 2: ("effective", "u64"), 3: ("details", "DeviceDetails"),
     },
     "CloseDevice": {
-        1: ("device", "u64"), 2: ("effective", "u64"),
+        1: ("device", "u64"), 2: ("effective", "u64"), 3: ("buyer", "u64"),
     },
     "HandOverMeter": {
         1: ("device", "u64"), 2: ("meter_hash", "bytes"), 3: ("meter_key", "bytes"),
@@ -165,7 +167,7 @@ MESSAGES = {
         1: ("evidence", "u64"), 2: ("verdict", "enum"),
     },
     "OpenProject": {
-        1: ("programme", "u64"), 2: ("region", "text"), 3: ("facility", "text"),
+        1: ("programme", "u64"), 2: ("region", "text"), 3: ("facility", "text"), 4: ("successor", "u64"),
     },
     "AssignDevices": {
         1: ("project", "u64"), 2: ("from", "u64"), 3: ("devices", "packed"),
@@ -175,10 +177,11 @@ MESSAGES = {
         5: ("first_counter", "u64"),
     },
     "SubmitReads": {
-        1: ("defer_mint", "bool"),
+        1: ("defer_mint", "bool"), 2: ("replaces", ["ReplacedReads"]), 3: ("counters", ["CorrectedCounter"]),
     },
     "SubmitEvidence": {
-        1: ("corrects", "u64"), 2: ("corrected", "ReadColumns"),
+        1: ("corrects", "u64"), 2: ("corrected", "ReadColumns"), 3: ("rows", ["RowRun"]),
+        4: ("counters", ["CorrectedCounter"]),
     },
     "Attest": {
         1: ("items", ["AttestedReads"]),
@@ -208,6 +211,7 @@ MESSAGES = {
     "Reserve": {
         1: ("devices", ["DeviceRange"]), 2: ("target", "u64"), 3: ("start", "u64"), 4: ("end", "u64"),
         5: ("late_seconds", "u64"), 6: ("answer_by", "u64"), 7: ("frequency", "enum"), 8: ("all_or_none", "bool"),
+        9: ("local_days", "bool"),
     },
     "ChangeReservation": {
         1: ("reservation", "u64"), 2: ("add", ["DeviceRange"]), 3: ("release", ["DeviceRange"]), 4: ("end", "u64"),
@@ -273,6 +277,9 @@ MESSAGES = {
     "AxisInterval": {
         1: ("vintage", "u32"), 2: ("offset", "u64"), 3: ("length", "u64"),
     },
+    "VintageRun": {
+        1: ("first", "u32"), 2: ("count", "u32"), 3: ("vintage", "u32"),
+    },
     "Parameters": {
         1: ("minimum_delay_seconds", "u64"), 2: ("history_limit_seconds", "u64"), 3: ("window_factor_ppm", "u64"),
         4: ("day_factor_ppm", "u64"), 5: ("month_factor_ppm", "u64"), 6: ("degradation_ppb", "u64"),
@@ -293,7 +300,7 @@ MESSAGES = {
     },
     "RoutePolicy": {
         1: ("auditors", "u32"), 2: ("operators", "u32"), 3: ("buyer_fee_ppm", "u64"), 4: ("seller_fee_ppm", "u64"),
-        5: ("burn_ppm", "u64"), 6: ("floor", "u64"), 7: ("treasury", "u64"),
+        5: ("burn_ppm", "u64"), 6: ("floor", "u64"), 7: ("treasury", "u64"), 8: ("attestor_bond", "u64"),
     },
     "UnitShare": {
         1: ("account", "u64"), 2: ("micro", "u64"),
@@ -308,14 +315,24 @@ MESSAGES = {
         1: ("public_key", "bytes"), 2: ("roles", "u32"),
     },
     "DeviceRegistration": {
-        1: ("external_id_hash", "bytes"), 2: ("details", "DeviceDetails"),
+        1: ("external_id_hash", "bytes"), 2: ("details", "DeviceDetails"), 3: ("counts_from", "u64"),
+        4: ("succeeds", "u64"),
     },
     "DeviceRange": {
         1: ("first", "u64"), 2: ("last", "u64"),
     },
+    "ReplacedReads": {
+        1: ("entry", "u64"), 2: ("recorded", "ReadColumns"), 3: ("rows", "packed32"),
+    },
+    "CorrectedCounter": {
+        1: ("device", "u64"), 2: ("at", "u64"), 3: ("watt_hours", "u64"),
+    },
     "ReadColumns": {
         1: ("device", "packed"), 2: ("start", "packed"), 3: ("end", "packed"), 4: ("watt_hours", "packed"),
         5: ("kind", "packedEnum"), 6: ("meter_signatures", ["bytes"]),
+    },
+    "RowRun": {
+        1: ("first", "u32"), 2: ("count", "u32"),
     },
     "AttestedReads": {
         1: ("verification", "u64"), 2: ("reads_root", "bytes"),
@@ -358,7 +375,7 @@ MESSAGES = {
     },
     "EnergyPlaced": {
         1: ("placements_root", "bytes"), 2: ("placements_count", "u32"), 3: ("issues", ["SeriesIssue"]),
-        4: ("evidence", "u64"),
+        4: ("evidence", "u64"), 5: ("vintages", ["VintageRun"]),
     },
     "LotsMoved": {
         1: ("action", "enum"), 2: ("consumed", ["LotRecord"]), 3: ("created", ["LotRecord"]),
@@ -385,7 +402,8 @@ MESSAGES = {
     },
     "EnergyIssued": {
         1: ("verification", "u64"), 2: ("placements_root", "bytes"), 3: ("placements_count", "u32"),
-        4: ("filled", ["SeriesInterval"]), 5: ("issues", ["SeriesIssue"]),
+        4: ("filled", ["SeriesInterval"]), 5: ("issues", ["SeriesIssue"]), 6: ("places", ["SeriesInterval"]),
+        7: ("skipped", ["RowRun"]), 8: ("vintages", ["VintageRun"]), 9: ("shortfall", ["SeriesInterval"]),
     },
     "EnergyFrozen": {
         1: ("verification", "u64"), 2: ("intervals", ["SeriesInterval"]),
@@ -409,7 +427,7 @@ MESSAGES = {
     },
     "ReadsWithdrawn": {
         1: ("entry", "u64"), 2: ("count", "u32"), 3: ("watt_hours", "u64"), 4: ("lost_watt_hours", "u64"),
-        5: ("filled", ["SeriesIssue"]),
+        5: ("filled", ["SeriesIssue"]), 6: ("skipped", "u64"),
     },
     "SeriesIssue": {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("offset", "u64"), 4: ("length", "u64"), 5: ("first", "u64"),

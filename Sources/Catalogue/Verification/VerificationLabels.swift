@@ -53,6 +53,7 @@ extension ProtoCertificateStatus: Labelled {
         case .requested: "Requested"
         case .issued: "Issued"
         case .refused: "Refused"
+        case .cancelled: "Cancelled by the registry"
         case .retired: "Retired by the registry"
         case .unspecified, .UNRECOGNIZED: "Unknown"
         }
@@ -62,7 +63,7 @@ extension ProtoCertificateStatus: Labelled {
         switch self {
         case .issued: .good
         case .retired: .spent
-        case .refused: .bad
+        case .refused, .cancelled: .bad
         case .requested, .unspecified, .UNRECOGNIZED: .waiting
         }
     }

@@ -11,13 +11,13 @@ package enum ParameterBounds {
     package static let degradationPpb: ClosedRange<UInt64> = 0...500_000_000
     package static let yieldKwhPerKwp: ClosedRange<UInt64> = 1...10_000
     package static let work: ClosedRange<UInt64> = 64...10_000_000
-    package static let intervalMilliseconds: ClosedRange<UInt64> = 0...60_000
+    package static let intervalMilliseconds: ClosedRange<UInt64> = 0...70_000
     package static let heartbeatMilliseconds: ClosedRange<UInt64> = 0...86_400_000
 
     package static let sigmasPpm: ClosedRange<UInt64> = 0...10_000_000
 
     /// Up to which number this program knows the rules.
-    package static let rules: ClosedRange<UInt64> = 0...6
+    package static let rules: ClosedRange<UInt64> = 0...7
 
     /// The name of the first parameter that is out of bounds, or nil.
     package static func violation(in value: ProtoParameters) -> String? {
@@ -67,6 +67,9 @@ package enum ParameterBounds {
 extension BlockExecution {
     /// These bring no kind of transaction: they tighten earlier rules (L13).
     var hasRules4: Bool { context.parameters.rules >= 4 }
+
+    /// Whether L31 to L38 hold.
+    var hasRules7: Bool { context.parameters.rules >= 7 }
 
     mutating func setParameters(_ action: ProtoSetParameters, by id: AccountID) throws {
         try requireInitiative(id)

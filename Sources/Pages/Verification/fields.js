@@ -66,7 +66,8 @@ export const MESSAGES = {
   DeviceValue: {
     1: ["owner", "u64"], 2: ["details", "DeviceDetails"], 3: ["status", "enum"],
     4: ["externalIDHash", "bytes"], 5: ["registered", "u64"], 6: ["entry", "u64"],
-    7: ["channel", "enum"],
+    7: ["channel", "enum"], 8: ["countsFrom", "u64"], 9: ["predecessor", "u64"],
+    10: ["buyer", "u64"], 11: ["successor", "u64"],
   },
   LotValue: {
     1: ["last", "u64"], 2: ["owner", "u64"], 3: ["status", "enum"], 4: ["entry", "u64"],
@@ -77,7 +78,7 @@ export const MESSAGES = {
     8: ["reservation", "u64"],
   },
   FrozenValue: {
-    1: ["length", "u64"], 2: ["entry", "u64"],
+    1: ["length", "u64"], 2: ["entry", "u64"], 3: ["awaited", "bool"],
   },
   AttestorValue: {
     1: ["until", "u64"], 2: ["bannedAt", "u64"],
@@ -86,7 +87,8 @@ export const MESSAGES = {
     1: ["account", "u64"], 2: ["project", "u64"], 3: ["readsRoot", "bytes"], 4: ["count", "u32"],
     5: ["attestations", ["Attestation"]], 6: ["standing", ["AxisInterval"]], 7: ["issuedAt", "u64"],
     8: ["corrects", "u64"], 9: ["correctedBy", "u64"], 10: ["wattHours", "u64"],
-    11: ["time", "u64"],
+    11: ["time", "u64"], 12: ["awaited", ["AxisInterval"]], 13: ["correctedRows", "bytes"],
+    14: ["vintages", ["VintageRun"]],
   },
   CertificateValue: {
     1: ["last", "u64"], 2: ["programme", "u64"], 3: ["block", "text"], 4: ["number", "u64"],
@@ -163,7 +165,7 @@ export const MESSAGES = {
     1: ["device", "u64"], 2: ["effective", "u64"], 3: ["details", "DeviceDetails"],
   },
   CloseDevice: {
-    1: ["device", "u64"], 2: ["effective", "u64"],
+    1: ["device", "u64"], 2: ["effective", "u64"], 3: ["buyer", "u64"],
   },
   HandOverMeter: {
     1: ["device", "u64"], 2: ["meterHash", "bytes"], 3: ["meterKey", "bytes"],
@@ -176,6 +178,7 @@ export const MESSAGES = {
   },
   OpenProject: {
     1: ["programme", "u64"], 2: ["region", "text"], 3: ["facility", "text"],
+    4: ["successor", "u64"],
   },
   AssignDevices: {
     1: ["project", "u64"], 2: ["from", "u64"], 3: ["devices", "packed"],
@@ -185,10 +188,12 @@ export const MESSAGES = {
     5: ["firstCounter", "u64"],
   },
   SubmitReads: {
-    1: ["deferMint", "bool"],
+    1: ["deferMint", "bool"], 2: ["replaces", ["ReplacedReads"]],
+    3: ["counters", ["CorrectedCounter"]],
   },
   SubmitEvidence: {
-    1: ["corrects", "u64"], 2: ["corrected", "ReadColumns"],
+    1: ["corrects", "u64"], 2: ["corrected", "ReadColumns"], 3: ["rows", ["RowRun"]],
+    4: ["counters", ["CorrectedCounter"]],
   },
   Attest: {
     1: ["items", ["AttestedReads"]],
@@ -218,7 +223,7 @@ export const MESSAGES = {
   Reserve: {
     1: ["devices", ["DeviceRange"]], 2: ["target", "u64"], 3: ["start", "u64"], 4: ["end", "u64"],
     5: ["lateSeconds", "u64"], 6: ["answerBy", "u64"], 7: ["frequency", "enum"],
-    8: ["allOrNone", "bool"],
+    8: ["allOrNone", "bool"], 9: ["localDays", "bool"],
   },
   ChangeReservation: {
     1: ["reservation", "u64"], 2: ["add", ["DeviceRange"]], 3: ["release", ["DeviceRange"]],
@@ -289,6 +294,9 @@ export const MESSAGES = {
   AxisInterval: {
     1: ["vintage", "u32"], 2: ["offset", "u64"], 3: ["length", "u64"],
   },
+  VintageRun: {
+    1: ["first", "u32"], 2: ["count", "u32"], 3: ["vintage", "u32"],
+  },
   Parameters: {
     1: ["minimumDelaySeconds", "u64"], 2: ["historyLimitSeconds", "u64"],
     3: ["windowFactorPpm", "u64"], 4: ["dayFactorPpm", "u64"], 5: ["monthFactorPpm", "u64"],
@@ -310,6 +318,7 @@ export const MESSAGES = {
   RoutePolicy: {
     1: ["auditors", "u32"], 2: ["operators", "u32"], 3: ["buyerFeePpm", "u64"],
     4: ["sellerFeePpm", "u64"], 5: ["burnPpm", "u64"], 6: ["floor", "u64"], 7: ["treasury", "u64"],
+    8: ["attestorBond", "u64"],
   },
   UnitShare: {
     1: ["account", "u64"], 2: ["micro", "u64"],
@@ -325,14 +334,24 @@ export const MESSAGES = {
     1: ["publicKey", "bytes"], 2: ["roles", "u32"],
   },
   DeviceRegistration: {
-    1: ["externalIDHash", "bytes"], 2: ["details", "DeviceDetails"],
+    1: ["externalIDHash", "bytes"], 2: ["details", "DeviceDetails"], 3: ["countsFrom", "u64"],
+    4: ["succeeds", "u64"],
   },
   DeviceRange: {
     1: ["first", "u64"], 2: ["last", "u64"],
   },
+  ReplacedReads: {
+    1: ["entry", "u64"], 2: ["recorded", "ReadColumns"], 3: ["rows", "packed32"],
+  },
+  CorrectedCounter: {
+    1: ["device", "u64"], 2: ["at", "u64"], 3: ["wattHours", "u64"],
+  },
   ReadColumns: {
     1: ["device", "packed"], 2: ["start", "packed"], 3: ["end", "packed"],
     4: ["wattHours", "packed"], 5: ["kind", "packedEnum"], 6: ["meterSignatures", ["bytes"]],
+  },
+  RowRun: {
+    1: ["first", "u32"], 2: ["count", "u32"],
   },
   AttestedReads: {
     1: ["verification", "u64"], 2: ["readsRoot", "bytes"],
@@ -376,7 +395,7 @@ export const MESSAGES = {
   },
   EnergyPlaced: {
     1: ["placementsRoot", "bytes"], 2: ["placementsCount", "u32"], 3: ["issues", ["SeriesIssue"]],
-    4: ["evidence", "u64"],
+    4: ["evidence", "u64"], 5: ["vintages", ["VintageRun"]],
   },
   LotsMoved: {
     1: ["action", "enum"], 2: ["consumed", ["LotRecord"]], 3: ["created", ["LotRecord"]],
@@ -404,6 +423,8 @@ export const MESSAGES = {
   EnergyIssued: {
     1: ["verification", "u64"], 2: ["placementsRoot", "bytes"], 3: ["placementsCount", "u32"],
     4: ["filled", ["SeriesInterval"]], 5: ["issues", ["SeriesIssue"]],
+    6: ["places", ["SeriesInterval"]], 7: ["skipped", ["RowRun"]], 8: ["vintages", ["VintageRun"]],
+    9: ["shortfall", ["SeriesInterval"]],
   },
   EnergyFrozen: {
     1: ["verification", "u64"], 2: ["intervals", ["SeriesInterval"]],
@@ -428,7 +449,7 @@ export const MESSAGES = {
   },
   ReadsWithdrawn: {
     1: ["entry", "u64"], 2: ["count", "u32"], 3: ["wattHours", "u64"], 4: ["lostWattHours", "u64"],
-    5: ["filled", ["SeriesIssue"]],
+    5: ["filled", ["SeriesIssue"]], 6: ["skipped", "u64"],
   },
   SeriesIssue: {
     1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["offset", "u64"], 4: ["length", "u64"],
