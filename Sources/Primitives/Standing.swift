@@ -59,6 +59,13 @@ package struct Standing: Hashable, Sendable {
         package let use: Verdict
         /// In the order of `Note.allCases`.
         package let notes: [Note]
+
+        package init(range: DRECRange, verdict: Verdict, use: Verdict, notes: [Note]) {
+            self.range = range
+            self.verdict = verdict
+            self.use = use
+            self.notes = notes
+        }
     }
 
     package let range: DRECRange
@@ -67,6 +74,18 @@ package struct Standing: Hashable, Sendable {
 
     /// Takes O(n log n) for n facts. D-RECs that no fact covers are available.
     package init(of range: DRECRange, facts: [Fact]) {
+        self.range = range
+        // Most lots have one fact or none, and lists show many lots.
+        if facts.isEmpty {
+            parts = [Part(range: range, verdict: .available, use: .available, notes: [])]
+        } else if facts.count == 1, case .verdict(let verdict, range) = facts[0], !verdict.isFault {
+            parts = [Part(range: range, verdict: verdict, use: verdict, notes: [])]
+        } else {
+            parts = Standing.parts(of: range, facts: facts)
+        }
+    }
+
+    private static func parts(of range: DRECRange, facts: [Fact]) -> [Part] {
         // A fact is counted under a key that is the same wherever it applies.
         var changes: [UInt64: [(key: Fact, step: Int)]] = [range.last.rawValue + 1: []]
         for fact in facts {
@@ -98,8 +117,7 @@ package struct Standing: Hashable, Sendable {
             start = DRECSerial(serial)
             for (key, step) in steps { open[key, default: 0] += step }
         }
-        self.range = range
-        self.parts = parts
+        return parts
     }
 
     /// The verdict that a mixed range leads with. ``count(of:)`` returns its amount.

@@ -273,12 +273,3 @@ extension ChainAccess {
             share: WattHours(share.upperBound - share.lowerBound))
     }
 }
-
-extension DRECRange {
-    /// The serials that both ranges have, or nil.
-    func intersection(_ other: DRECRange) -> DRECRange? {
-        guard series == other.series else { return nil }
-        return DRECRange(
-            series: series, first: max(first, other.first), last: min(last, other.last))
-    }
-}
