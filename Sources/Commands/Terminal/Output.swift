@@ -14,6 +14,9 @@ enum Output {
     /// Why answers cannot be written, once one could not.
     private static let fault = Mutex<String?>(nil)
 
+    /// Replaces both streams for commands that run inside another program, such as a test.
+    @TaskLocal static var redirection: (@Sendable (_ bytes: [UInt8], _ isError: Bool) -> Void)?
+
     static func line(_ text: String) { bytes(Array((printable(text) + "\n").utf8)) }
 
     /// One JSON value on a line of its own.
@@ -64,6 +67,7 @@ enum Output {
 
     /// As they are.
     static func bytes(_ bytes: [UInt8]) {
+        if let redirection { return redirection(bytes, false) }
         fault.withLock { fault in
             guard fault == nil else { return }
             do {
@@ -80,6 +84,7 @@ enum Output {
 
     /// To standard error as it is; there is nobody to tell that this failed.
     fileprivate static func error(_ text: String) {
+        if let redirection { return redirection(Array(text.utf8), true) }
         try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
     }
 
