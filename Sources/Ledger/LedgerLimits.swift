@@ -49,8 +49,16 @@ package enum LedgerLimits {
     package static let attestorSeconds: UInt64 = 366 * 86_400
     /// Evidence, so that the old rows and the new ones of a correction fit into one transaction.
     package static let evidenceBytes = 120 * 1_024
-    /// Holes of a series that one issue fills.
+    /// Holes that one issue fills with a year's new energy, and cuts that it makes for a shortfall.
     package static let holesFilled = 64
+    /// Separate places on axes that one submission of evidence keeps.
+    package static let placesPerEvidence = 1_024
+    /// Entries whose rows one transaction replaces.
+    package static let replacedEntries = 256
+    /// Runs of rows that one correction of evidence names.
+    package static let correctedRuns = 256
+    /// How long an attestor's bond stays locked after its listing ends.
+    package static let bondSeconds: UInt64 = 366 * 86_400
     package static let programmes: UInt64 = 1_000_000
     package static let facilityBytes = 100
     package static let registryTextBytes = 100

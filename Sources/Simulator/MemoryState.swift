@@ -31,7 +31,7 @@ struct MemoryState: StateReader {
             windows[window.device, default: [:]][window.start] = RecordedWindow(
                 end: window.end, energy: window.energy, entry: applied.index)
         }
-        for (_, window) in applied.withdrawal?.windows ?? [] {
+        for (_, window) in applied.withdrawals.flatMap(\.windows) {
             windows[window.device]?[window.start] = nil
         }
     }

@@ -46,7 +46,7 @@ struct ReviewTests {
         let freed = try ledger.apply(
             Reviewed.review(held, .free), as: Inhabited.developer, by: "developer",
             reads: Self.seventh)
-        #expect(freed.withdrawal?.windows.count == 1)
+        #expect(freed.withdrawals.first?.windows.count == 1)
         try ledger.submit([Reviewed.day("2022-09-07", 50_000)])
         try ledger.seal()
     }

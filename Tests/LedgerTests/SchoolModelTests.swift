@@ -22,10 +22,10 @@ struct SchoolModelTests {
         },
     ]
 
-    @Test("Random months are issued, frozen, sold and spent as in a second writing of the rules")
+    @Test("Random months are issued, frozen, sold and spent as in a second writing of rules 6")
     func random() throws {
         let networks = try Self.policies.map { policy in
-            var network = try School.network(policy)
+            var network = try School.network(policy, rules: 6)
             network.isAudited = false
             return network
         }

@@ -14,10 +14,21 @@ extension LedgerOracle {
                 let frozen = event.energyFrozen
                 for interval in frozen.intervals {
                     let place = (id(interval), interval.offset..<interval.offset + interval.length)
-                    let known = standing[frozen.verification]?
-                        .firstIndex { $0.series == place.0 && $0.place == place.1 }
-                    expect(known != nil, "what did not stand was frozen")
-                    if let known { standing[frozen.verification]?.remove(at: known) }
+                    var before = joined(standing[frozen.verification] ?? [])
+                    guard
+                        let known = before.firstIndex(where: {
+                            $0.series == place.0 && place.1.clamped(to: $0.place) == place.1
+                        })
+                    else {
+                        expect(false, "what did not stand was frozen")
+                        continue
+                    }
+                    let whole = before.remove(at: known).place
+                    standing[frozen.verification] =
+                        before + [
+                            (place.0, whole.lowerBound..<place.1.lowerBound),
+                            (place.0, place.1.upperBound..<whole.upperBound),
+                        ]
                 }
                 let issued = event.energyIssued
                 for interval in issued.filled {
@@ -35,16 +46,13 @@ extension LedgerOracle {
         }
         var places: [SeriesID: [Range<UInt64>]] = [:]
         for (key, value) in all(.verification, ProtoVerificationValue.self) {
-            let known = standing[key.word0] ?? []
-            expect(value.standing.count == known.count, "\(key): other energy stands")
-            for interval in value.standing {
-                let series = SeriesID(
-                    project: ProjectID(value.project), vintage: interval.vintage)
-                let place = interval.offset..<interval.offset + interval.length
-                expect(known.contains { $0.series == series && $0.place == place })
-                places[series, default: []].append(place)
-            }
+            let own = self.places(value.standing, of: value)
+            expect(
+                joined(own).elementsEqual(joined(standing[key.word0] ?? []), by: ==),
+                "\(key): other energy stands")
+            for (series, place) in own { places[series, default: []].append(place) }
         }
+        auditAwaited()
         let holes = Dictionary(grouping: all(.frozen, ProtoFrozenValue.self), by: \.key.series)
         for (key, value) in all(.series, ProtoSeriesValue.self) {
             let project = leaves[.project(key.series.project)]
@@ -68,6 +76,52 @@ extension LedgerOracle {
                 expect(one.upperBound <= next.lowerBound, "\(key): one watt-hour twice")
             }
         }
+    }
+
+    private typealias Place = (series: SeriesID, place: Range<UInt64>)
+
+    /// L34: a hole is awaited exactly where some evidence keeps it, and no two keep the same.
+    private func auditAwaited() {
+        let kept = all(.verification, ProtoVerificationValue.self).flatMap {
+            places($0.value.awaited, of: $0.value)
+        }
+        let holes = all(.frozen, ProtoFrozenValue.self).filter(\.value.awaited).map {
+            Place($0.key.series, $0.key.word2..<$0.key.word2 + $0.value.length)
+        }
+        expect(joined(kept).elementsEqual(joined(holes), by: ==), "other holes are awaited")
+        for (key, series) in all(.series, ProtoSeriesValue.self) {
+            let sum = kept.filter { $0.series == key.series }.reduce(0) { $0 + $1.place.count }
+            expect(series.awaitedWattHours == sum, "\(key): another sum of awaited energy")
+        }
+    }
+
+    private func places(_ intervals: [ProtoAxisInterval], of value: ProtoVerificationValue)
+        -> [Place]
+    {
+        intervals.map {
+            (
+                SeriesID(project: ProjectID(value.project), vintage: $0.vintage),
+                $0.offset..<$0.offset + $0.length
+            )
+        }
+    }
+
+    /// Ascending, without empty places, and with those that touch made one.
+    private func joined(_ places: [Place]) -> [Place] {
+        var all: [Place] = []
+        for next in places.sorted(by: {
+            ($0.series, $0.place.lowerBound) < ($1.series, $1.place.lowerBound)
+        })
+        where !next.place.isEmpty {
+            if let last = all.last, last.series == next.series,
+                last.place.upperBound == next.place.lowerBound
+            {
+                all[all.count - 1].place = last.place.lowerBound..<next.place.upperBound
+            } else {
+                all.append(next)
+            }
+        }
+        return all
     }
 
     private func id(_ interval: ProtoSeriesInterval) -> SeriesID {

@@ -9,6 +9,7 @@ package final class LedgerOracle {
     let leaves: [StateKey: Data]
     let history: [AppliedTransaction]
     private var faults: [String] = []
+    private lazy var parameters = all(.parameters, ProtoParameters.self)
 
     /// - Parameters:
     ///   - leaves: the whole state.
@@ -110,6 +111,15 @@ package final class LedgerOracle {
         // Energy that nobody generated: it completes D-RECs that are retired at once.
         var filled: UInt64 = 0
         for applied in history {
+            for event in applied.receipt.events {
+                for issue in event.readsWithdrawn.filled {
+                    let series = SeriesID(
+                        project: ProjectID(issue.project), vintage: issue.vintage)
+                    expect(axes[series] ?? 0 == issue.offset && issue.length < 1_000)
+                    axes[series] = issue.offset + issue.length
+                    filled += issue.length
+                }
+            }
             for placement in applied.placements {
                 expect(placement.length > 0 && placement.start < placement.end)
                 // What was frozen gets evidence again where it is.
@@ -120,18 +130,7 @@ package final class LedgerOracle {
                 }
                 expect(axes[placement.series] ?? 0 == placement.offset)
                 axes[placement.series] = placement.offset + placement.length
-                let year = CivilDay(placement.start).year
-                expect(year == CivilDay(Timestamp(placement.end.rawValue - 1)).year)
-                expect(placement.series.vintage == UInt32(year))
-            }
-            for event in applied.receipt.events {
-                for issue in event.readsWithdrawn.filled {
-                    let series = SeriesID(
-                        project: ProjectID(issue.project), vintage: issue.vintage)
-                    expect(axes[series] ?? 0 == issue.offset && issue.length < 1_000)
-                    axes[series] = issue.offset + issue.length
-                    filled += issue.length
-                }
+                auditYear(of: placement, in: applied)
             }
             let energy = applied.windows.reduce(0) { $0 + $1.energy.rawValue }
             for event in applied.receipt.events {
@@ -149,12 +148,44 @@ package final class LedgerOracle {
         expect(accepted + filled == axes.values.reduce(0, +), "energy appeared or was lost")
     }
 
+    /// L5, L35, L38: energy lies in its own year, or if attested in an earlier one.
+    private func auditYear(of placement: Placement, in applied: AppliedTransaction) {
+        let events = applied.receipt.events
+        var year = UInt32(CivilDay(placement.start).year)
+        let last = UInt32(CivilDay(Timestamp(placement.end.rawValue - 1)).year)
+        let local = events.flatMap { $0.energyPlaced.vintages + $0.energyIssued.vintages }
+            .first { ($0.first..<$0.first + $0.count).contains(placement.readIndex) }
+        if let local {
+            expect(hasRules7(applied) && (year - 1...last + 1).contains(local.vintage))
+            year = local.vintage
+        } else {
+            expect(year == last)
+        }
+        let mayBeEarlier =
+            hasRules7(applied) && events.contains { $0.energyIssued.placementsCount > 0 }
+        expect(mayBeEarlier ? placement.series.vintage <= year : placement.series.vintage == year)
+    }
+
+    private func hasRules7(_ applied: AppliedTransaction) -> Bool {
+        parameters.last { $0.key.word0 <= applied.receipt.time }?.value.rules ?? 0 >= 7
+    }
+
+    /// D-RECs of some projects that withdrawals under rules 7 have retired.
+    private func withdrawn(from projects: [UInt64]) -> UInt64 {
+        history.filter { !$0.withdrawals.isEmpty && hasRules7($0) }.flatMap(\.receipt.events)
+            .flatMap(\.lotsMoved.created)
+            .filter { $0.status == .retired && projects.contains($0.range.project) }
+            .map(\.range).kilowattHours
+    }
+
     /// L14 to L16: no target is exceeded, and no device gives its energy to two.
     private func auditReservations() {
         let series = Dictionary(grouping: all(.series, ProtoSeriesValue.self), by: \.key.word0)
         for (key, reservation) in all(.reservation, ProtoReservationValue.self) {
             let own = reservation.projects.flatMap { series[$0] ?? [] }.map(\.value)
-            let completed = own.reduce(0) { $0 + $1.issuedWattHours / 1_000 }
+            let completed =
+                own.reduce(0) { $0 + $1.issuedWattHours / 1_000 }
+                - withdrawn(from: reservation.projects)
             expect(completed == reservation.completed, "\(key): another number of D-RECs")
             expect(
                 reservation.terms.target == 0 || completed <= reservation.terms.target,
@@ -186,7 +217,8 @@ package final class LedgerOracle {
             for window in applied.windows where window.start < window.end {
                 windows[window.device, default: []].append(window)
             }
-            for (_, window) in applied.withdrawal?.windows ?? [] where window.start < window.end {
+            for (_, window) in applied.withdrawals.flatMap(\.windows)
+            where window.start < window.end {
                 let known = windows[window.device]?.firstIndex(of: window)
                 expect(known != nil, "\(window.device): what was not accepted was withdrawn")
                 if let known { windows[window.device]?.remove(at: known) }
@@ -241,7 +273,9 @@ package final class LedgerOracle {
             else { continue }
             expect(holders.updateValue(device, forKey: last.details.meterHash) == nil)
         }
-        let references = all(.meterSerial, ProtoReferenceValue.self)
+        let references = all(.meterSerial, ProtoReferenceValue.self).filter {
+            $0.value.released == 0
+        }
         expect(references.count == holders.count)
         for (key, reference) in references {
             expect(holders[Data(key.bytes.dropFirst())] == reference.number)

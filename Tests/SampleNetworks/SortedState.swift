@@ -22,7 +22,7 @@ package struct SortedState: StateReader {
             windows[window.device, default: [:]][window.start] = RecordedWindow(
                 end: window.end, energy: window.energy, entry: applied.index)
         }
-        for (_, window) in applied.withdrawal?.windows ?? [] {
+        for (_, window) in applied.withdrawals.flatMap(\.windows) {
             windows[window.device]?[window.start] = nil
         }
     }

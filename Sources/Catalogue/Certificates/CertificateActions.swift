@@ -6,7 +6,39 @@ import Wire
 package enum CertificateActions {
     static let submitReads = Action(AnyAction.submitReads, "Submit reads", past: "sent readings") {
         Field("deferMint", "Minted later", .flag) { $0.deferMint }
+        Field("replaces", "Replaces", Kind.list(.record(replaced)).later { $0.isEmpty }) {
+            $0.replaces
+        }
+        Field("counters", "Corrected counters", counters) { $0.counters }
     }
+
+    private static let replaced = Fields<ProtoReplacedReads>("ReplacedReads") {
+        Field("entry", "Ledger entry", .entry) { $0.entry }
+        Field("rows", "Rows", .list(.small), about: "From 0; none for all.") { $0.rows }
+    }
+
+    private static let counter = Fields<ProtoCorrectedCounter>("CorrectedCounter") {
+        Field("device", "Device", .device) { $0.device }
+        Field("at", "At", .time) { $0.at }
+        Field("wattHours", "Counter", .wattHours) { $0.wattHours }
+    }
+
+    static let counters = Kind.list(.record(counter)).later { $0.isEmpty }
+
+    private static let rowRun = Fields<ProtoRowRun>("RowRun") {
+        Field("first", "First row", .small, about: "From 0.") { $0.first }
+        Field("count", "Rows", .small) { $0.count }
+    }
+
+    static let rowRuns = Kind.list(.record(rowRun)).later { $0.isEmpty }
+
+    private static let vintageRun = Fields<ProtoVintageRun>("VintageRun") {
+        Field("first", "First row", .small, about: "From 0.") { $0.first }
+        Field("count", "Rows", .small) { $0.count }
+        Field("vintage", "Year", .code("^[0-9]+$", "2026")) { String($0.vintage) }
+    }
+
+    static let vintageRuns = Kind.list(.record(vintageRun)).later { $0.isEmpty }
 
     static let withdrawReads = Action(
         AnyAction.withdrawReads, "Withdraw reads", past: "withdrew readings"
@@ -58,6 +90,7 @@ package enum CertificateEvents {
         Field("wattHours", "Taken back", .wattHours) { $0.wattHours }
         Field("lostWattHours", "Lost with it", .wattHours) { $0.lostWattHours }
         Field("filled", "Completed to be retired", .list(.record(issue))) { $0.filled }
+        Field("skippedKilowattHours", "Withdrawn before", Kind.kilowattHours.later) { $0.skipped }
     }
 
     static let energyPlaced = Event<ProtoEnergyPlaced>(.energyPlaced, "Energy placed", .mint) {
@@ -65,6 +98,7 @@ package enum CertificateEvents {
         Field("placementsCount", "Placements", .small) { $0.placementsCount }
         Field("issues", "Issued", .list(.record(issue))) { $0.issues }
         Field("evidence", "Deferred reads", .entryPlusOne) { $0.evidence }
+        Field("vintages", "Year by local time", CertificateActions.vintageRuns) { $0.vintages }
     }.inHistories { $0.issues.filter { $0.reservation > 0 }.map(\.owner) }
 
     static let lotsMoved = Event<ProtoLotsMoved>(

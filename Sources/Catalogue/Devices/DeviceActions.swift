@@ -21,6 +21,7 @@ package enum DeviceActions {
         Field(
             "effective", "In force from", .time, at: \.effective, or: 0,
             help: "Day or moment in UTC, not in the future; now if left out.")
+        Field("buyer", "Sold to", Kind.account.later) { $0.buyer }
     }
 
     static let handOverMeter = Action(
@@ -34,6 +35,8 @@ package enum DeviceActions {
     private static let registration = Fields<ProtoDeviceRegistration>("DeviceRegistration") {
         details.of { $0.details }
         Field("externalIdHash", "External id’s hash", .hashOrNone) { $0.externalIDHash }
+        Field("countsFrom", "Counts from", Kind.time.later) { $0.countsFrom }
+        Field("succeeds", "Takes over", Kind.device.later) { $0.succeeds }
     }
 
     /// What the ledger knows of a device.

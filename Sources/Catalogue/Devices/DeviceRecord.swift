@@ -38,6 +38,13 @@ extension DeviceRecord: NumberedItem {
         Field("channel", "Submitted with", .choice) { $0.value.channel }
         Field("wattHours", "Energy", .wattHours) { $0.energy.rawValue }
         Field("readCount", "Reads", .number) { $0.readCount }
+        Field(
+            "countsFrom", "Counts from", Kind.time.later,
+            about: "Earlier energy belongs to another device or registry."
+        ) { $0.value.countsFrom }
+        Field("predecessor", "Before its sale", Kind.device.later) { $0.value.predecessor }
+        Field("buyer", "Sold to", Kind.account.later) { $0.value.buyer }
+        Field("successor", "After its sale", Kind.device.later) { $0.value.successor }
     }
 
     package static let list = ListDescription<DeviceRecord>(

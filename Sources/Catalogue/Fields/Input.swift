@@ -27,6 +27,7 @@ extension TypedKind<UInt64> {
     static let device = Self(kind: .device, wanted: "a device's id, such as D5") {
         DeviceID(argument: $0)?.rawValue
     }
+    static let laterDevice = Self(kind: Kind.device.later, wanted: device.wanted, read: device.read)
     static let entry = Self(kind: .entry, wanted: "an entry's number, such as 12") {
         LogIndex(argument: $0)?.rawValue
     }

@@ -34,9 +34,9 @@ extension Kind where Value == UInt64 {
     package static var number: Kind { Kind(.number) { .number($0) } }
 
     /// A number that came later, 0 before.
-    package static var laterNumber: Kind {
-        Kind(.later(.number)) { $0 == 0 ? .absent : .number($0) }
-    }
+    package static var laterNumber: Kind { Kind.number.later }
+    /// The same as a field that came later, 0 before.
+    package var later: Kind { later { $0 == 0 } }
 
     package static var wattHoursOrNone: Kind { Kind.wattHours.unless { $0 == 0 } }
 
@@ -125,6 +125,11 @@ extension Kind {
         _ kind: Kind<Wrapped>
     ) -> Kind where Value == Wrapped? {
         Kind(.optional(kind.type)) { $0.map(kind.value) ?? .none }
+    }
+
+    /// The same as a field that came later: it is left out while it has its default value.
+    package func later(unless isDefault: @escaping @Sendable (Value) -> Bool) -> Kind {
+        Kind(.later(type)) { isDefault($0) ? .absent : value($0) }
     }
 
     private func unless(_ isNone: @escaping @Sendable (Value) -> Bool) -> Kind {

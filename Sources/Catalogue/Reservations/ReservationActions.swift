@@ -6,6 +6,7 @@ package import Wire
 package enum ReservationActions {
     static let reserve = Action(AnyAction.reserve, "Reserve energy", past: "reserved energy") {
         terms.of { $0 }
+        localDays.of { $0 }
     }
 
     static let answer = Action(
@@ -25,6 +26,11 @@ package enum ReservationActions {
         Field("add", "Also requested", .list(.deviceRange)) { $0.add }
         Field("release", "No longer wanted", .list(.deviceRange)) { $0.release }
         Field("end", "Until", .timeOrNone, about: "Null if unchanged.") { $0.end }
+    }
+
+    /// Apart from the other terms, as released lists have further columns after those.
+    static let localDays = Fields<ProtoReserve> {
+        Field("localDays", "Days by local time", Kind.flag.later { !$0 }) { $0.localDays }
     }
 
     /// What a buyer asks for.
@@ -83,7 +89,8 @@ extension ProtoFrequency: Labelled {
         case .weekly: "Weekly"
         case .monthly: "Monthly"
         case .quarterly: "Quarterly"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .unspecified: "Any"
+        case .UNRECOGNIZED: "Unknown"
         }
     }
 }

@@ -37,6 +37,7 @@ package enum RouteActions {
         Field("burnPPM", "Burnt share of fees", .number, scale: .partsPerMillion) { $0.burnPpm }
         Field("floor", "Burning leaves", .units) { $0.floor }
         Field("treasury", "The rest goes to", .account) { $0.treasury }
+        Field("attestorBond", "Attestor’s bond", Kind.units.later) { $0.attestorBond }
     }
 
     private static let share = Fields<ProtoUnitShare>("UnitShare") {
@@ -91,6 +92,9 @@ package enum VerificationActions {
         Field(
             "facility", "Facility at the registry", .text, at: \.facility,
             help: "What the registry calls the facility.")
+        Field(
+            "successor", "Device taken over", .laterDevice, at: \.successor, or: 0,
+            help: "Your device from drec device take-over, to reopen its predecessor's facility.")
     }
 
     static let assignDevices = Action(
@@ -117,7 +121,12 @@ package enum VerificationActions {
         AnyAction.submitEvidence, "Submit evidence", past: "sent readings to be verified"
     ) {
         Field("corrects", "In place of", .entryOrNone) { $0.corrects }
-        Field("correctedReads", "Rows taken back", .small) { $0.corrected.device.count }
+        Field("correctedReads", "Rows taken back", .small) { action in
+            action.rows.isEmpty
+                ? action.corrected.device.count : action.rows.reduce(0) { $0 + Int($1.count) }
+        }
+        Field("rows", "Corrected rows", CertificateActions.rowRuns) { $0.rows }
+        Field("counters", "Corrected counters", CertificateActions.counters) { $0.counters }
     }
 
     static let attest = Action(AnyAction.attest, "Attest readings", past: "vouched for readings") {
@@ -162,7 +171,13 @@ package enum VerificationEvents {
         Field("placementsCount", "Placements", .small) { $0.placementsCount }
         Field("filled", "Has evidence again", .list(.record(interval))) { $0.filled }
         Field("issues", "Issued", .list(.record(CertificateEvents.issue))) { $0.issues }
+        Field("places", "Order of the places", laterIntervals) { $0.places }
+        Field("skipped", "Corrected rows", CertificateActions.rowRuns) { $0.skipped }
+        Field("vintages", "Year by local time", CertificateActions.vintageRuns) { $0.vintages }
+        Field("shortfall", "Stays frozen", laterIntervals) { $0.shortfall }
     }
+
+    private static let laterIntervals = Kind.list(.record(interval)).later { $0.isEmpty }
 
     static let frozen = Event<ProtoEnergyFrozen>(.energyFrozen, "Energy frozen", .freeze) {
         Field("verification", "Readings", .verification) { $0.verification }

@@ -16,7 +16,7 @@ package struct VerificationRecord: Sendable {
 
     package var status: VerificationStatus {
         if value.correctedBy > 0 { return .corrected }
-        if !value.standing.isEmpty { return .issued }
+        if value.isIssued { return .issued }
         return value.issuedAt > 0 ? .frozen : .open
     }
 }
@@ -71,6 +71,10 @@ extension VerificationRecord: NumberedItem {
         Field("issuedByEntry", "Issued by", .entryPlusOne) { $0.value.issuedAt }
         Field("corrects", "In place of", .entryOrNone) { $0.value.corrects }
         Field("correctedBy", "Corrected by", .entryOrNone) { $0.value.correctedBy }
+        Field(
+            "correctedRows", "Corrected rows", CertificateActions.rowRuns,
+            about: "Rows that corrections have replaced; the energy is that of the others."
+        ) { RowMarks($0.value.correctedRows).runs }
     }
 
     private static let attestation = Fields<ProtoAttestation>("Attestation") {

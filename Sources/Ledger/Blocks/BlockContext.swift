@@ -39,12 +39,12 @@ package final class AppliedTransaction: Sendable {
     /// For reads: the window and energy that each row stood for, in row order.
     package let windows: [ReadWindow]
     /// What was taken back, where that is what the transaction did.
-    package let withdrawal: Withdrawal?
+    package let withdrawals: [Withdrawal]
 
     init(
         transaction: Transaction, index: LogIndex, receipt: ProtoReceipt, receiptBytes: [UInt8],
         logEntry: [UInt8], placements: [Placement], windows: [ReadWindow],
-        withdrawal: Withdrawal?
+        withdrawals: [Withdrawal]
     ) {
         self.transaction = transaction
         self.index = index
@@ -53,7 +53,7 @@ package final class AppliedTransaction: Sendable {
         self.logEntry = logEntry
         self.placements = placements
         self.windows = windows
-        self.withdrawal = withdrawal
+        self.withdrawals = withdrawals
     }
 }
 

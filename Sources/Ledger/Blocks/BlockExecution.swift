@@ -2,7 +2,7 @@ import Foundation
 package import Primitives
 package import Wire
 
-/// Applies ordered transactions to a state: the rules, L1 to L29.
+/// Applies ordered transactions to a state: the rules, L1 to L38.
 ///
 /// The machine knows no clock, disk or thread. A transaction is applied whole, with a receipt, or
 /// refused whole, with a reason and no trace (L9).
@@ -18,7 +18,7 @@ package struct BlockExecution {
     var events: [ProtoEvent] = []
     var placements: [Placement] = []
     var windows: [ReadWindow] = []
-    var withdrawal: Withdrawal?
+    var withdrawals: [Withdrawal] = []
     /// Keys that the transaction itself registers: they may sign it although the state knows them
     /// only afterwards.
     var newKeys: Set<PublicKey> = []
@@ -74,7 +74,7 @@ package struct BlockExecution {
         events.removeAll()
         placements.removeAll()
         windows.removeAll()
-        withdrawal = nil
+        withdrawals.removeAll()
         newKeys.removeAll()
         shownKeys.removeAll()
         takeoverKeyBytes = nil
@@ -99,6 +99,14 @@ package struct BlockExecution {
                 .rulesNotInForce, "action", "From rules \(first) on; \(rules) are in force.",
                 limit: first)
         }
+    }
+
+    /// A field of rules 7 in an older action waits for the switch, as a new action does.
+    func requireRules7(_ field: String) throws {
+        guard !hasRules7 else { return }
+        throw Refusal(
+            .rulesNotInForce, field, "From rules 7 on; \(context.parameters.rules) are in force.",
+            limit: 7)
     }
 
     private mutating func perform(_ transaction: Transaction) throws {
@@ -184,7 +192,7 @@ package struct BlockExecution {
         return AppliedTransaction(
             transaction: transaction, index: nextIndex, receipt: receipt,
             receiptBytes: receiptBytes, logEntry: logEntry, placements: placements,
-            windows: windows, withdrawal: withdrawal)
+            windows: windows, withdrawals: withdrawals)
     }
 
     /// Notes what the rules did.

@@ -44,6 +44,7 @@ extension BlockExecution {
         }
         let ranges = try checkRanges(action.ranges)
         let isCorrection = action.reason == .correction
+        if isCorrection, hasRules7 { try requireNoSerial(under: ranges, "ranges") }
         try move(
             ranges,
             LotMovement(

@@ -25,6 +25,7 @@ extension BlockExecution {
                 device: row.device, start: row.start, end: row.end, energy: row.energy,
                 kind: row.kind)
         }
+        if hasRules7, evidence.review == .released { try learn(from: evidenced, owner: id) }
         try place(
             evidenced, owner: id, evidence: entry,
             submitted: evidence.time > 0 ? Timestamp(evidence.time) : context.time, intake: nil)
@@ -43,6 +44,7 @@ extension BlockExecution {
         var book = EnergyBook(owner: owner, submitted: submitted)
         var projects = DefaultProjects()
         var latest: (device: DeviceID, project: ProjectID, assignments: [Assignment])?
+        let vintages = try vintages(of: windows)
         placements.reserveCapacity(windows.count)
         for (row, window) in windows.enumerated() where window.energy > .zero {
             if latest?.device != window.device {
@@ -54,11 +56,12 @@ extension BlockExecution {
                 )
             }
             guard let device = latest else { continue }
-            try window.forEachYear { part in
-                guard device.assignments.isEmpty else {
+            let assignments = try localized(device.assignments, for: window)
+            try window.forEachYear(wholeIn: vintages[row]) { part in
+                guard assignments.isEmpty else {
                     return try divide(
                         part, of: row, lasting: window.end.rawValue - window.start.rawValue,
-                        own: device.project, device.assignments, &book)
+                        own: device.project, assignments, &book)
                 }
                 try turn(
                     to: SeriesID(project: device.project, vintage: part.vintage), &book,
@@ -73,13 +76,16 @@ extension BlockExecution {
         event.placementsRoot = Data(placementsRoot.bytes)
         event.placementsCount = UInt32(truncatingIfNeeded: placements.count)
         event.evidence = evidence.map { $0.rawValue + 1 } ?? 0
+        event.vintages = vintages.runs
         for (series, axis) in book.grown { event.issues.append(issue(axis, series)) }
         record(.energyPlaced(event))
         for (entry, open) in book.reservations.sorted(by: { $0.key < $1.key })
         where open.isChanged {
             set(open.value, for: .reservation(entry))
         }
-        keepIntake(of: windows, placed: event.issues, routes: book.routes, owner: owner)
+        keepIntake(
+            of: windows, placed: event.issues, routes: book.routes, vintages: vintages, owner: owner
+        )
     }
 
     /// Whether a device was ever reserved.
@@ -146,7 +152,11 @@ extension BlockExecution {
     }
 
     /// Writes a grown series, its segment and, where D-RECs were completed, their lot.
-    mutating func issue(_ axis: AxisGrowth, _ series: SeriesID) -> ProtoSeriesIssue {
+    ///
+    /// - Parameter recipient: gets the lot instead of the series' owner.
+    mutating func issue(
+        _ axis: AxisGrowth, _ series: SeriesID, to recipient: AccountID? = nil
+    ) -> ProtoSeriesIssue {
         var value = axis.value
         value.issuedWattHours = axis.issued
         var issue = ProtoSeriesIssue()
@@ -154,7 +164,7 @@ extension BlockExecution {
         issue.vintage = series.vintage
         issue.offset = axis.offset
         issue.length = value.issuedWattHours - axis.offset
-        issue.owner = value.owner
+        issue.owner = recipient?.rawValue ?? value.owner
         issue.reservation = axis.reservation.map { $0.rawValue + 1 } ?? 0
         let before = axis.offset / WattHours.perDREC
         let after = value.issuedWattHours / WattHours.perDREC
@@ -163,7 +173,7 @@ extension BlockExecution {
             issue.last = after
             var lot = ProtoLotValue()
             lot.last = after
-            lot.owner = value.owner
+            lot.owner = issue.owner
             lot.status = .active
             lot.entry = nextIndex.rawValue
             set(lot, for: .lot(series, first: DRECSerial(before + 1)))

@@ -37,7 +37,7 @@ extension BlockExecution {
             throw Refusal(.externalIDInUse, "external_id_hash")
         }
         set(reference(to: device.rawValue), for: .externalID(hash))
-        try claimMeter(details.meterHash, for: device)
+        let released = try claimMeter(details.meterHash, for: device)
         let country = try country(details.country, "details.country")
         try ensureDefaultProject(of: owner, in: country)
 
@@ -49,6 +49,8 @@ extension BlockExecution {
         value.registered = context.time.rawValue
         value.entry = nextIndex.rawValue
         value.channel = transaction?.body.channel ?? .unspecified
+        value.predecessor = registration.succeeds
+        value.countsFrom = max(released, try start(of: registration, as: device, owner: owner))
         // The first revision begins with the device's life, so that history reads find it.
         set(value, for: .device(device, effective: details.commissioned))
     }
@@ -75,6 +77,11 @@ extension BlockExecution {
         if action.details.capacityWatts > old.details.capacityWatts {
             try requireStillEligible(device, action.details)
         }
+        if hasRules7, action.details.source == .paymentEvent,
+            try attestedAssignment(of: device, before: .max)?.end ?? 0 > effective
+        {
+            try requireMeasured(action.details, "details.source")
+        }
         try addRevision(value, of: device, effective: effective)
     }
 
@@ -90,7 +97,9 @@ extension BlockExecution {
                 limit: context.time.rawValue)
         }
         value.status = .closed
-        try releaseMeter(value.details.meterHash)
+        if action.buyer > 0 { try checkBuyer(AccountID(action.buyer), seller: id) }
+        value.buyer = action.buyer
+        releaseMeter(of: device, value, at: effective)
         try addRevision(value, of: device, effective: effective)
     }
 
@@ -101,7 +110,9 @@ extension BlockExecution {
         guard try !isAttested(device) else {
             throw Refusal(.deviceAssigned, "device", "An operator must sign too.")
         }
-        try changeMeter(of: device, &value, to: action.meterHash, key: action.meterKey)
+        try changeMeter(
+            of: device, &value, to: action.meterHash, key: action.meterKey,
+            at: context.time.rawValue)
         // The new meter counts from its own zero: the next aggregate is a baseline again.
         if var baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device)) {
             baseline.counter = 0
@@ -112,12 +123,18 @@ extension BlockExecution {
     }
 
     mutating func changeMeter(
-        of device: DeviceID, _ value: inout ProtoDeviceValue, to hash: Data, key: Data
+        of device: DeviceID, _ value: inout ProtoDeviceValue, to hash: Data, key: Data,
+        at time: UInt64
     ) throws {
         try checkCommitment(hash, "meter_hash")
         try checkMeterKey(key, "meter_key")
-        try releaseMeter(value.details.meterHash)
-        try claimMeter(hash, for: device)
+        releaseMeter(of: device, value, at: time)
+        let released = try claimMeter(hash, for: device)
+        guard released <= max(time, value.countsFrom) else {
+            throw Refusal(
+                .claimedElsewhere, "meter_hash",
+                "Another device has this meter until \(Timestamp(released)).", limit: released)
+        }
         value.details.meterHash = hash
         value.details.meterKey = key
     }
@@ -230,22 +247,6 @@ extension BlockExecution {
         }
     }
 
-    private mutating func claimMeter(_ bytes: Data, for device: DeviceID) throws {
-        guard !bytes.isEmpty else { return }
-        guard let hash = Digest(bytes: bytes) else {
-            throw Refusal(.commitmentInvalid, "meter_hash")
-        }
-        guard try state.value(for: .meterSerial(hash)) == nil else {
-            throw Refusal(.meterInUse, "meter_hash")
-        }
-        set(reference(to: device.rawValue), for: .meterSerial(hash))
-    }
-
-    private mutating func releaseMeter(_ bytes: Data) throws {
-        guard let hash = Digest(bytes: bytes) else { return }
-        state.set(nil, for: .meterSerial(hash))
-    }
-
     /// An account gets a default project for each country in which it registers a device.
     private mutating func ensureDefaultProject(
         of owner: AccountID, in country: CountryCode
@@ -277,7 +278,7 @@ extension BlockExecution {
         return project
     }
 
-    private func reference(to number: UInt64) -> ProtoReferenceValue {
+    func reference(to number: UInt64) -> ProtoReferenceValue {
         var value = ProtoReferenceValue()
         value.number = number
         return value

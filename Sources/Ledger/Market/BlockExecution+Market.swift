@@ -8,8 +8,9 @@ extension BlockExecution {
         guard let range = DRECRange(action.range) else { throw Refusal(.rangeInvalid, "range") }
         let project = try state.message(
             ProtoProjectValue.self, for: .project(range.series.project))
+        let modes: [ProtoPriceMode] = hasRules7 ? [.spot, .fixed, .tariff] : [.spot, .fixed]
         guard let project, project.kind == .attested,
-            [.spot, .fixed].contains(try requireProgramme(project.programme, "range").priceMode)
+            modes.contains(try requireProgramme(project.programme, "range").priceMode)
         else { throw Refusal(.notOfferable, "range") }
         try move([range], LotMovement(.offer, from: id, into: .listed, takesIssued: true))
         let kinds = Set(lastMovement?.consumed.map(\.status) ?? [])
@@ -121,6 +122,7 @@ extension BlockExecution {
         let value = try requireOffer(entry)
         guard value.terms.until >= context.time.rawValue else { throw Refusal(.offerOver, "offer") }
         guard value.seller != id.rawValue else { throw Refusal(.ownOffer, "offer") }
+        if hasRules7 { _ = try requireActiveAccount(AccountID(value.seller), "offer") }
         let units = value.units
         guard (1...units).contains(action.units),
             action.units >= value.terms.least || action.units == units

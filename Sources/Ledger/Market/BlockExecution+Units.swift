@@ -30,6 +30,14 @@ extension BlockExecution {
                 "It has \(balance.micro.millionth) EDM of \(micro.millionth).",
                 limit: balance.micro, excess: micro - balance.micro)
         }
+        let bond = try lockedBond(of: id)
+        guard balance.micro - micro >= bond else {
+            let free = balance.micro - min(balance.micro, bond)
+            throw Refusal(
+                .unitsMissing, "account",
+                "\(bond.millionth) EDM are its bond as an attestor; it can spend \(free.millionth).",
+                limit: free, excess: micro - free)
+        }
         balance.micro -= micro
         setUnlessEmpty(balance, for: .balance(id))
     }

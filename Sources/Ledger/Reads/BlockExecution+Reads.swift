@@ -1,7 +1,7 @@
 import Foundation
 import Merkle
 package import Primitives
-import Wire
+package import Wire
 
 /// One refused row of a dry run.
 package struct RowRefusal: Equatable, Sendable {
@@ -24,6 +24,10 @@ extension BlockExecution {
         var intake = ReadIntake(
             owner: id, network: context.network,
             explicitWindowsOnly: action.deferMint && !keepsWindows, isDeferred: action.deferMint)
+        if !action.replaces.isEmpty || !action.counters.isEmpty {
+            try withdraw(replacedBy: action, of: id)
+            intake.isCorrection = true
+        }
         for (index, row) in transaction.reads.enumerated() {
             do {
                 try accept(row, into: &intake)
@@ -66,11 +70,22 @@ extension BlockExecution {
     ///
     /// Nothing changes. Who asks is not known, so only the account is checked, no signer.
     ///
+    /// - Parameter replaced: rows that are withdrawn first, in this execution's own state (L33).
     /// - Throws: a refusal of the whole submission; whatever the state's reader throws.
-    package mutating func dryRun(reads: [ReadRow], of id: AccountID) throws -> [RowRefusal] {
+    package mutating func dryRun(
+        reads: [ReadRow], of id: AccountID, replacing replaced: [ProtoReplacedReads] = []
+    ) throws -> [RowRefusal] {
         let account = try requireActiveAccount(id, "account")
         guard account.kind.mayOwnDevices else { throw Refusal(.accountKindNotPermitted, "account") }
         var intake = ReadIntake(owner: id, network: context.network)
+        if hasRules7, !replaced.isEmpty {
+            var action = ProtoSubmitReads()
+            action.replaces = replaced
+            try withdraw(replacedBy: action, of: id)
+            intake.isCorrection = true
+        } else {
+            try withdrawOneByOne(replaced, of: id)
+        }
         var refusals: [RowRefusal] = []
         for (index, row) in reads.enumerated() {
             do {
@@ -87,8 +102,17 @@ extension BlockExecution {
     /// Checks a row and adds it to the intake; a refused row leaves the intake as it was.
     mutating func accept(_ row: ReadRow, into intake: inout ReadIntake) throws {
         let device = try intakeDevice(row.device, intake: &intake)
+        if intake.isCorrection, row.kind == .aggregate || row.start.rawValue == 0 {
+            throw Refusal(.correctionInvalid, "start", "State the window and its energy.")
+        }
         let window = try resolve(row, device: device, intake: intake)
         let revision = try revisionInForce(for: window, device: device)
+        guard window.start >= device.countsFrom else {
+            throw Refusal(
+                .claimedElsewhere, "start", "\(device.id) counts from \(device.countsFrom).",
+                limit: device.countsFrom.rawValue)
+        }
+        if intake.isEvidence { try requireMeasured(revision.details, "device") }
         try checkMeterSignature(of: row, device: revision, intake: intake)
         guard window.start < window.end else {
             // Only a baseline has no window of its own.

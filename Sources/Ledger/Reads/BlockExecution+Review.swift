@@ -48,6 +48,12 @@ extension BlockExecution {
             let cause = value.sponsor == id.rawValue ? "\(id) registered \(owner)." : ""
             throw Refusal(.reviewerNotIndependent, "account", cause)
         }
+        guard hasRules7 else { return }
+        try authoriseAttestor(id)
+        guard try mayJudge(id, readingsOf: owner) else {
+            let cause = try isBanned(id) ? "\(id) is banned." : "\(id) depends on \(owner)."
+            throw Refusal(.reviewerNotIndependent, "account", cause)
+        }
     }
 
     /// Gives the windows back, for readings that are right.
@@ -60,6 +66,6 @@ extension BlockExecution {
         let windows = transaction.reads.map { ReadWindow($0) }
         try free(windows, owner: owner, wereReviewed: true)
         let rows = windows.enumerated().map { (row: $0.offset, window: $0.element) }
-        withdrawal = Withdrawal(entry: entry, windows: rows, placements: [], filled: [])
+        withdrawals = [Withdrawal(entry: entry, windows: rows, placements: [], filled: [])]
     }
 }

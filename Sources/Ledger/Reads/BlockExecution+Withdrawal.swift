@@ -2,12 +2,12 @@ import Foundation
 import Primitives
 import Wire
 
-/// Taking back what was wrong (L30).
+/// Withdraws readings that were wrong, alone or in favour of new ones (L30, L33).
 extension BlockExecution {
     /// Notes what a submission placed, so that rows of it can be withdrawn.
     mutating func keepIntake(
         of windows: [ReadWindow], placed issues: [ProtoSeriesIssue], routes: IntakeRoutes,
-        owner: AccountID
+        vintages: RowVintages, owner: AccountID
     ) {
         guard context.parameters.rules >= ActionName.withdrawReads.firstRules, let transaction
         else { return }
@@ -23,6 +23,7 @@ extension BlockExecution {
             return place
         }
         intake.routes = routes.all
+        intake.vintages = vintages.runs
         set(intake, for: .intake(nextIndex))
     }
 
@@ -37,61 +38,86 @@ extension BlockExecution {
     mutating func withdrawReads(_ action: ProtoWithdrawReads, of id: AccountID) throws {
         try authorise(.metering, for: id)
         guard let transaction else { return }
-        let entry = LogIndex(action.entry)
-        guard var intake = try state.message(ProtoIntakeValue.self, for: .intake(entry)),
-            intake.account == id.rawValue
-        else { throw Refusal(.submissionUnknown, "entry") }
-        guard intake.windowsRoot == transaction.body.readsRoot,
-            intake.count == transaction.body.readsCount
-        else { throw Refusal(.readsNotBound, "reads_root") }
-        let rows = try withdrawnRows(action, &intake)
-        set(intake, for: .intake(entry))
-        let all = transaction.reads.map { ReadWindow($0) }
-        let taken = rows.map { (row: $0, window: all[$0]) }
-        let isTaken = Set(rows)
-        let placed = try placements(of: all, from: intake, owner: id)
-            .filter { isTaken.contains(Int($0.readIndex)) }
-        try free(taken.map(\.window), owner: id)
-        let ranges = try touched(placed)
-        let filled = try fill(ranges, owner: id)
-        withdrawal = Withdrawal(entry: entry, windows: taken, placements: placed, filled: filled)
-        var event = ProtoReadsWithdrawn()
-        event.entry = entry.rawValue
-        event.count = UInt32(truncatingIfNeeded: taken.count)
-        event.wattHours = placed.reduce(0) { $0 + $1.length }
-        event.lostWattHours =
-            ranges.reduce(0) { $0 + $1.count * WattHours.perDREC } - event.wattHours
-            - filled.reduce(0) { $0 + $1.length }
-        event.filled = filled
-        record(.readsWithdrawn(event))
-        guard !ranges.isEmpty else { return }
-        try move(ranges, LotMovement(.retire, from: id, into: .retired, takesIssued: true))
-        var retirement = ProtoRetirementValue()
-        retirement.account = id.rawValue
-        retirement.ranges = ranges.map { ProtoRange($0) }
-        retirement.reason = .correction
-        retirement.time = context.time.rawValue
-        set(retirement, for: .retirement(nextIndex))
+        let withdrawal = try withdraw(
+            action.rows, of: LogIndex(action.entry), recorded: transaction.reads,
+            root: transaction.body.readsRoot, owner: id, areReplaced: false)
+        try retire([withdrawal], owner: id)
     }
 
-    /// The rows that are meant, which are marked from now on.
-    private func withdrawnRows(
-        _ action: ProtoWithdrawReads, _ intake: inout ProtoIntakeValue
-    ) throws -> [Int] {
-        let count = Int(intake.count)
-        let rows = action.rows.isEmpty ? Array(0..<count) : action.rows.map { Int($0) }
-        var marks = [UInt8](intake.withdrawn)
-        marks += Array(repeating: 0, count: max(0, (count + 7) / 8 - marks.count))
+    /// The first half of a replacement: withdraws the rows that the transaction's own replace.
+    mutating func withdraw(replacedBy action: ProtoSubmitReads, of id: AccountID) throws {
+        try requireRules7("replaces")
+        guard (1...LedgerLimits.replacedEntries).contains(action.replaces.count),
+            zip(action.replaces, action.replaces.dropFirst()).allSatisfy({ $0.entry < $1.entry })
+        else {
+            throw Refusal(
+                .countInvalid, "replaces",
+                "1 to \(LedgerLimits.replacedEntries) entries, ascending.",
+                limit: UInt64(LedgerLimits.replacedEntries))
+        }
+        var taken: [Withdrawal] = []
+        for (index, replaced) in action.replaces.enumerated() {
+            do {
+                taken.append(try withdraw(replaced, of: id))
+            } catch let refusal as Refusal {
+                throw refusal.within("replaces[\(index)]")
+            }
+        }
+        try correct(action.counters, of: taken.flatMap(\.windows).map(\.window))
+        try retire(taken, owner: id)
+    }
+
+    /// What the separate withdrawals of rules before 7 would do, for a dry run. It also refuses
+    /// energy under a registry's serial, as clients do on these rules.
+    mutating func withdrawOneByOne(_ replaced: [ProtoReplacedReads], of id: AccountID) throws {
+        for one in replaced {
+            let withdrawal = try withdraw(one, of: id)
+            try requireNoSerial(under: try touched(withdrawal.placements), "rows")
+            try retire([withdrawal], owner: id)
+        }
+    }
+
+    private mutating func withdraw(
+        _ replaced: ProtoReplacedReads, of id: AccountID
+    ) throws -> Withdrawal {
+        guard let rows = replaced.recorded.rows(),
+            (1...LedgerLimits.readsPerTransaction).contains(rows.count)
+        else { throw Refusal(.readsNotBound, "recorded") }
+        return try withdraw(
+            replaced.rows, of: LogIndex(replaced.entry), recorded: rows,
+            root: Data(Transaction.readsRoot(of: rows).bytes), owner: id, areReplaced: hasRules7)
+    }
+
+    /// Marks rows of one entry as withdrawn and frees their time; their D-RECs are retired later.
+    private mutating func withdraw(
+        _ chosen: [UInt32], of entry: LogIndex, recorded: [ReadRow], root: Data, owner: AccountID,
+        areReplaced: Bool
+    ) throws -> Withdrawal {
+        guard var intake = try state.message(ProtoIntakeValue.self, for: .intake(entry)),
+            intake.account == owner.rawValue
+        else { throw Refusal(.submissionUnknown, "entry") }
+        guard intake.windowsRoot == root, intake.count == recorded.count else {
+            throw Refusal(.readsNotBound, "reads_root")
+        }
+        let rows = chosen.isEmpty ? Array(recorded.indices) : chosen.map { Int($0) }
+        var marks = RowMarks(intake.withdrawn)
         var last = -1
         for (index, row) in rows.enumerated() {
-            guard row > last, row < count, marks[row / 8] >> UInt8(row % 8) & 1 == 0 else {
+            guard row > last, row < recorded.count, !marks.contains(row) else {
                 throw Refusal(.rowsInvalid, "rows[\(index)]", "Row \(row).")
             }
-            marks[row / 8] |= 1 << UInt8(row % 8)
+            marks.insert(row)
             last = row
         }
-        intake.withdrawn = Data(marks[...(marks.lastIndex { $0 != 0 } ?? 0)])
-        return rows
+        intake.withdrawn = marks.data
+        set(intake, for: .intake(entry))
+        let all = recorded.map { ReadWindow($0) }
+        let taken = rows.map { (row: $0, window: all[$0]) }
+        let isTaken = Set(rows)
+        let placed = try placements(of: all, from: intake, owner: owner)
+            .filter { isTaken.contains(Int($0.readIndex)) }
+        try free(taken.map(\.window), owner: owner, areReplaced: areReplaced)
+        return Withdrawal(entry: entry, windows: taken, placements: placed, filled: [])
     }
 
     /// Where a submission's energy lies: in the order of its rows from the places where it begins.
@@ -107,9 +133,10 @@ extension BlockExecution {
         var placements: [Placement] = []
         var routes = intake.routes[...]
         var reserved: UInt64 = 0
+        let vintages = RowVintages(intake.vintages)
         for (index, window) in windows.enumerated() where window.energy > .zero {
             let own = try project(of: window.device, owner: owner, nil, known: &projects)
-            try window.forEachYear { part in
+            try window.forEachYear(wholeIn: vintages[index]) { part in
                 func add(_ from: UInt64, _ to: UInt64) throws {
                     let energy = part.energy(from: from, to: to)
                     guard energy > 0 else { return }
@@ -136,108 +163,6 @@ extension BlockExecution {
             }
         }
         return placements
-    }
-
-    /// The D-RECs that energy lies in, also in part.
-    private func touched(_ placements: [Placement]) throws -> [DRECRange] {
-        var serials: [SeriesID: [ClosedRange<UInt64>]] = [:]
-        for placement in placements {
-            let first = placement.offset / WattHours.perDREC + 1
-            let last = (placement.offset + placement.length - 1) / WattHours.perDREC + 1
-            if let before = serials[placement.series]?.last, first <= before.upperBound + 1 {
-                serials[placement.series]?.removeLast()
-                serials[placement.series]?.append(before.lowerBound...max(before.upperBound, last))
-            } else {
-                serials[placement.series, default: []].append(first...last)
-            }
-        }
-        let ranges = serials.keys.sorted().flatMap { series in
-            (serials[series] ?? []).compactMap {
-                DRECRange(
-                    series: series, first: DRECSerial($0.lowerBound),
-                    last: DRECSerial($0.upperBound))
-            }
-        }
-        let limit = LedgerLimits.rangesPerAction
-        guard ranges.count <= limit else {
-            throw Refusal(
-                .countInvalid, "rows",
-                "They span \(ranges.count) runs of D-RECs, \(limit) at most are allowed at once.",
-                limit: UInt64(limit))
-        }
-        return ranges
-    }
-
-    /// Completes D-RECs that energy was taken from before they were whole: nothing else may ever
-    /// fill them up.
-    private mutating func fill(
-        _ ranges: [DRECRange], owner: AccountID
-    ) throws -> [ProtoSeriesIssue] {
-        var filled: [ProtoSeriesIssue] = []
-        for range in ranges {
-            guard let series = try state.series(range.series),
-                range.last.rawValue > series.issuedWattHours / WattHours.perDREC
-            else { continue }
-            var axis = AxisGrowth(series, owner: owner)
-            axis.issued = range.last.rawValue * WattHours.perDREC
-            filled.append(issue(axis, range.series))
-        }
-        return filled
-    }
-
-    /// Gives windows, days' energy and meters' counters back, the latest first.
-    ///
-    /// - Parameter wereReviewed: whether they waited for a review.
-    mutating func free(
-        _ windows: [ReadWindow], owner: AccountID, wereReviewed: Bool = false
-    ) throws {
-        var intake = ReadIntake(owner: owner, network: context.network)
-        let most = LedgerLimits.intervalsPerDeviceMonth
-        for window in windows.reversed() {
-            let device = try intakeDevice(window.device, intake: &intake)
-            let parts =
-                window.start < window.end ? try parts(of: window, device: device) : []
-            for part in parts { part.month.release(part, wasReviewed: wereReviewed) }
-            guard parts.allSatisfy({ $0.month.covered.count <= most }) else {
-                throw Refusal(.tooManyIntervals, "rows", "At most \(most).", limit: UInt64(most))
-            }
-            device.forget(window)
-        }
-        write(intake)
-    }
-}
-
-extension ReadIntake.Month {
-    /// Undoes what an accepted window did here.
-    fileprivate func release(_ part: ReadIntake.MonthPart, wasReviewed: Bool) {
-        covered.remove(part.window)
-        for (offset, share) in part.shares.enumerated() {
-            days[part.firstDay + offset] -= min(share, days[part.firstDay + offset])
-            total -= min(share, total)
-            if wasReviewed { reviewed -= min(share, reviewed) }
-        }
-        touchedDays = covered.days
-        reviewedDays &= wasReviewed ? ~part.days : touchedDays
-        // What a reviewer let pass is no credit for other days, once it was taken back.
-        if reviewedDays == 0 { reviewed = 0 }
-        isChanged = true
-    }
-}
-
-extension ReadIntake.Device {
-    /// Lets the next read go on where a window began, where that was the last one.
-    fileprivate func forget(_ window: ReadWindow) {
-        switch window.kind {
-        case .delta where baseline.deltaEnd == window.end.rawValue:
-            baseline.deltaEnd = window.start.rawValue
-        case .aggregate where baseline.counterAt == window.end.rawValue:
-            let isFirst = window.start == window.end
-            baseline.counterAt = isFirst ? 0 : window.start.rawValue
-            baseline.counter =
-                isFirst ? 0 : baseline.counter - min(baseline.counter, window.energy.rawValue)
-        default: return
-        }
-        isBaselineChanged = true
     }
 }
 

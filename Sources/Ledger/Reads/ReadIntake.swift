@@ -22,6 +22,8 @@ struct ReadIntake {
     final class Device {
         let id: DeviceID
         let registered: Timestamp
+        /// Earlier energy is claimed elsewhere (L32).
+        let countsFrom: Timestamp
         /// The device as registered.
         let first: Revision
         /// Its latest revision: the same object where there is only one.
@@ -40,6 +42,7 @@ struct ReadIntake {
         ) {
             self.id = id
             registered = Timestamp(value.registered)
+            countsFrom = Timestamp(value.countsFrom)
             first = Revision(value)
             self.last = last.map { Revision($0) } ?? first
             self.baseline = baseline
@@ -148,6 +151,8 @@ struct ReadIntake {
     let isEvidence: Bool
     /// That project, as the first row tells it.
     var project: ProjectID?
+    /// Whether the rows replace others, and so must state their windows and energy (L33).
+    var isCorrection = false
     /// Whether a reviewer must look at it first.
     var isHeld = false
     private var devices: [DeviceID: Device] = [:]

@@ -21,7 +21,15 @@ extension ReadWindow {
     /// A window that crosses New Year (UTC) goes to both vintages, Wh by seconds, rounded down for
     /// the earlier one. A window of at most 366 days touches at most three years. Parts without
     /// energy are left out.
-    func forEachYear(_ body: (YearPart) throws -> Void) rethrows {
+    ///
+    /// - Parameter vintage: the year that solar time gives the whole window to (L38), if any.
+    func forEachYear(wholeIn vintage: UInt32?, _ body: (YearPart) throws -> Void) rethrows {
+        if let vintage {
+            return try body(
+                YearPart(
+                    vintage: vintage, start: start.rawValue, end: end.rawValue,
+                    energy: energy.rawValue))
+        }
         var left = energy.rawValue
         var at = start
         let seconds = UInt128(end.rawValue - start.rawValue)

@@ -1,7 +1,7 @@
 package import Primitives
 package import Wire
 
-/// What a transaction took back (L30).
+/// The rows that a transaction withdrew from one entry (L30).
 package struct Withdrawal: Sendable {
     /// The entry that had placed the energy.
     package let entry: LogIndex
@@ -10,5 +10,5 @@ package struct Withdrawal: Sendable {
     /// Where their energy lies.
     package let placements: [Placement]
     /// Energy that D-RECs lacked and got, so that they are whole and retired.
-    package let filled: [ProtoSeriesIssue]
+    package internal(set) var filled: [ProtoSeriesIssue]
 }

@@ -49,7 +49,11 @@ extension BlockExecution {
     ) throws {
         let range = try eacs(action.project, action.vintage, action.first, action.last)
         let key = StateKey.certificate(range.series, first: action.first)
-        guard let requested = try state.message(ProtoCertificateValue.self, for: key),
+        let known = try state.message(ProtoCertificateValue.self, for: key)
+        if hasRules7, action.refused, let known, known.issued > 0 {
+            return try cancel(known, range, action, by: id)
+        }
+        guard let requested = known,
             requested.issued == 0, action.last <= requested.last
         else { throw Refusal(.certificateUnknown, "first") }
         guard let lot = try state.lot(holding: range.first, of: range.series) else {
@@ -81,17 +85,20 @@ extension BlockExecution {
         certificate.document = action.document
         certificate.entry = nextIndex.rawValue
         set(certificate, for: key)
-        try take(action, in: Digest.tagged(.registryNumber, [programme.registry, action.block]))
+        try take(action, of: programme.registry)
         recordCertificates(range.series, action.first...action.last, certificate, .issued)
     }
 
     /// A registry's number stands for one EAC, whatever the programme.
-    private mutating func take(_ action: ProtoAnchorCertificates, in block: Digest) throws {
+    private mutating func take(_ action: ProtoAnchorCertificates, of registry: String) throws {
+        let (block, spellings) = try keys(
+            .registryNumber, registry: registry, name: action.block, "block")
         guard action.number > 0 else { throw Refusal(.numberInUse, "number") }
         let last = try checkedSum(action.number, action.last - action.first, "number")
-        let before = try state.last(
-            atOrBefore: .registryNumber(block, last), downTo: .registryNumber(block, 0))
-        if let before {
+        for key in spellings {
+            let before = try state.last(
+                atOrBefore: .registryNumber(key, last), downTo: .registryNumber(key, 0))
+            guard let before else { continue }
             let value = try state.decode(ProtoRegistryNumberValue.self, before.value, before.key)
             guard value.last < action.number else {
                 throw Refusal(.numberInUse, "number", "\(value.last) is used.", limit: value.last)
@@ -173,7 +180,7 @@ extension BlockExecution {
         Set(try lots(of: range).map(\.value.owner)).sorted().map { AccountID($0) }
     }
 
-    private func lots(
+    func lots(
         of range: DRECRange
     ) throws -> [(first: DRECSerial, value: ProtoLotValue)] {
         var found: [(first: DRECSerial, value: ProtoLotValue)] = []
@@ -190,7 +197,7 @@ extension BlockExecution {
     }
 
     @discardableResult
-    private func authoriseRegistrar(
+    func authoriseRegistrar(
         _ id: AccountID, of number: UInt64, notOwner owner: AccountID
     ) throws -> ProtoProgramme {
         try authoriseAttestor(id)
@@ -236,7 +243,7 @@ extension BlockExecution {
         }
     }
 
-    private mutating func recordCertificates(
+    mutating func recordCertificates(
         _ series: SeriesID, _ eacs: ClosedRange<UInt64>, _ value: ProtoCertificateValue,
         _ status: ProtoCertificateStatus
     ) {

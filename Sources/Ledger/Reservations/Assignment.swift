@@ -4,10 +4,12 @@ package import Wire
 
 /// A time in which a device's energy is a buyer's.
 package struct Assignment {
-    package let start: UInt64
-    package let end: UInt64
+    package internal(set) var start: UInt64
+    package internal(set) var end: UInt64
     let project: ProjectID
     package let reservation: LogIndex
+    /// Whether start and end mean the device's own midnights (L38).
+    let hasLocalDays: Bool
 }
 
 extension StateReader {
@@ -18,7 +20,7 @@ extension StateReader {
             return try reservation(of: project).map {
                 Assignment(
                     start: start, end: min(given.end, $0.value?.terms.end ?? 0), project: project,
-                    reservation: $0.entry)
+                    reservation: $0.entry, hasLocalDays: $0.value?.terms.localDays ?? false)
             }
         }
     }

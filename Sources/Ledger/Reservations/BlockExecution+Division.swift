@@ -47,6 +47,19 @@ extension BlockExecution {
         if begin < part.end { extendLastPlacement(to: Timestamp(part.end)) }
     }
 
+    /// The assignments with their bounds as they apply to one window (L38).
+    func localized(_ assignments: [Assignment], for window: ReadWindow) throws -> [Assignment] {
+        guard assignments.contains(where: \.hasLocalDays), let sun = try solarTime(of: window)
+        else { return assignments }
+        return assignments.map { assignment in
+            guard assignment.hasLocalDays else { return assignment }
+            var local = assignment
+            local.start = sun.bound(assignment.start, for: window)
+            local.end = sun.bound(assignment.end, for: window)
+            return local
+        }
+    }
+
     private mutating func extendLastPlacement(to end: Timestamp) {
         guard let last = placements.popLast() else { return }
         placements.append(
@@ -71,7 +84,7 @@ extension BlockExecution {
             book.reservations[entry] = EnergyBook.Open(value: value, takes: takes)
         }
         guard let open = book.reservations[entry], open.takes,
-            seconds <= open.value.terms.frequency.longestWindow ?? 0
+            seconds <= open.value.terms.frequency.longestWindow ?? .max
         else { return 0 }
         guard open.value.terms.target > 0 else { return .max }
         guard !open.value.isMet else { return 0 }

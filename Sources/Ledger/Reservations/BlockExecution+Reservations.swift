@@ -32,7 +32,10 @@ extension BlockExecution {
         }
         let most = LedgerLimits.reservedDRECs
         try require(terms.target <= most, "target", "At most \(most).")
-        try require(terms.frequency.longestWindow != nil, "frequency", "It is missing.")
+        try require(
+            terms.frequency.longestWindow != nil || hasRules7 && terms.frequency == .unspecified,
+            "frequency", "It is missing.")
+        if terms.localDays { try requireRules7("local_days") }
         let earliest = now - min(now, context.parameters.historyLimitSeconds)
         try require(
             terms.start >= earliest, "start", "Not before \(Timestamp(earliest)).")

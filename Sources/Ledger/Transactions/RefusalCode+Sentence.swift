@@ -77,6 +77,7 @@ extension RefusalCode {
         case .positionInvalid: "The position must lie within 90 and 180 degrees."
         case .positionTooExact: "Homes and devices below 10 kW are placed to half a degree."
         case .externalIDInUse: "The owner has a device with this external id."
+        case .saleInvalid: "Only the buyer of a sold device can take it over, and only once."
         case .meterInUse: "The meter belongs to another active device."
         case .effectiveDateInvalid: "The effective date is before an accepted read or a revision."
         case .ownershipFixed: "Owner and country of a device cannot change."
@@ -104,6 +105,8 @@ extension RefusalCode {
         case .readKindInvalid: "The kind of read must be history, delta or aggregate."
         case .meterSignatureInvalid: "The meter's signature does not match its key and the read."
         case .startMissing: "There is no earlier delta whose end could be the start."
+        case .claimedElsewhere: "The energy of this time belongs to another device or registry."
+        case .correctionInvalid: "The correction does not fit the readings that it replaces."
         case .tooManyIntervals: "The device's month has reached its limit of separate intervals."
         default: "A deferred read must state its own window."
         }
@@ -123,6 +126,7 @@ extension RefusalCode {
         case .reasonInvalid: "The reason for the retirement is missing or unknown."
         case .evidenceUnknown: "There is no such deferred evidence of this account."
         case .submissionUnknown: "No reads of this account that can be withdrawn are in this entry."
+        case .underSerial: "A registry has issued these D-RECs, or was asked to."
         case .rowsInvalid: "Rows must ascend, be the entry's own, and not be withdrawn already."
         default: "The evidence was already minted."
         }

@@ -65,6 +65,7 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case effectiveDateInvalid = 314
     case ownershipFixed = 315
     case meterKeyInvalid = 316
+    case saleInvalid = 317
 
     // Reads.
     case windowEmpty = 400
@@ -87,6 +88,8 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case startMissing = 417
     case deferredWindowOpen = 418
     case tooManyIntervals = 419
+    case claimedElsewhere = 420
+    case correctionInvalid = 422
 
     // Certificates.
     case rangeInvalid = 500
@@ -103,6 +106,7 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case evidenceMinted = 511
     case submissionUnknown = 512
     case rowsInvalid = 513
+    case underSerial = 514
 
     // Governance.
     case parametersInvalid = 600

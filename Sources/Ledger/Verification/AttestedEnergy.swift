@@ -1,68 +1,79 @@
 import Primitives
 package import Wire
 
-/// How the energy of attested readings lies on the axes of its years.
+/// How the energy of attested readings lies on their project's axes.
 package enum AttestedEnergy {
-    /// A row's energy in one year.
-    struct RowPart {
-        let row: Int
-        let part: ReadWindow.YearPart
+    /// The energy that some rows generated in one year.
+    struct Year {
+        let vintage: UInt32
+        /// In the order of the rows.
+        let parts: [(row: Int, part: ReadWindow.YearPart)]
 
-        var energy: UInt64 { part.energy }
+        var energy: UInt64 { parts.reduce(0) { $0 + $1.part.energy } }
     }
 
-    /// Rows' energy by year, ascending, in the order of the rows.
-    static func byYear(_ rows: [ReadRow]) -> [(vintage: UInt32, parts: [RowPart])] {
-        var years: [UInt32: [RowPart]] = [:]
-        for (row, window) in rows.map({ ReadWindow($0) }).enumerated() where window.energy > .zero {
-            window.forEachYear {
-                years[$0.vintage, default: []].append(RowPart(row: row, part: $0))
+    /// Rows' energy by year, ascending.
+    static func years(
+        of rows: [ReadRow], skipping skipped: RowMarks, _ vintages: RowVintages
+    ) -> [Year] {
+        var years: [UInt32: [(row: Int, part: ReadWindow.YearPart)]] = [:]
+        for (row, read) in rows.enumerated() where read.energy > .zero && !skipped.contains(row) {
+            ReadWindow(read).forEachYear(wholeIn: vintages[row]) {
+                years[$0.vintage, default: []].append((row, $0))
             }
         }
-        return years.keys.sorted().map { ($0, years[$0] ?? []) }
+        return years.sorted { $0.key < $1.key }.map { Year(vintage: $0.key, parts: $0.value) }
     }
 
     /// Lays rows over places in their order. One that ends a place goes on in the next, and both
     /// pieces name its whole window.
     static func placements(
-        of parts: [RowPart], over places: [Range<UInt64>], of series: SeriesID
+        of years: [Year], over places: [ProtoAxisInterval], in project: ProjectID
     ) -> [Placement] {
         var placements: [Placement] = []
         var rest = places[...]
-        var at = rest.first?.lowerBound ?? 0
-        for part in parts {
+        var at = rest.first?.offset ?? 0
+        for (row, part) in years.flatMap(\.parts) {
             var left = part.energy
             while left > 0, let place = rest.first {
-                let length = min(left, place.upperBound - at)
+                let length = min(left, place.range.upperBound - at)
                 placements.append(
                     Placement(
-                        series: series, offset: at, length: length,
-                        readIndex: UInt32(truncatingIfNeeded: part.row),
-                        start: Timestamp(part.part.start), end: Timestamp(part.part.end)))
+                        series: place.series(of: project), offset: at, length: length,
+                        readIndex: UInt32(truncatingIfNeeded: row), start: Timestamp(part.start),
+                        end: Timestamp(part.end)))
                 left -= length
                 at += length
-                if at == place.upperBound {
+                if at == place.range.upperBound {
                     rest.removeFirst()
-                    at = rest.first?.lowerBound ?? 0
+                    at = rest.first?.offset ?? 0
                 }
             }
         }
         return placements
     }
 
+    /// The places of one year in an event that lists no order: its filled holes, then its issue.
+    static func places(of vintage: UInt32, in event: ProtoEnergyIssued) -> [ProtoAxisInterval] {
+        event.filled.filter { $0.vintage == vintage }.map { ProtoAxisInterval($0) }
+            + event.issues.filter { $0.vintage == vintage }.map {
+                ProtoAxisInterval(vintage: vintage, $0.offset..<$0.offset + $0.length)
+            }
+    }
+
     /// What an issue placed, made again from its rows and its event.
     package static func placements(
         of rows: [ReadRow], in event: ProtoEnergyIssued
     ) -> [Placement] {
-        byYear(rows).flatMap { vintage, parts -> [Placement] in
-            let filled = event.filled.filter { $0.vintage == vintage }
-            let issue = event.issues.first { $0.vintage == vintage }
-            guard let project = filled.first?.project ?? issue?.project else { return [] }
-            var places = filled.map { $0.offset..<$0.offset + $0.length }
-            if let issue { places.append(issue.offset..<issue.offset + issue.length) }
-            return placements(
-                of: parts, over: places,
-                of: SeriesID(project: ProjectID(project), vintage: vintage))
+        guard let project = event.filled.first?.project ?? event.issues.first?.project else {
+            return []
         }
+        let years = years(
+            of: rows, skipping: RowMarks(runs: event.skipped), RowVintages(event.vintages))
+        let places =
+            event.places.isEmpty
+            ? years.flatMap { self.places(of: $0.vintage, in: event) }
+            : event.places.map { ProtoAxisInterval($0) }
+        return placements(of: years, over: places, in: ProjectID(project))
     }
 }

@@ -9,6 +9,7 @@ extension BlockExecution {
         guard try state.account(id)?.kind.attests != nil, try isListed(id) else {
             throw Refusal(.notAttestor, "account")
         }
+        try requireBond(of: id)
         try checkCount(action.items.count, "items")
         for (index, item) in action.items.enumerated() {
             do {
@@ -50,7 +51,10 @@ extension BlockExecution {
             try authoriseAttestor(id)
         } else {
             try requireInitiative(id)
-            guard try isBanned(attestor) else { throw Refusal(.notAttestor, "attestor") }
+            let isSuspended = try hasRules7 && state.account(attestor)?.status == .suspended
+            guard try isSuspended || isBanned(attestor) else {
+                throw Refusal(.notAttestor, "attestor")
+            }
         }
         switch action.reason {
         case .unspecified, .UNRECOGNIZED: throw Refusal(.reasonInvalid, "reason")
@@ -68,7 +72,7 @@ extension BlockExecution {
             else { throw Refusal(.verificationUnknown, field) }
             value.attestations[place].revokedAt = indexAfter
             recordEvidence(entry, value, .revoked, attestor: attestor, reason: action.reason)
-            if try missingQuorum(of: value) != nil { try freeze(&value, of: entry) }
+            if try missingQuorum(of: value, toIssue: false) != nil { try freeze(&value, of: entry) }
             set(value, for: .verification(entry))
         }
     }
@@ -100,7 +104,7 @@ extension BlockExecution {
         return value.map { $0.bannedAt == 0 && $0.until >= context.time.rawValue } ?? false
     }
 
-    private func isBanned(_ id: AccountID) throws -> Bool {
+    func isBanned(_ id: AccountID) throws -> Bool {
         try state.message(ProtoAttestorValue.self, for: .attestor(id))?.bannedAt ?? 0 > 0
     }
 
@@ -112,12 +116,20 @@ extension BlockExecution {
     }
 
     /// The role that too few stand behind some readings in; nil where the quorum is there.
-    func missingQuorum(of value: ProtoVerificationValue) throws -> AttestorRole? {
+    ///
+    /// - Parameter toIssue: whether attestors must still be listed. A listing ends every year, which
+    ///   takes nothing from energy that was issued.
+    func missingQuorum(of value: ProtoVerificationValue, toIssue: Bool) throws -> AttestorRole? {
         var counts: [AttestorRole: UInt32] = [:]
         for attestation in value.attestations where attestation.revokedAt == 0 {
             let id = AccountID(attestation.account)
             guard try !isBanned(id), let role = try state.account(id)?.kind.attests else {
                 continue
+            }
+            if hasRules7 {
+                guard try mayJudge(id, readingsOf: AccountID(value.account)),
+                    try !toIssue || isListed(id)
+                else { continue }
             }
             counts[role, default: 0] += 1
         }

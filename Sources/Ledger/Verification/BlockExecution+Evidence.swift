@@ -12,9 +12,14 @@ extension BlockExecution {
         guard transaction.bytes.count - transaction.readsOffset <= LedgerLimits.evidenceBytes else {
             throw Refusal(.tooLargeToCorrect, "reads", limit: UInt64(LedgerLimits.evidenceBytes))
         }
-        if action.corrects > 0 { try correct(action, of: id) }
+        if hasRules7, transaction.body.channel == .paymentEvent {
+            throw Refusal(
+                .notEligible, "channel", "Energy derived from payments cannot be attested.")
+        }
+        let correction = try correct(action, of: id)
         var intake = ReadIntake(
             owner: id, network: context.network, isDeferred: true, isEvidence: true)
+        intake.isCorrection = hasRules7 && correction != nil
         for (index, row) in transaction.reads.enumerated() {
             do {
                 try accept(row, into: &intake)
@@ -25,7 +30,9 @@ extension BlockExecution {
         guard let project = intake.project else { throw Refusal(.windowOutsideAssignment, "reads") }
         write(intake)
         windows = intake.windows
+        if intake.isCorrection { try correction?.requireSameTime(windows, project) }
         var value = ProtoVerificationValue()
+        value.awaited = correction?.inherited ?? []
         value.account = id.rawValue
         value.project = project.rawValue
         value.readsRoot = root(of: windows, in: transaction)
@@ -43,48 +50,24 @@ extension BlockExecution {
         recordEvidence(nextIndex, value, .submitted)
     }
 
-    /// Takes the rows back that others take the place of; what they issued lacks evidence then.
-    private mutating func correct(_ action: ProtoSubmitEvidence, of id: AccountID) throws {
-        let entry = LogIndex(action.corrects)
-        var old = try requireVerification(entry, "corrects")
-        guard old.account == id.rawValue else { throw Refusal(.verificationUnknown, "corrects") }
-        guard let rows = action.corrected.rows(), rows.count == old.count,
-            old.readsRoot == Data(Transaction.readsRoot(of: rows).bytes)
-        else { throw Refusal(.readsNotBound, "corrected") }
-        let taken = rows.map { ReadWindow($0) }
-        try free(taken, owner: id)
-        try freeze(&old, of: entry)
-        old.correctedBy = nextIndex.rawValue
-        set(old, for: .verification(entry))
-        recordEvidence(entry, old, .corrected)
-        withdrawal = Withdrawal(
-            entry: entry, windows: taken.enumerated().map { (row: $0.offset, window: $0.element) },
-            placements: [], filled: [])
-    }
-
-    /// Makes holes of all that stands on some readings.
+    /// Makes holes of all that stands on some readings; from rules 7 on they keep these places.
     mutating func freeze(_ value: inout ProtoVerificationValue, of entry: LogIndex) throws {
         guard !value.standing.isEmpty else { return }
-        let project = ProjectID(value.project)
-        try freeze(value.standing, in: project)
-        var event = ProtoEnergyFrozen()
-        event.verification = entry.rawValue
-        event.intervals = value.standing.map { interval in
-            seriesInterval(
-                SeriesID(project: project, vintage: interval.vintage),
-                interval.offset..<interval.offset + interval.length)
-        }
-        record(.energyFrozen(event))
+        try freeze(value.standing, in: ProjectID(value.project), of: entry)
+        if hasRules7 { value.awaited = value.standing }
         value.standing = []
     }
 
-    func seriesInterval(_ series: SeriesID, _ place: Range<UInt64>) -> ProtoSeriesInterval {
-        var interval = ProtoSeriesInterval()
-        interval.project = series.project.rawValue
-        interval.vintage = series.vintage
-        interval.offset = place.lowerBound
-        interval.length = place.upperBound - place.lowerBound
-        return interval
+    /// Freezes places of an entry's readings, and records that in the receipt.
+    mutating func freeze(
+        _ places: [ProtoAxisInterval], in project: ProjectID, of entry: LogIndex
+    ) throws {
+        guard !places.isEmpty else { return }
+        try freeze(places, in: project)
+        var event = ProtoEnergyFrozen()
+        event.verification = entry.rawValue
+        event.intervals = places.map { $0.interval(in: project) }
+        record(.energyFrozen(event))
     }
 
     /// Readings that attestors may look at.

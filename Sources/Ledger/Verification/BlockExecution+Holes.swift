@@ -12,77 +12,135 @@ extension BlockExecution {
         throw Refusal(.frozen, "", "From serial \(first) on.")
     }
 
-    /// The last hole that begins before a place, and the entry that froze it last.
-    private func hole(
-        of series: SeriesID, before end: UInt64
-    ) throws -> (place: Range<UInt64>, entry: UInt64)? {
+    /// A frozen leaf.
+    private struct Hole {
+        var place: Range<UInt64>
+        /// The entry that froze it last.
+        let entry: UInt64
+        /// Whether it is kept for its own evidence (L34).
+        var isAwaited: Bool
+    }
+
+    /// The last hole that begins before a place.
+    private func hole(of series: SeriesID, before end: UInt64) throws -> Hole? {
         guard end > 0 else { return nil }
-        let leaf = try state.last(
-            atOrBefore: .frozen(series, offset: end - 1), downTo: .frozen(series, offset: 0))
-        return try leaf.map { leaf in
-            let value = try state.decode(ProtoFrozenValue.self, leaf.value, leaf.key)
-            return (leaf.key.word2..<leaf.key.word2 + value.length, value.entry)
-        }
+        return try hole(
+            in: state.last(
+                atOrBefore: .frozen(series, offset: end - 1), downTo: .frozen(series, offset: 0)))
     }
 
-    /// - Parameter entry: the one that froze last.
-    private mutating func setHole(
-        _ hole: Range<UInt64>, of series: SeriesID, frozenBy entry: UInt64
-    ) {
+    /// The first hole that begins at a place or after it.
+    private func hole(of series: SeriesID, from start: UInt64) throws -> Hole? {
+        try hole(
+            in: state.first(
+                atOrAfter: .frozen(series, offset: start), upTo: .frozen(series, offset: .max)))
+    }
+
+    private func hole(in leaf: StateLeaf?) throws -> Hole? {
+        guard let leaf else { return nil }
+        let value = try state.decode(ProtoFrozenValue.self, leaf.value, leaf.key)
+        return Hole(
+            place: leaf.key.word2..<leaf.key.word2 + value.length, entry: value.entry,
+            isAwaited: value.awaited)
+    }
+
+    private mutating func set(_ hole: Hole, of series: SeriesID) {
+        guard !hole.place.isEmpty else { return }
         var value = ProtoFrozenValue()
-        value.length = hole.upperBound - hole.lowerBound
-        value.entry = entry
-        set(value, for: .frozen(series, offset: hole.lowerBound))
+        value.length = hole.place.upperBound - hole.place.lowerBound
+        value.entry = hole.entry
+        value.awaited = hole.isAwaited
+        set(value, for: .frozen(series, offset: hole.place.lowerBound))
     }
 
-    /// Makes holes of what stood. Those that touch are one, so that a year is one leaf.
+    /// Makes holes of what stood. Those of one kind that touch are one, so that a year is one leaf.
     mutating func freeze(_ intervals: [ProtoAxisInterval], in project: ProjectID) throws {
         for interval in intervals {
-            let id = SeriesID(project: project, vintage: interval.vintage)
+            let id = interval.series(of: project)
             guard var series = try state.series(id) else { continue }
-            var hole = interval.offset..<interval.offset + interval.length
-            if let before = try self.hole(of: id, before: hole.lowerBound)?.place,
-                before.upperBound == hole.lowerBound
+            var hole = Hole(place: interval.range, entry: nextIndex.rawValue, isAwaited: hasRules7)
+            if let before = try self.hole(of: id, before: interval.offset),
+                before.place.upperBound == interval.offset, before.isAwaited == hole.isAwaited
             {
-                state.set(nil, for: .frozen(id, offset: before.lowerBound))
-                hole = before.lowerBound..<hole.upperBound
+                hole.place = before.place.lowerBound..<hole.place.upperBound
             }
-            let next = StateKey.frozen(id, offset: hole.upperBound)
-            if let after = try state.message(ProtoFrozenValue.self, for: next) {
-                state.set(nil, for: next)
-                hole = hole.lowerBound..<hole.upperBound + after.length
+            if let after = try self.hole(of: id, from: interval.range.upperBound),
+                after.place.lowerBound == interval.range.upperBound,
+                after.isAwaited == hole.isAwaited
+            {
+                state.set(nil, for: .frozen(id, offset: after.place.lowerBound))
+                hole.place = hole.place.lowerBound..<after.place.upperBound
             }
-            setHole(hole, of: id, frozenBy: nextIndex.rawValue)
+            set(hole, of: id)
             series.frozenWattHours += interval.length
+            if hole.isAwaited { series.awaitedWattHours += interval.length }
             set(series, for: .series(id))
         }
     }
 
-    /// Fills a series' holes with energy that has evidence, the lowest first.
+    /// Takes a place out of the last hole that it touches.
     ///
-    /// - Returns: the places, which may have less than the energy.
-    mutating func fillHoles(
-        of id: SeriesID, with energy: UInt64
-    ) throws -> [Range<UInt64>] {
-        guard var series = try state.series(id), series.frozenWattHours > 0 else { return [] }
-        var places: [Range<UInt64>] = []
-        var left = energy
-        while left > 0, places.count < LedgerLimits.holesFilled,
-            let leaf = try state.first(
-                atOrAfter: .frozen(id, offset: 0), upTo: .frozen(id, offset: .max))
-        {
-            let value = try state.decode(ProtoFrozenValue.self, leaf.value, leaf.key)
-            let start = leaf.key.word2
-            let taken = min(left, value.length)
-            state.set(nil, for: leaf.key)
-            if taken < value.length {
-                setHole(start + taken..<start + value.length, of: id, frozenBy: value.entry)
-            }
-            places.append(start..<start + taken)
-            left -= taken
-            series.frozenWattHours -= taken
+    /// - Returns: the part that was taken out; nil if the place touches no hole.
+    private mutating func cutHole(_ place: Range<UInt64>, of id: SeriesID) throws -> Hole? {
+        guard var hole = try hole(of: id, before: place.upperBound),
+            hole.place.upperBound > place.lowerBound, var series = try state.series(id)
+        else { return nil }
+        let (whole, cut) = (hole.place, hole.place.clamped(to: place))
+        state.set(nil, for: .frozen(id, offset: whole.lowerBound))
+        for rest in [whole.lowerBound..<cut.lowerBound, cut.upperBound..<whole.upperBound] {
+            hole.place = rest
+            set(hole, of: id)
         }
+        series.frozenWattHours -= UInt64(cut.count)
+        if hole.isAwaited { series.awaitedWattHours -= UInt64(cut.count) }
         set(series, for: .series(id))
+        hole.place = cut
+        return hole
+    }
+
+    /// Ends the freeze of a place that has evidence again.
+    mutating func thaw(_ place: ProtoAxisInterval, in project: ProjectID) throws {
+        while try cutHole(place.range, of: place.series(of: project)) != nil {}
+    }
+
+    /// Turns an awaited place into a shortfall, which any later energy may fill.
+    mutating func stopAwaiting(_ place: ProtoAxisInterval, in project: ProjectID) throws {
+        let id = place.series(of: project)
+        var end = place.range.upperBound
+        while end > place.offset, var hole = try cutHole(place.offset..<end, of: id),
+            var series = try state.series(id)
+        {
+            hole.isAwaited = false
+            set(hole, of: id)
+            series.frozenWattHours += UInt64(hole.place.count)
+            set(series, for: .series(id))
+            end = hole.place.lowerBound
+        }
+    }
+
+    /// Fills a series' holes that are not awaited with energy that has evidence, the lowest first.
+    ///
+    /// - Returns: at most `limit` places, which may have less than the energy.
+    mutating func fillHoles(
+        of id: SeriesID, with energy: UInt64, limit: Int = LedgerLimits.holesFilled
+    ) throws -> [ProtoAxisInterval] {
+        guard let series = try state.series(id), series.frozenWattHours > series.awaitedWattHours
+        else { return [] }
+        var places: [ProtoAxisInterval] = []
+        var (left, start, looks) = (energy, UInt64(0), 0)
+        while left > 0, places.count < limit, looks < LedgerLimits.lotsConsumedPerTransaction,
+            let hole = try hole(of: id, from: start)
+        {
+            looks += 1
+            start = hole.place.upperBound
+            if hole.isAwaited { continue }
+            let taken = min(left, UInt64(hole.place.count))
+            let place = ProtoAxisInterval(
+                vintage: id.vintage, hole.place.lowerBound..<hole.place.lowerBound + taken)
+            try thaw(place, in: id.project)
+            places.append(place)
+            left -= taken
+        }
         return places
     }
 
@@ -90,12 +148,8 @@ extension BlockExecution {
     mutating func giveUp(_ ranges: [DRECRange]) throws {
         var looks = 0
         for range in ranges {
-            guard var series = try state.series(range.series), series.frozenWattHours > 0
-            else { continue }
-            let energy = range.energy
-            var end = energy.upperBound
-            while let (hole, entry) = try hole(of: range.series, before: end),
-                hole.upperBound > energy.lowerBound
+            while let hole = try cutHole(range.energy, of: range.series),
+                var series = try state.series(range.series)
             {
                 looks += 1
                 guard looks <= LedgerLimits.lotsConsumedPerTransaction else {
@@ -103,22 +157,14 @@ extension BlockExecution {
                         .tooManyLots, "ranges",
                         limit: UInt64(LedgerLimits.lotsConsumedPerTransaction))
                 }
-                let given = hole.clamped(to: energy)
-                state.set(nil, for: .frozen(range.series, offset: hole.lowerBound))
-                if hole.lowerBound < given.lowerBound {
-                    setHole(
-                        hole.lowerBound..<given.lowerBound, of: range.series, frozenBy: entry)
+                guard !hole.isAwaited else {
+                    throw Refusal(
+                        .frozen, "ranges",
+                        "\(range) is kept for its readings: attest or correct them first.")
                 }
-                if given.upperBound < hole.upperBound {
-                    setHole(
-                        given.upperBound..<hole.upperBound, of: range.series, frozenBy: entry)
-                }
-                series.frozenWattHours -= UInt64(given.count)
-                series.voidWattHours += UInt64(given.count)
-                end = given.lowerBound
-                guard end > energy.lowerBound else { break }
+                series.voidWattHours += UInt64(hole.place.count)
+                set(series, for: .series(range.series))
             }
-            set(series, for: .series(range.series))
         }
     }
 }

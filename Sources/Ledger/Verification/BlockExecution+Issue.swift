@@ -11,10 +11,10 @@ extension BlockExecution {
         guard let transaction else { return }
         let entry = LogIndex(action.verification)
         var value = try requireVerification(entry, "verification")
-        guard value.standing.isEmpty, value.wattHours > 0 else {
+        guard !value.isIssued, hasRules7 || value.wattHours > 0 else {
             throw Refusal(.stands, "verification")
         }
-        if let missing = try missingQuorum(of: value) {
+        if let missing = try missingQuorum(of: value, toIssue: true) {
             throw Refusal(
                 .quorumMissing, "verification",
                 missing == .auditors ? "An auditor is missing." : "An operator is missing.")
@@ -22,34 +22,39 @@ extension BlockExecution {
         guard value.readsRoot == transaction.body.readsRoot,
             value.count == transaction.body.readsCount
         else { throw Refusal(.readsNotBound, "reads_root") }
+        let project = ProjectID(value.project)
+        let owner = AccountID(value.account)
+        if hasRules7 { _ = try requireActiveAccount(owner, "verification") }
+        let skipped = RowMarks(value.correctedRows)
+        if value.issuedAt == 0 {
+            let windows = transaction.reads.map { ReadWindow($0) }
+            value.vintages = try vintages(of: windows, skipping: skipped).runs
+        }
+        let years = AttestedEnergy.years(
+            of: transaction.reads, skipping: skipped, RowVintages(value.vintages))
+        let found = try findPlaces(for: years, inheriting: value.awaited, in: project, of: owner)
+        placements = AttestedEnergy.placements(of: years, over: found.all, in: project)
         var event = ProtoEnergyIssued()
         event.verification = entry.rawValue
-        let project = ProjectID(value.project)
-        let owner = try state.message(ProtoProjectValue.self, for: .project(project))?.owner ?? 0
-        for (vintage, parts) in AttestedEnergy.byYear(transaction.reads) {
+        event.filled = found.filled.ascending.map { $0.interval(in: project) }
+        for (vintage, end) in found.ends.sorted(by: { $0.key < $1.key }) {
             let series = SeriesID(project: project, vintage: vintage)
-            let total = parts.reduce(0) { $0 + $1.energy }
-            var places = try fillHoles(of: series, with: total)
-            event.filled += places.map { seriesInterval(series, $0) }
-            let filled = places.reduce(0) { $0 + UInt64($1.count) }
-            if filled < total {
-                var axis = AxisGrowth(try state.series(series), owner: AccountID(owner))
-                axis.issued = try checkedSum(axis.offset, total - filled, "reads")
-                places.append(axis.offset..<axis.issued)
-                event.issues.append(issue(axis, series))
-            }
-            placements += AttestedEnergy.placements(of: parts, over: places, of: series)
-            value.standing += places.map { place in
-                var interval = ProtoAxisInterval()
-                interval.vintage = vintage
-                interval.offset = place.lowerBound
-                interval.length = UInt64(place.count)
-                return interval
-            }
+            var axis = AxisGrowth(try state.series(series), owner: owner)
+            axis.issued = end
+            event.issues.append(issue(axis, series))
         }
+        if zip(years, found.byYear).contains(where: {
+            AttestedEnergy.places(of: $0.vintage, in: event) != $1
+        }) {
+            event.places = found.all.map { $0.interval(in: project) }
+        }
+        event.skipped = skipped.runs
+        event.vintages = value.vintages
+        event.shortfall = found.shortfall.ascending.map { $0.interval(in: project) }
         event.placementsRoot = Data(placementsRoot.bytes)
         event.placementsCount = UInt32(truncatingIfNeeded: placements.count)
         record(.energyIssued(event))
+        (value.standing, value.awaited) = (found.all, [])
         value.issuedAt = indexAfter
         set(value, for: .verification(entry))
     }

@@ -18,9 +18,17 @@ extension BlockExecution {
             programme.region.isEmpty || programme.region == action.region
         else { throw Refusal(.notEligible, "region", "It takes \(programme.region).") }
         try checkText(action.facility, limit: LedgerLimits.facilityBytes, "facility")
-        let facility = Digest.tagged(.facility, [programme.registry, action.facility])
-        guard try state.value(for: .facility(facility)) == nil else {
-            throw Refusal(.facilityInUse, "facility")
+        let (facility, spellings) = try keys(
+            .facility, registry: programme.registry, name: action.facility, "facility")
+        let reopened = try project(before: action.successor, of: id)
+        // The first leaf is the newest: a reopened facility may have an older one too.
+        for key in spellings {
+            guard let user = try state.message(ProtoReferenceValue.self, for: .facility(key))
+            else { continue }
+            guard user.number == reopened?.rawValue else {
+                throw Refusal(.facilityInUse, "facility")
+            }
+            break
         }
         let project = try createProject(of: id, in: programme.country, kind: .attested)
         guard var value = try state.message(ProtoProjectValue.self, for: .project(project))
@@ -32,6 +40,17 @@ extension BlockExecution {
         var reference = ProtoReferenceValue()
         reference.number = project.rawValue
         set(reference, for: .facility(facility))
+    }
+
+    /// The attested project that the predecessor of a sold plant fed last (L32).
+    private func project(before successor: UInt64, of owner: AccountID) throws -> ProjectID? {
+        guard successor > 0 else { return nil }
+        try requireRules7("successor")
+        let (_, device) = try requireDevice(DeviceID(successor), of: owner, "successor")
+        guard device.predecessor > 0 else {
+            throw Refusal(.saleInvalid, "successor", "\(DeviceID(successor)) took no device over.")
+        }
+        return try attestedAssignment(of: DeviceID(device.predecessor), before: .max)?.project
     }
 
     func requireProgramme(_ number: UInt64, _ field: String) throws -> ProtoProgramme {
@@ -62,6 +81,7 @@ extension BlockExecution {
                 let (_, device) = try requireDevice(DeviceID(number), of: id, "")
                 if let target {
                     try checkEligible(device.details, target.project, target.programme)
+                    try requireMeasured(device.details, "")
                 }
                 try assign(DeviceID(number), to: action.project, from: action.from)
             } catch let refusal as Refusal {
@@ -196,7 +216,8 @@ extension BlockExecution {
         guard action.meterHash.count == Digest.byteCount,
             action.meterHash != value.details.meterHash
         else { throw Refusal(.commitmentInvalid, "meter_hash") }
-        try changeMeter(of: device, &value, to: action.meterHash, key: action.meterKey)
+        try changeMeter(
+            of: device, &value, to: action.meterHash, key: action.meterKey, at: action.at)
         var baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device)) ?? .init()
         baseline.counter = action.firstCounter
         baseline.counterAt = action.at
@@ -211,7 +232,8 @@ extension BlockExecution {
             else { continue }
             let holder = AccountID(key.account)
             if try state.account(holder)?.kind.attests == .operators,
-                try isListed(holder), try isIndependent(holder, of: owner)
+                try isListed(holder), try isIndependent(holder, of: owner),
+                try !hasRules7 || mayJudge(holder, readingsOf: owner)
             {
                 return true
             }

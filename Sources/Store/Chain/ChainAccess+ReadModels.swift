@@ -11,7 +11,7 @@ extension ChainAccess {
         var totals = TotalChanges()
         for applied in block.transactions {
             // A correction brings reads of the very time that it gives back.
-            if let withdrawal = applied.withdrawal {
+            for withdrawal in applied.withdrawals {
                 try take(back: withdrawal, by: applied.index, totals: &totals)
             }
             try recordReads(of: applied, totals: &totals)

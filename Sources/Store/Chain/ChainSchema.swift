@@ -68,6 +68,11 @@ enum ChainSchema {
         migrator.registerMigration("buckets that are split one by one") { try countBuckets($0) }
         migrator.registerMigration("filters of offers and verifications") { try postMarket($0) }
         migrator.registerMigration("late deliveries") { try countDeliveries($0) }
+        migrator.registerMigration("lots that a withdrawal completed") { db in
+            // They were subtracted without having been counted, which hid other lots from lists.
+            try db.execute(sql: "DELETE FROM lot_owner; DELETE FROM lot_status")
+            try ChainAccess(db).indexAllLots()
+        }
     }
 
     private static func countDeliveries(_ db: Database) throws {

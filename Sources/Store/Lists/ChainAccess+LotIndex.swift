@@ -99,7 +99,8 @@ extension ChainAccess {
                     for lot in moved.consumed { changes.add(-1, lot) }
                     for lot in moved.created { changes.add(1, lot) }
                 default:
-                    for issue in event.issues where issue.first > 0 {
+                    // A withdrawal completes a lot before it consumes it.
+                    for issue in event.issues + event.readsWithdrawn.filled where issue.first > 0 {
                         let series = SeriesID(
                             project: ProjectID(issue.project), vintage: issue.vintage)
                         changes.add(1, issue.owner, .active, series, first: issue.first)
