@@ -288,7 +288,7 @@ let package = Package(
             ], swiftSettings: house),
         .target(
             name: "Gateway",
-            dependencies: ["Primitives", "Merkle", "Ledger", "Catalogue", "Verifier"],
+            dependencies: ["Primitives", "Merkle", "Ledger", "Catalogue", "Verifier", "Wire"],
             swiftSettings: house),
 
         // What several test targets need; no product contains them.

@@ -3,6 +3,7 @@ package import Ledger
 package import Merkle
 package import Primitives
 package import Verifier
+package import Wire
 
 /// What an outsider may ask of a node or submit to it. Nothing else of a node is reachable.
 package protocol LedgerGateway: Sendable {
@@ -31,8 +32,10 @@ package protocol LedgerGateway: Sendable {
     func refusal(of id: Digest) async -> Refusal?
     /// Whether a transaction was received and is not final yet.
     func isPending(_ id: Digest) async -> Bool
-    /// Which rows the rules would refuse, were the refused ones left out. Nothing changes.
-    func dryRun(reads: [ReadRow], of account: AccountID) async throws -> [RowRefusal]
+    /// Which rows the rules would refuse, were the refused ones left out and the replaced
+    /// readings withdrawn. Nothing changes.
+    func dryRun(reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads])
+        async throws -> [RowRefusal]
     /// Takes an off-chain profile whose root the chain commits to.
     func storeProfile(_ json: [UInt8]) async throws
     /// A profile as JSON, if this node has it and it was not erased.

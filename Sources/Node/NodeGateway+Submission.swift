@@ -4,7 +4,7 @@ package import Ledger
 package import Primitives
 import Replica
 import Store
-import Wire
+package import Wire
 
 extension NodeGateway {
     /// How long a client waits until the node knows that its state is up to date.
@@ -149,7 +149,7 @@ extension NodeGateway {
     package func refusal(of id: Digest) async -> Refusal? { inbox.verdict(of: id)?.refusal }
 
     package func dryRun(
-        reads: [ReadRow], of account: AccountID
+        reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads] = []
     ) async throws -> [RowRefusal] {
         let network = network.hash
         let time = now
@@ -159,7 +159,7 @@ extension NodeGateway {
                 context: BlockContext(
                     network: network, height: Height(0), time: time, parameters: parameters,
                     logSize: 0), over: access)
-            return try execution.dryRun(reads: reads, of: account)
+            return try execution.dryRun(reads: reads, of: account, replacing: replaced)
         }
     }
 }

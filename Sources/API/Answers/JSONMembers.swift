@@ -23,6 +23,8 @@ struct JSONMembers {
         self.members = members
     }
 
+    func has(_ name: String) -> Bool { members[name] != nil }
+
     /// A member that must be there.
     ///
     /// - Throws: ``Problem`` pointing to the member when `read` does not take it.
@@ -48,9 +50,11 @@ struct JSONMembers {
 struct DryRunOrder {
     let account: AccountID
     let rows: [ReadRow]
+    /// From the optional member `replaces`.
+    let replaced: [ProtoReplacedReads]
 
     init(parsing bytes: [UInt8]) throws {
-        let members = try JSONMembers(parsing: bytes, names: ["account", "reads"])
+        let members = try JSONMembers(parsing: bytes, names: ["account", "reads", "replaces"])
         account = try members.value("account", .account)
         let columns = try members.value("reads", "columns of reads") { json in
             let columns = try? ProtoReadColumns(jsonUTF8Data: Data(json.canonicalBytes))
@@ -65,5 +69,18 @@ struct DryRunOrder {
             throw Problem.badBody("#/reads", "The columns differ in length.")
         }
         self.rows = rows
+        replaced =
+            try !members.has("replaces")
+            ? []
+            : members.value(
+                "replaces",
+                "a list of at most \(LedgerLimits.replacedEntries) entries with their rows"
+            ) { json in
+                let list = try? ProtoReplacedReads.array(fromJSONUTF8Bytes: json.canonicalBytes)
+                guard let list, list.count <= LedgerLimits.replacedEntries,
+                    list.allSatisfy(\.recorded.hasKindsOf32Bits)
+                else { return nil }
+                return list
+            }
     }
 }

@@ -12,9 +12,11 @@ extension OpenAPI {
                         "excess": .number,
                     ], optional: ["limit", "excess"])),
         ]),
-        "DryRun": .object([
-            "account": .account, "reads": .open("ReadColumns in Protobuf's JSON."),
-        ]),
+        "DryRun": .object(
+            [
+                "account": .account, "reads": .open("ReadColumns in Protobuf's JSON."),
+                "replaces": .list(.open("ReplacedReads in Protobuf's JSON: withdrawn first.")),
+            ], optional: ["replaces"]),
         "Submissions": .object(["transactions": .list(.ref("SignedTransaction"))]),
         "SignedTransaction": .open("SignedTransaction in Protobuf's JSON."),
         "Profile": .open("Fields with salts, as the registry keeps them."),

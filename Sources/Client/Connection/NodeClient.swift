@@ -169,14 +169,25 @@ package struct NodeClient: Sendable {
 
     /// Which rows the node would refuse now.
     func dryRun(_ reads: [ReadRow], account: AccountID) async throws -> [[String: Any]] {
-        let columns = try ProtoReadColumns(reads).jsonString()
-        let body = "{\"account\":\"\(account)\",\"reads\":\(columns)}"
-        let answer = try await send(
-            .POST, memberURL + "/v1/dry-run", body: Array(body.utf8), type: "application/json")
+        let answer = try await tryOut(reads, account: account, replacing: [])
         guard answer.status == 200,
             let items = answer.object["refused"] as? [[String: Any]]
         else { throw failure(answer, "/v1/dry-run") }
         return items
+    }
+
+    /// The node's answer to a dry run, which first withdraws the replaced rows.
+    func tryOut(
+        _ reads: [ReadRow], account: AccountID, replacing replaced: [ProtoReplacedReads]
+    ) async throws -> Answer {
+        var body =
+            "{\"account\":\"\(account)\",\"reads\":\(try ProtoReadColumns(reads).jsonString())"
+        if !replaced.isEmpty {
+            body += ",\"replaces\":\(try ProtoReplacedReads.jsonString(from: replaced))"
+        }
+        return try await send(
+            .POST, memberURL + "/v1/dry-run", body: Array((body + "}").utf8),
+            type: "application/json")
     }
 
     package func putProfile(_ profile: Profile) async throws {

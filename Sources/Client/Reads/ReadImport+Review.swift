@@ -8,7 +8,7 @@ extension ReadImport {
     /// Most held entries of an account that are looked through.
     package static let heldLimit = 10_000
     /// Four columns of numbers: so many rows always fit into evidence (L22).
-    private static let evidenceRows = 3_000
+    static let evidenceRows = 3_000
 
     static func isAboveExpected(_ refusal: [String: Any]) -> Bool {
         NodeClient.number(refusal["refusal"]) == UInt64(RefusalCode.aboveExpected.rawValue)
@@ -24,10 +24,7 @@ extension ReadImport {
 
     /// A row of an attested device: known, at odds with what is recorded, or new evidence.
     mutating func takeAttested(_ record: Intake.ReadRecord, _ match: RecordedReads.Match?) {
-        // The dry run of a correction still sees what that is to take the place of.
-        guard let match, plan.corrects == nil || match.read?.entry != plan.corrects else {
-            return evidence.append(record)
-        }
+        guard let match else { return evidence.append(record) }
         if match.isSame {
             report.recognise(record, match)
             hasKnownEvidence = true
@@ -103,29 +100,7 @@ extension ReadImport {
         }
     }
 
-    /// Evidence that takes the place of other evidence, whichever devices it is of.
-    mutating func submitCorrection(_ records: [Intake.ReadRecord]) async throws {
-        for start in stride(from: 0, to: records.count, by: ReadImport.evidenceRows) {
-            let part = Array(records[start...].prefix(ReadImport.evidenceRows))
-            var isRecorded = false
-            try await submit(apart: [part], as: .submitEvidence(try await evidenceAction())) {
-                $0.hold($1.reads, $1.receipt, for: .attestors)
-                isRecorded = true
-            }
-            if isRecorded { corrects = nil }
-        }
-    }
-
-    private func evidenceAction() async throws -> ProtoSubmitEvidence {
-        var action = ProtoSubmitEvidence()
-        guard let corrects else { return action }
-        action.corrects = corrects.rawValue
-        action.corrected = ProtoReadColumns(
-            try await VerifiedReads(corrects, signer.client).recorded)
-        return action
-    }
-
-    private static func byDevice(_ records: [Intake.ReadRecord]) -> [[Intake.ReadRecord]] {
+    static func byDevice(_ records: [Intake.ReadRecord]) -> [[Intake.ReadRecord]] {
         Dictionary(grouping: records, by: \.externalID).sorted { $0.key < $1.key }.map(\.value)
     }
 }

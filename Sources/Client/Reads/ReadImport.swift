@@ -51,9 +51,13 @@ package struct ReadImport {
     var evidence: [Intake.ReadRecord] = []
     /// Whether rows of this batch were recorded as evidence before.
     var hasKnownEvidence = false
-    /// Evidence that the next that is sent takes the place of.
-    var corrects: LogIndex?
-    /// Records whose predecessors were taken back, or cannot be.
+    /// Rows that replace only a part of a reading's time; the next batch may have the rest.
+    var waiting: [Intake.ReadRecord] = []
+    /// Whether entries are attested evidence, as far as corrections have asked.
+    var evidenceEntries: [LogIndex: Bool] = [:]
+    /// The number of the rules in force, once a correction has asked for it.
+    var rules: UInt64?
+    /// Rows of this batch that have tried to replace a reading of 0 Wh.
     private var replaced: Set<Intake.ReadRecord.Place> = []
 
     /// Waits for another import that uses the same carry file.
@@ -63,7 +67,6 @@ package struct ReadImport {
     ) async throws {
         self.signer = signer
         self.plan = plan
-        corrects = plan.isDryRun ? nil : plan.corrects
         self.recorded = recorded
         report = ReadReport(tell, quiet: plan.isQuiet)
         // Of no account every meter is unknown.
@@ -72,6 +75,13 @@ package struct ReadImport {
             throw ClientFailure.refused(
                 "\(code.rawValue) \(code.sentence) There is no account \(signer.account).")
         }
+        if let entry = plan.corrects,
+            try await signer.client.find("/v1/verifications/\(entry.rawValue)") == nil
+        {
+            throw ClientFailure.refused(
+                "entry \(entry) has no readings for attestors: --corrects takes an entry of drec "
+                    + "verification list, and --replace corrects other readings")
+        }
         carryFile = try await CarryFile(
             path: path, network: try await signer.client.network(), note: signer.client.note)
     }
@@ -79,22 +89,16 @@ package struct ReadImport {
     package mutating func submit(_ items: [ReadRows.Item]) async throws {
         defer { report.flush() }
         replaced = []
-        let (records, repeated) = ReadImport.apart(
-            try await withoutKnownCounters(try await ofKnownDevices(items)))
-        if corrects == nil {
-            try await submitAll(records)
-        } else {
-            // A dry run would refuse them: what they take the place of still has their time.
-            try await submitCorrection(records)
-        }
+        let (distinct, repeated) = ReadImport.apart(try await ofKnownDevices(items))
+        try await submitAll(try await withoutCorrections(distinct))
         // Recorded by now, unless they were refused.
         try await submitAll(repeated)
         try await countKnownThatWait()
     }
 
     /// Those too that others have to look at.
-    private mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
-        try await submit(records)
+    mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
+        try await submit(try await withoutKnownCounters(records))
         try await submitExceptional()
         try await submitEvidence()
     }
@@ -226,9 +230,14 @@ package struct ReadImport {
             // That a device is attested is said before anything of its rows, recorded or not.
             let attested = refused.filter { ReadImport.isAttested($0.refusal) }.map(\.record)
             let matches = try await recorded.find(repeated + attested)
-            let freed = try await replace(repeated, matches)
+            let empty = repeated.filter { record in
+                guard let match = matches[record.place], !match.isSame else { return false }
+                return match.read?.row.energy == .zero && replaced.insert(record.place).inserted
+            }
+            let (done, freed) = try await replaceEmpty(by: empty)
             let watched = Set(attested.map(\.externalID))
-            for (record, refusal) in refused where !freed.contains(record.place) {
+            for (record, refusal) in refused
+            where !freed.contains(record.place) && !done.contains(record.place) {
                 let match = matches[record.place]
                 if ReadImport.isAttested(refusal) {
                     takeAttested(record, match)
@@ -247,58 +256,6 @@ package struct ReadImport {
             records.removeAll { places.contains($0.place) }
         }
         return records
-    }
-
-    // MARK: Replacing
-
-    /// Takes back what is recorded in the place of rows, and gives the records that can be tried
-    /// again: a day that a portal showed as 0 while the logger was offline, and with `--replace`
-    /// whatever other reads have.
-    private mutating func replace(
-        _ records: [Intake.ReadRecord], _ matches: [Intake.ReadRecord.Place: RecordedReads.Match]
-    ) async throws -> Set<Intake.ReadRecord.Place> {
-        guard !plan.isDryRun else { return [] }
-        var wrong: [LogIndex: Set<Int>] = [:]
-        var places: Set<Intake.ReadRecord.Place> = []
-        for record in records where !replaced.contains(record.place) {
-            let match = matches[record.place]
-            if let match, match.isSame { continue }
-            var reads: [RecordedReads.Read] = []
-            if let read = match?.read, read.row.energy == .zero || plan.replaces {
-                reads = [read]
-            } else if plan.replaces, match == nil {
-                reads = try await recorded.overlapping(record)
-            }
-            guard !reads.isEmpty else { continue }
-            replaced.insert(record.place)
-            // A payment ends with the next one, so a part of the list would claim other days.
-            if let paid = recorded.payments?[record.externalID],
-                let missing = reads.first(where: { !paid.contains($0.row.start) })
-            {
-                signer.client.note(
-                    "line \(record.line) replaces nothing: the file lacks the payment of "
-                        + "\(missing.row.start) (entry \(missing.entry)). Send all of the "
-                        + "device's payments, or withdraw that one first.")
-                continue
-            }
-            places.insert(record.place)
-            for read in reads { wrong[read.entry, default: []].insert(Int(read.place)) }
-        }
-        for (entry, rows) in wrong.sorted(by: { $0.key < $1.key }) {
-            do {
-                let withdrawal = try await ReadWithdrawal(entry, signer.client)
-                let receipt = try await withdrawal.submit(rows: rows.sorted(), signer)
-                report.takeBack(rows.count, of: entry, receipt)
-            } catch ClientFailure.refused(let reason) {
-                // Sold or used since, or a network without this rule: the rows are refused as ever.
-                if plan.replaces {
-                    signer.client.note(
-                        "reads of entry \(entry) cannot be taken back: \(reason) All of their "
-                            + "D-RECs must be yours and unused; a buyer can send them back.")
-                }
-            }
-        }
-        return places
     }
 
     // MARK: Whole watt-hours

@@ -26,6 +26,7 @@ package struct ReadReport {
     private var stillUnattested = 0
     /// Whether `--replace` would record a row that was refused.
     private var hasReplaceable = false
+    private var hasWithdrawn = false
     private var held = 0
     /// Those of them that attestors look at.
     private var unattested = 0
@@ -214,17 +215,23 @@ package struct ReadReport {
 
     // MARK: Replaced reads
 
-    func takeBack(_ count: Int, of entry: LogIndex, _ receipt: FinalReceipt) {
-        let lost = receipt.event("readsWithdrawn")?.text("lostWattHours") ?? "0"
-        tell.row(
-            "took back \(count) read\(count == 1 ? "" : "s") of entry \(entry)"
-                + (lost == "0" ? "" : "; \(lost) Wh of other reads went with them")
-                + "  (entry \(receipt.entry))",
-            [
-                "status": "withdrawn", "reads": .integer(Int64(count)),
-                "of": .unsigned(entry.rawValue), "entry": .unsigned(receipt.index.rawValue),
-                "lostWattHours": .string(lost),
-            ])
+    /// Reports the readings that a transaction withdrew, entry by entry.
+    mutating func withdraw(_ receipt: FinalReceipt) {
+        for event in receipt.events where event["name"] as? String == "readsWithdrawn" {
+            hasWithdrawn = true
+            let count = NodeClient.number(event["count"]) ?? 0
+            let entry = LogIndex(NodeClient.number(event["entry"]) ?? 0)
+            let lost = event.text("lostWattHours")
+            tell.row(
+                "took back \(count) read\(count == 1 ? "" : "s") of entry \(entry)"
+                    + (lost == "0" ? "" : "; \(lost) Wh of other reads went with them")
+                    + "  (entry \(receipt.entry))",
+                [
+                    "status": "withdrawn", "reads": .unsigned(count),
+                    "of": .unsigned(entry.rawValue), "entry": .unsigned(receipt.index.rawValue),
+                    "lostWattHours": .string(lost),
+                ])
+        }
     }
 
     // MARK: The file that goes back
@@ -277,7 +284,8 @@ package struct ReadReport {
         if held > 0 { summary["held"] = .integer(Int64(held)) }
         let waiting = stillHeld.values.reduce(stillUnattested) { $0 + $1.rows }
         if waiting > 0 { summary["knownHeld"] = .integer(Int64(waiting)) }
-        tell.row(text + (accepted == 0 ? "\nnothing changed" : ""), .object(summary))
+        tell.row(
+            text + (accepted == 0 && !hasWithdrawn ? "\nnothing changed" : ""), .object(summary))
         return refused == 0
     }
 }
@@ -288,7 +296,7 @@ extension RefusalCode {
         switch self {
         case .windowInFuture: "Send it when its period has ended."
         case .windowsOverlap: "Leave it out, or send it with --replace."
-        case .beforeCommissioning, .historyTooOld: "Leave it out."
+        case .beforeCommissioning, .historyTooOld, .claimedElsewhere: "Leave it out."
         case .counterLower: "For a new meter: drec device hand-over, then send the file again."
         case .aboveWindowLimit, .aboveDayLimit, .aboveMonthLimit:
             "Check the unit here and the capacity of the device."

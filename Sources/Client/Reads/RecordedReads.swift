@@ -98,9 +98,15 @@ package struct RecordedReads {
         for (device, records) in wanted.sorted(by: { $0.key < $1.key }) {
             let near = try await RecordedNear(records, of: device, client)
             var counters: [Intake.ReadRecord] = []
+            let values = Dictionary(
+                records.filter { $0.kind == .aggregate }
+                    .map { ($0.end, $0.nanoWattHours.wattHours.rawValue) }
+            ) { first, _ in first }
             for record in records {
                 if record.kind == .aggregate {
-                    matches[record.place] = try await counter(record, near)
+                    matches[record.place] =
+                        try await counter(record, near)
+                        ?? RecordedReads.corrected(record, near, among: values)
                     if matches[record.place] == nil { counters.append(record) }
                 } else if let read = near.window(of: record) {
                     matches[record.place] = Match(
@@ -114,10 +120,36 @@ package struct RecordedReads {
         return matches
     }
 
-    /// The reads that lie, wholly or in part, in the window of a record.
-    func overlapping(_ record: Intake.ReadRecord) async throws -> [Read] {
-        guard let device = known(record.externalID), let start = record.start else { return [] }
-        return try await RecordedNear.reads(of: device, between: start, and: record.end, client)
+    /// The reads from the first to the last of a device's records, and those that touch them.
+    func around(_ records: [Intake.ReadRecord], of device: DeviceID) async throws -> [Read] {
+        guard let start = records.map({ $0.start ?? $0.end }).min(),
+            let end = records.map(\.end).max()
+        else { return [] }
+        return try await RecordedNear.reads(
+            of: device, between: Timestamp(max(1, start.rawValue) - 1),
+            and: min(.maximum, Timestamp(end.rawValue + 1)), client)
+    }
+
+    /// The counters that made some reads, by their moments.
+    mutating func counters(of reads: [Read]) async throws -> [Timestamp: UInt64] {
+        var values: [Timestamp: UInt64] = [:]
+        for read in reads where read.row.kind == .aggregate {
+            values[read.row.end] = try await submitted(read)?.energy.rawValue
+        }
+        return values
+    }
+
+    /// A corrected counter is recorded as windows, so it is known by its difference to a neighbour.
+    private static func corrected(
+        _ record: Intake.ReadRecord, _ near: RecordedNear, among counters: [Timestamp: UInt64]
+    ) -> Match? {
+        let read = [near.ending[record.end], near.starting[record.end]].compactMap(\.self).first {
+            guard let start = counters[$0.row.start], let end = counters[$0.row.end] else {
+                return false
+            }
+            return start <= end && end - start == $0.row.energy.rawValue
+        }
+        return read.map { Match(isSame: true, energy: record.nanoWattHours.wattHours, read: $0) }
     }
 
     /// The counter at a moment: that of the row which recorded it, or what the next one counted

@@ -2,6 +2,7 @@ import Foundation
 package import Intake
 package import Ledger
 package import Primitives
+import SwiftProtobuf
 package import Wire
 
 /// Readings that attestors vouch for.
@@ -10,6 +11,10 @@ package struct VerifiedReads {
     package let owner: AccountID
     /// As the ledger has them, each with its window.
     package let recorded: [ReadRow]
+    /// The rows of ``recorded`` that a correction has replaced.
+    let corrected: RowMarks
+    /// Whether it is a correction that can only be corrected whole (L34).
+    let awaitsFirstIssueAsCorrection: Bool
     private let root: Digest
 
     /// - Throws: where the node has other rows than the ledger binds.
@@ -20,12 +25,26 @@ package struct VerifiedReads {
             throw ClientFailure.failed("the node names no owner of \(entry)")
         }
         self.owner = owner
+        corrected = RowMarks(
+            runs: (verification["correctedRows"]?.array ?? []).map { run in
+                .with {
+                    $0.first = UInt32(clamping: run.number("first") ?? 0)
+                    $0.count = UInt32(clamping: run.number("count") ?? 0)
+                }
+            })
+        awaitsFirstIssueAsCorrection =
+            verification["corrects"] != .null && verification["issuedByEntry"] == .null
         recorded = try await ReadWithdrawal(entry, client).recorded
         root = Transaction.readsRoot(of: recorded)
         guard root.hex == verification.text("readsRoot") else {
             throw ClientFailure.refused(
                 "the node has reads of entry \(entry) that do not match its proof")
         }
+    }
+
+    /// The rows that attestors vouch for: those that no correction has replaced.
+    package var inForce: [ReadRow] {
+        recorded.indices.filter { !corrected.contains($0) }.map { recorded[$0] }
     }
 
     /// The number of the only device, by which a file that names none can be read.
@@ -60,7 +79,7 @@ package struct VerifiedReads {
                 own.append((device, try await seen.placed(record) ?? record))
             }
         }
-        return ReadComparison(recorded, own)
+        return ReadComparison(inForce, own)
     }
 
     package func attest(_ signer: Signer, channel: ProtoChannel) async throws -> FinalReceipt {

@@ -8,7 +8,8 @@ struct DeviceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "device", abstract: "Register, change and show devices.",
         subcommands: [
-            Register.self, Import.self, Update.self, Close.self, HandOver.self, ReplaceMeter.self,
+            Register.self, Import.self, Update.self, Close.self, Sell.self, TakeOver.self,
+            HandOver.self, ReplaceMeter.self,
             ProfileCommand.self, Show.self, List.self, Reads.self, Months.self,
             Template.self, Doubles.self,
         ])

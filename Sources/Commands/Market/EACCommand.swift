@@ -15,7 +15,7 @@ struct EACCommand: AsyncParsableCommand {
             """,
         subcommands: [
             List.self, Show.self, Due.self, Request.self, Export.self, Anchor.self, Refuse.self,
-            Retired.self,
+            Cancel.self, Retired.self,
         ])
 
     struct List: ListVerb {

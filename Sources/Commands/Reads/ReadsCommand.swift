@@ -77,6 +77,7 @@ struct ReadsCommand: AsyncParsableCommand {
                 try await importer.submit(batch)
                 bar.show(rows.position, of: reads.table.byteCount)
             }
+            try await importer.submitRest()
             if let refused {
                 let count = try importer.report.write(refused, of: reads)
                 if count > 0, !signing.node.json { sayWhatIsLeft(count, refused, reads) }

@@ -22,7 +22,7 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
 
     func run() async throws {
         let signer = try signing.signer()
-        let withdrawal = try await ReadWithdrawal(entry, signer.client)
+        let withdrawal = try await ReadWithdrawal(placedFor: entry, signer.client)
         let recorded = withdrawal.recorded
         let chosen = rows?.numbers ?? Array(0..<recorded.count)
         guard let last = chosen.last, last < recorded.count else {
@@ -32,7 +32,7 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
         try question.ask(
             "\(chosen.count) reads with \(energy) Wh of entry \(entry) are taken back, and the "
                 + "D-RECs that this energy is in are retired.", mustBeAnswered: true)
-        let receipt = try await withdrawal.submit(rows: rows?.numbers, signer)
+        let receipt = try await withdrawal.submit(rows: rows?.numbers, signer, channel: .cli)
         let lost = receipt.event("readsWithdrawn")?.text("lostWattHours") ?? "0"
         let rest = lost == "0" ? "" : "; \(lost) Wh of other reads went with them"
         signing.report(receipt, "\(chosen.count) reads taken back\(rest)")

@@ -127,22 +127,21 @@ package final class JobService: Service {
         let file = try await recorded.open(
             TableFile(path: file(job.id)), try job.choices.options())
         var rows = try ReadRows(file, batchSize: JobService.rowsAtOnce)
-        var corrects = job.evidence
-        if let entry = corrects {
-            // Done before a restart: the rows are known then.
-            let status = try await signer.client.json("/v1/verifications/\(entry.rawValue)")
-                .text("status")
-            if status == "corrected" { corrects = nil }
-        }
         var importer = try await ReadImport(
             signer, recorded: recorded,
             plan: ReadImport.Plan(
-                replaces: job.replaces, isQuiet: true, corrects: corrects),
+                replaces: job.replaces, isQuiet: true, corrects: job.evidence),
             carries: "\(signer.path).carry", tell: RowReport())
         var awaited: Set<LogIndex> = []
-        while let batch = try rows.nextBatch() {
+        var isLast = false
+        while !isLast {
             try Task.checkCancellation()
-            try await importer.submit(batch)
+            if let batch = try rows.nextBatch() {
+                try await importer.submit(batch)
+            } else {
+                try await importer.submitRest()
+                isLast = true
+            }
             if let key = signer.keys.first {
                 // Known ones too: they may have been recorded just before a restart.
                 let held = importer.report.entriesUnderReview.subtracting(awaited)

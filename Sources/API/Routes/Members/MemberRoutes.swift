@@ -118,7 +118,8 @@ struct MemberRoutes: Sendable {
     private func dryRun(_ request: Request) async throws -> Response {
         let bytes = try await MemberRoutes.json(of: request)
         let order = try DryRunOrder(parsing: bytes)
-        let refusals = try await gateway.dryRun(reads: order.rows, of: order.account)
+        let refusals = try await gateway.dryRun(
+            reads: order.rows, of: order.account, replacing: order.replaced)
         let refused = refusals.map { CanonicalJSON(row: $0.row, $0.refusal) }
         let answer: CanonicalJSON = [
             "account": .id(order.account), "rows": .integer(Int64(order.rows.count)),

@@ -1,0 +1,144 @@
+import Intake
+import Ledger
+import Primitives
+import Wire
+
+/// Rows of one device and the recorded readings that they overlap. They are replaced together or not
+/// at all, so that a refused row never costs a recorded reading.
+struct Replacement {
+    /// Ascending. Each states its window, unless it is a counter on a network before rules 7.
+    var records: [Intake.ReadRecord]
+    /// Ascending.
+    var old: [RecordedReads.Read]
+    /// The file's counter at the end of the last window, if the file has counters.
+    var counter: ProtoCorrectedCounter?
+
+    /// Whether the rows cover all the time of the old readings.
+    var isComplete: Bool {
+        old.allSatisfy { read in
+            var next = read.row.start
+            for record in records where record.start ?? read.row.start <= next {
+                next = max(next, record.end)
+            }
+            return next >= read.row.end
+        }
+    }
+}
+
+/// Finds the recorded readings of one device that the rows of a file contradict.
+struct CorrectionPlan {
+    private(set) var replacements: [Replacement] = []
+    /// The rows of the file that the replacements stand for.
+    private(set) var used: Set<Intake.ReadRecord.Place> = []
+    /// Ascending.
+    private let reads: [RecordedReads.Read]
+
+    /// - Parameter reads: those that may be replaced.
+    init(_ reads: [RecordedReads.Read]) {
+        self.reads = reads.sorted { $0.row.start < $1.row.start }
+    }
+
+    /// Adds rows that state energy; one without a start stands for the reading that ends with it.
+    mutating func add(windows: [Intake.ReadRecord]) {
+        let ending = Dictionary(reads.map { ($0.row.end, $0) }) { first, _ in first }
+        let records = windows.compactMap { record -> Intake.ReadRecord? in
+            if record.start != nil { return record }
+            guard let read = ending[record.end], read.row.kind == record.kind else { return nil }
+            return record.covering(read.row, energy: record.nanoWattHours, kind: record.kind)
+        }
+        var rest = reads[...]
+        for record in records.sorted(by: {
+            ($0.start ?? $0.end, $0.line) < ($1.start ?? $1.end, $1.line)
+        }) {
+            let start = record.start ?? record.end
+            rest = rest.drop { $0.row.end <= start }
+            let old = rest.prefix { $0.row.start < record.end }
+            guard let first = old.first else { continue }
+            if first.row.start == start, first.row.end == record.end,
+                record.mayCount(as: first.row.energy)
+            {
+                continue
+            }
+            used.insert(record.place)
+            if let last = replacements.last?.old.last, last.row.start >= first.row.start {
+                replacements[replacements.count - 1].records.append(record)
+                replacements[replacements.count - 1].old += old.filter {
+                    $0.row.start > last.row.start
+                }
+            } else {
+                replacements.append(Replacement(records: [record], old: Array(old)))
+            }
+        }
+    }
+
+    /// Adds counters. A wrong one changes the windows on both sides of it (L33).
+    ///
+    /// - Parameters:
+    ///   - values: the recorded counter at the end of each reading that a counter made, by that end.
+    ///   - registered: when the device was registered, which tells histories from deltas.
+    mutating func add(
+        counters: [Intake.ReadRecord], recorded values: [Timestamp: UInt64], registered: Timestamp
+    ) {
+        let file = Dictionary(counters.map { ($0.end, $0) }) { first, _ in first }
+        var previous: Timestamp?
+        for read in reads {
+            let row = read.row
+            let before = values[row.end].map { $0 - min($0, row.energy.rawValue) }
+            // At a hand-over two meters have a counter, and the file's is the old meter's.
+            let isNewMeter = before != nil && values[row.start].map { $0 != before } ?? false
+            let (first, last) = (isNewMeter ? nil : file[row.start], file[row.end])
+            guard let line = last ?? first,
+                let start = first?.nanoWattHours.wattHours.rawValue ?? before,
+                let end = last?.nanoWattHours.wattHours.rawValue ?? values[row.end],
+                start <= end, end - start != row.energy.rawValue
+            else { continue }
+            let record = line.covering(
+                row, energy: NanoWattHours(WattHours(end - start)),
+                kind: row.start < registered ? .history : .delta)
+            if let first, start != before { used.insert(first.place) }
+            if let last, end != values[row.end] { used.insert(last.place) }
+            if previous != row.start { replacements.append(Replacement(records: [], old: [])) }
+            previous = row.end
+            var counter = ProtoCorrectedCounter()
+            (counter.device, counter.at, counter.wattHours) = (
+                row.device.rawValue, row.end.rawValue, end
+            )
+            replacements[replacements.count - 1].records.append(record)
+            replacements[replacements.count - 1].old.append(read)
+            replacements[replacements.count - 1].counter = counter
+        }
+    }
+
+    /// Before rules 7 a counter is sent again as a counter, so only the latest ones can change: all
+    /// from the first wrong one on are replaced.
+    mutating func add(
+        lastCounters counters: [Intake.ReadRecord], recorded values: [Timestamp: UInt64]
+    ) {
+        let sorted = counters.filter { values[$0.end] != nil }.sorted { $0.end < $1.end }
+        let wrong = Array(sorted.drop { $0.nanoWattHours.wattHours.rawValue == values[$0.end] })
+        guard !wrong.isEmpty else { return }
+        let ends = Set(wrong.map(\.end))
+        used.formUnion(wrong.map(\.place))
+        replacements.append(
+            Replacement(records: wrong, old: reads.filter { ends.contains($0.row.end) }))
+    }
+}
+
+extension Intake.ReadRecord {
+    /// The same line of the file, as a reading of a recorded window.
+    fileprivate func covering(
+        _ row: ReadRow, energy: NanoWattHours, kind: ProtoReadKind
+    ) -> Intake.ReadRecord {
+        Intake.ReadRecord(
+            line: line, externalID: externalID, start: row.start, end: row.end,
+            nanoWattHours: energy, kind: kind)
+    }
+}
+
+extension [Replacement] {
+    /// The latest counter of each device, ascending by device.
+    var counters: [ProtoCorrectedCounter] {
+        Dictionary(compactMap(\.counter).map { ($0.device, $0) }) { $0.at > $1.at ? $0 : $1 }
+            .values.sorted { $0.device < $1.device }
+    }
+}

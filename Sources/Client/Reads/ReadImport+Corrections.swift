@@ -1,0 +1,128 @@
+import Intake
+import Ledger
+import Primitives
+import Wire
+
+/// Finds the rows that contradict recorded readings, and corrects those readings where the plan
+/// allows it.
+extension ReadImport {
+    /// Rows that may wait for the next batch, which can have the rest of their old readings' time.
+    private static let waitingLimit = 50_000
+
+    /// Submits the rows that waited for a further batch. Call it after the last one.
+    package mutating func submitRest() async throws {
+        defer { report.flush() }
+        try await submitAll(try await withoutCorrections([], isLast: true))
+    }
+
+    /// Makes the corrections that `--replace` and `--corrects` ask for.
+    ///
+    /// - Returns: the other rows.
+    mutating func withoutCorrections(
+        _ batch: [Intake.ReadRecord], isLast: Bool = false
+    ) async throws -> [Intake.ReadRecord] {
+        guard plan.replaces || plan.corrects != nil else { return batch }
+        let records = waiting + batch
+        waiting = []
+        var (replacements, used) = try await replacements(by: records, ofEmptyOnly: false)
+        let open = replacements.filter { !$0.isComplete }.flatMap(\.records)
+        if !isLast, open.count <= ReadImport.waitingLimit {
+            waiting = open
+            replacements.removeAll { !$0.isComplete }
+        }
+        let isEvidence = { [plan] (one: Replacement) in one.old.first?.entry == plan.corrects }
+        try await correctEvidence(replacements.filter(isEvidence))
+        used.subtract(try await replace(replacements.filter { !isEvidence($0) }).map(\.place))
+        return records.filter { !used.contains($0.place) }
+    }
+
+    /// Replaces readings of 0 Wh without being asked: a vendor's portal shows a day as 0 while its
+    /// logger is offline.
+    ///
+    /// - Parameter records: refused rows for whose window 0 Wh are recorded.
+    /// - Returns: the rows that are dealt with, and those that can be tried again.
+    mutating func replaceEmpty(
+        by records: [Intake.ReadRecord]
+    ) async throws -> (done: Set<Intake.ReadRecord.Place>, freed: Set<Intake.ReadRecord.Place>) {
+        let (replacements, used) = try await replacements(by: records, ofEmptyOnly: true)
+        let freed = Set(try await replace(replacements).map(\.place))
+        return (used.subtracting(freed), freed)
+    }
+
+    private mutating func replacements(
+        by records: [Intake.ReadRecord], ofEmptyOnly: Bool
+    ) async throws -> ([Replacement], used: Set<Intake.ReadRecord.Place>) {
+        var found: [Replacement] = []
+        var used: Set<Intake.ReadRecord.Place> = []
+        for records in ReadImport.byDevice(records) {
+            guard let name = records.first?.externalID, let device = try await recorded.device(name)
+            else { continue }
+            var reads: [RecordedReads.Read] = []
+            for read in try await recorded.around(records, of: device.id) {
+                guard !ofEmptyOnly || read.row.energy == .zero else { continue }
+                if try await mayCorrect(read.entry, unasked: ofEmptyOnly) { reads.append(read) }
+            }
+            var corrections = CorrectionPlan(reads)
+            corrections.add(windows: records.filter { $0.kind != .aggregate })
+            let counters = records.filter { $0.kind == .aggregate }
+            if !counters.isEmpty {
+                let values = try await recorded.counters(of: reads)
+                if try await hasRules7() {
+                    corrections.add(
+                        counters: counters, recorded: values, registered: device.registered)
+                } else {
+                    corrections.add(lastCounters: counters, recorded: values)
+                }
+            }
+            used.formUnion(corrections.used)
+            for replacement in corrections.replacements {
+                if hasAllPayments(for: replacement) {
+                    found.append(replacement)
+                } else {
+                    used.subtract(replacement.records.map(\.place))
+                }
+            }
+        }
+        return (found, used)
+    }
+
+    private mutating func mayCorrect(_ entry: LogIndex, unasked: Bool) async throws -> Bool {
+        if entry == plan.corrects { return !unasked }
+        guard plan.replaces || unasked else { return false }
+        return try await !isEvidence(entry)
+    }
+
+    private mutating func isEvidence(_ entry: LogIndex) async throws -> Bool {
+        if let known = evidenceEntries[entry] { return known }
+        let found = try await signer.client.find("/v1/verifications/\(entry.rawValue)") != nil
+        evidenceEntries[entry] = found
+        return found
+    }
+
+    /// A payment ends with the next one, so a part of the list would claim other days.
+    private func hasAllPayments(for replacement: Replacement) -> Bool {
+        guard let record = replacement.records.first,
+            let paid = recorded.payments?[record.externalID],
+            let missing = replacement.old.first(where: { !paid.contains($0.row.start) })
+        else { return true }
+        signer.client.note(
+            "line \(record.line) replaces nothing: the file lacks the payment of "
+                + "\(missing.row.start) (entry \(missing.entry)). Send all of the "
+                + "device's payments, or withdraw that one first.")
+        return false
+    }
+
+    mutating func hasRules7() async throws -> Bool {
+        if rules == nil { rules = try await signer.client.rulesInForce() }
+        return rules ?? 0 >= 7
+    }
+
+    /// Reports rows whose correction was not made.
+    mutating func refuse(_ replacements: [Replacement], because reason: String) {
+        for record in replacements.flatMap(\.records) {
+            report.refuse(
+                record.line, record.externalID,
+                "line \(record.line), \(record.externalID): \(reason)")
+        }
+    }
+}

@@ -1,0 +1,229 @@
+import Foundation
+import Intake
+import Ledger
+import Primitives
+import SwiftProtobuf
+import Wire
+
+/// Replaces ordinary readings: in one transaction from rules 7 on, and in two before (L33).
+extension ReadImport {
+    /// How often a refused set of replacements is halved to find those that are allowed. Without a
+    /// limit a file whose D-RECs are all sold would cost two requests for each row.
+    private static let halvings = 64
+    /// Room in a transaction for its signers, signatures and counters.
+    private static let spareBytes = 32 * 1_024
+    /// Refusals that a smaller transaction does not get.
+    private static let sizeCodes: [RefusalCode] = [.countInvalid, .tooManyLots, .tooLarge]
+
+    /// What a dry run says of a set of replacements.
+    private enum Trial {
+        case rows([[String: Any]])
+        case refused(String, isTooLarge: Bool)
+    }
+
+    /// - Returns: before rules 7, the rows whose old readings are withdrawn: they are still to submit.
+    mutating func replace(_ replacements: [Replacement]) async throws -> [Intake.ReadRecord] {
+        var open = replacements.isEmpty ? [] : [replacements]
+        var freed: [Intake.ReadRecord] = []
+        var halvings = 0
+        var sources: [LogIndex: ReadWithdrawal] = [:]
+        while let part = open.popLast() {
+            try await carryFile.settle(signer.client)
+            let replaced = try await replaced(by: part, &sources)
+            let (reads, _) = whole(part.flatMap(\.records))
+            switch try await trial(of: reads, replacing: replaced) {
+            case .refused(let reason, let isTooLarge):
+                if part.count > 1, isTooLarge || halvings < ReadImport.halvings {
+                    if !isTooLarge { halvings += 1 }
+                    open += [Array(part[(part.count / 2)...]), Array(part[..<(part.count / 2)])]
+                } else {
+                    refuse(part, because: isTooLarge ? ReadImport.tooLarge(part) : reason)
+                }
+            case .rows(let refusals):
+                let held = refusals.filter { ReadImport.isAboveExpected($0) }
+                let wrong = refusals.filter { !ReadImport.isAboveExpected($0) }
+                let devices = Dictionary(grouping: part) { $0.records.first?.externalID.text ?? "" }
+                if !wrong.isEmpty {
+                    let rest = try withoutRefused(part, wrong, among: reads)
+                    if !rest.isEmpty { open.append(rest) }
+                } else if plan.isDryRun {
+                    report.permit(reads)
+                } else if !held.isEmpty, devices.count > 1 {
+                    // A reviewer judges each device's readings in an entry of their own.
+                    open += devices.sorted { $0.key > $1.key }.map(\.value)
+                } else if try await hasRules7() {
+                    try await submit(part, replacing: replaced, mayBeHeld: !held.isEmpty)
+                } else {
+                    freed += try await withdraw(part, replaced, sources)
+                }
+            }
+        }
+        return freed
+    }
+
+    private static func tooLarge(_ part: [Replacement]) -> String {
+        let entries = Set(part.flatMap(\.old).map(\.entry)).sorted().map { "'\($0)'" }
+        return
+            "the readings that it replaces do not fit into one transaction. Withdraw them first: "
+            + "drec reads withdraw \(entries.prefix(3).joined(separator: ", "))"
+            + (entries.count > 3 ? " and \(entries.count - 3) more" : "")
+    }
+
+    /// The entries and rows to withdraw, as a transaction names them.
+    private func replaced(
+        by part: [Replacement], _ sources: inout [LogIndex: ReadWithdrawal]
+    ) async throws -> [ProtoReplacedReads] {
+        var replaced: [ProtoReplacedReads] = []
+        for (entry, reads) in Dictionary(grouping: part.flatMap(\.old), by: \.entry) {
+            if sources[entry] == nil {
+                sources[entry] = try await ReadWithdrawal(placedFor: entry, signer.client)
+            }
+            guard let source = sources[entry] else { continue }
+            var one = ProtoReplacedReads()
+            one.entry = source.entry.rawValue
+            one.recorded = ProtoReadColumns(source.recorded)
+            one.rows = reads.map { UInt32(truncatingIfNeeded: $0.place) }.sorted()
+            replaced.append(one)
+        }
+        return replaced.sorted { $0.entry < $1.entry }
+    }
+
+    private mutating func trial(
+        of reads: [WholeRead], replacing replaced: [ProtoReplacedReads]
+    ) async throws -> Trial {
+        let rows = try rows(reads)
+        let size = replaced.reduce(ProtoReadColumns(rows).canonicalBytes.count) {
+            $0 + $1.canonicalBytes.count
+        }
+        guard rows.count <= LedgerLimits.readsPerTransaction,
+            size + ReadImport.spareBytes <= LedgerLimits.transactionBytes
+        else { return .refused("", isTooLarge: true) }
+        let answer = try await signer.client.tryOut(
+            rows, account: signer.account, replacing: replaced)
+        if let refusals = answer.object["refused"] as? [[String: Any]] { return .rows(refusals) }
+        // A node of 0.6.0 does not know the member, and cannot check the rows beforehand.
+        if answer.status == 400, try await !hasRules7() { return .rows([]) }
+        let failure = signer.client.failure(answer, "/v1/dry-run")
+        guard failure.isRefusal else { throw failure }
+        let number = NodeClient.number(answer.object["refusal"]).flatMap { UInt16(exactly: $0) }
+        let code = number.flatMap { RefusalCode(rawValue: $0) }
+        let remedy =
+            switch code {
+            case .notOwner, .spent:
+                " All of their D-RECs must be yours and unused; a buyer can send them back."
+            case .submissionUnknown:
+                " Readings that are held or deferred must be freed or minted first."
+            default: ""
+            }
+        return .refused(
+            "the recorded readings cannot be withdrawn: \(failure)\(remedy)",
+            isTooLarge: answer.status == 413 || code.map(ReadImport.sizeCodes.contains) ?? false)
+    }
+
+    /// Reports the replacements that have a refused row, and returns the others.
+    private mutating func withoutRefused(
+        _ part: [Replacement], _ refusals: [[String: Any]], among reads: [WholeRead]
+    ) throws -> [Replacement] {
+        var causes: [Intake.ReadRecord: [String: Any]] = [:]
+        for refusal in refusals {
+            guard let row = NodeClient.number(refusal["row"]), row < UInt64(reads.count) else {
+                throw ClientFailure.failed("the node names a row that was not sent")
+            }
+            causes[reads[Int(row)].record] = refusal
+        }
+        var rest: [Replacement] = []
+        for var replacement in part {
+            guard let cause = replacement.records.first(where: { causes[$0] != nil }) else {
+                rest.append(replacement)
+                continue
+            }
+            for record in replacement.records {
+                if let refusal = causes[record] { report.refuse(record, refusal, insteadOf: nil) }
+            }
+            replacement.records.removeAll { causes[$0] != nil }
+            refuse(
+                [replacement],
+                because: "it replaces a reading together with line \(cause.line), which is refused")
+        }
+        return rest
+    }
+
+    private func announce(_ part: [Replacement], _ remark: String = "") {
+        let old = part.flatMap(\.old)
+        let energy = old.reduce(UInt64(0)) { $0 + $1.row.energy.rawValue }
+        guard energy > 0 else { return }
+        signer.client.note(
+            "replacing \(ReadSummary.count(old.count, "reading")) of \(energy.thousandth) kWh; "
+                + "the D-RECs of that energy are withdrawn\(remark)")
+    }
+
+    private mutating func submit(
+        _ part: [Replacement], replacing replaced: [ProtoReplacedReads], mayBeHeld: Bool
+    ) async throws {
+        var action = ProtoSubmitReads()
+        action.deferMint = plan.isDeferred || mayBeHeld
+        action.replaces = replaced
+        action.counters = part.counters
+        announce(part)
+        guard let (reads, receipt) = try await submit(part, as: .submitReads(action)) else {
+            return
+        }
+        report.withdraw(receipt)
+        if receipt.event("evidenceReviewed") != nil {
+            return report.hold(reads, receipt, for: .review)
+        }
+        if mayBeHeld, !plan.isDeferred {
+            _ = try await ReadReview(receipt.index, signer.client).mint(
+                signer, channel: recorded.channel)
+        }
+        report.accept(reads, receipt, isDeferred: plan.isDeferred)
+    }
+
+    /// Signs one correction.
+    ///
+    /// - Parameter others: unchanged rows that must travel with it.
+    /// - Returns: nil if the ledger refused it; its rows are reported then.
+    mutating func submit(
+        _ part: [Replacement], as action: ProtoTransactionBody.OneOf_Action,
+        with others: [ReadRow] = []
+    ) async throws -> Recorded? {
+        let signer = signer
+        let (reads, carries) = whole(part.flatMap(\.records))
+        var all = try rows(reads)
+        if !others.isEmpty {
+            all = (all + others).sorted { ($0.device, $0.end) < ($1.device, $1.end) }
+        }
+        do {
+            let receipt = try await signer.submit(action, reads: all, channel: recorded.channel) {
+                try carryFile.expect([($0, carries)])
+            }
+            try carryFile.save(carries)
+            return (reads, receipt)
+        } catch ClientFailure.refused(let reason) {
+            refuse(part, because: reason)
+            return nil
+        }
+    }
+
+    /// The first of the two steps that rules before 7 need.
+    private mutating func withdraw(
+        _ part: [Replacement], _ replaced: [ProtoReplacedReads],
+        _ sources: [LogIndex: ReadWithdrawal]
+    ) async throws -> [Intake.ReadRecord] {
+        announce(
+            part,
+            ". Before rules 7 this takes two steps: if the import stops between them, run it again")
+        do {
+            for one in replaced {
+                guard let source = sources.values.first(where: { $0.entry.rawValue == one.entry })
+                else { continue }
+                report.withdraw(
+                    try await source.submit(
+                        rows: one.rows.map { Int($0) }, signer, channel: recorded.channel))
+            }
+        } catch ClientFailure.refused(let reason) {
+            signer.client.note("the recorded readings cannot be withdrawn: \(reason)")
+        }
+        return part.flatMap(\.records)
+    }
+}

@@ -1,0 +1,87 @@
+import ArgumentParser
+import Client
+import Foundation
+import Intake
+import Primitives
+import Wire
+
+/// A sale takes a step by each party, so that nobody shares a key (L32).
+extension DeviceCommand {
+    struct Sell: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "sell",
+            abstract: "Close a device that you have sold, and name its buyer.",
+            discussion: """
+                You keep its energy until that moment, late readings and corrections included. The \
+                buyer continues with drec device take-over. Reservations do not pass to the buyer.
+                Example: drec device sell D5 --to A7 --key developer.key --account A2
+                """)
+
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "The device.") var id: DeviceID
+        @Option(help: "The buyer's account.") var to: AccountID
+        @Option(help: "Day or moment in UTC, not in the future; now if omitted.")
+        var effective: Moment?
+        @OptionGroup var question: Question
+
+        func run() async throws {
+            var action = ProtoCloseDevice()
+            action.device = id.rawValue
+            action.buyer = to.rawValue
+            action.effective = effective?.timestamp.rawValue ?? 0
+            let buyer = try await signing.client.name(of: "\(to)")
+            try question.ask(
+                "\(id) is closed permanently, and its later energy belongs to \(buyer). "
+                    + "Reservations do not pass to the buyer.", mustBeAnswered: false)
+            let receipt = try await signing.submit(.closeDevice(action))
+            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
+            signing.report(
+                receipt,
+                "\(id) is sold to \(to) from \(time), without its reservations; the buyer runs "
+                    + "drec device take-over \(id)")
+        }
+    }
+
+    struct TakeOver: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "take-over",
+            abstract: "Register the successor of a device that was sold to you.",
+            discussion: """
+                The new device has the same details and meter, and counts from the sale. \
+                Reservations and attested projects do not pass to you; drec project open \
+                --successor reopens the plant's facility.
+                Example: drec device take-over D5 --external-id ROOF-1 --key buyer.key --account A7
+                """)
+
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "The seller's device.") var id: DeviceID
+        @Option(help: "Your own id of the device; the seller's number, such as D5, if omitted.")
+        var externalId: String?
+
+        func run() async throws {
+            guard let name = ExternalID(written: externalId ?? "\(id)") else {
+                throw ValidationError("--external-id: that is not a valid id of a device")
+            }
+            let sold = try await signing.client.json("/v1/devices/\(id)")
+            guard let details = ProtoDeviceDetails(sold) else {
+                throw ClientFailure.failed(
+                    "the node's device is not in a format that this program knows")
+            }
+            var registration = ProtoDeviceRegistration()
+            registration.externalIDHash = Data(
+                DeviceNaming.hash(of: name, owner: try signing.account()).bytes)
+            registration.details = details
+            // The profile is the seller's, who may erase it.
+            registration.details.profileRoot = Data()
+            registration.succeeds = id.rawValue
+            var action = ProtoRegisterDevices()
+            action.devices = [registration]
+            let receipt = try await signing.submit(.registerDevices(action))
+            let successor = receipt.event("devicesRegistered")?.text("first") ?? ""
+            signing.report(
+                receipt,
+                "\(successor) (\(name)) takes over from \(id) at \(sold.text("effective")), "
+                    + "without its reservations")
+        }
+    }
+}
