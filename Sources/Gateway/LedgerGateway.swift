@@ -95,7 +95,7 @@ package protocol LedgerGateway: Sendable {
     /// - Parameter earlier: the size of a log that the head's is shown to go on from.
     /// - Throws: ``Verifier/ProofUnavailableError``, ``Ledger/RangeTooWideError``.
     func proof(
-        of subject: ProofSubject, goingOnFrom earlier: UInt64?
+        of subject: ProofSubject, goingOnFrom earlier: UInt64?, form: ProofForm
     ) async throws -> ProofFile?
 
     /// A page of any list; it may have fewer items than `limit` and go on all the same.
@@ -281,4 +281,13 @@ package enum GatewayError: Error, Equatable, Sendable {
     case refusedForNow(Refusal, until: Timestamp)
     /// A profile or an erasure that does not fit the chain; the text says why.
     case profileRefused(String)
+}
+
+extension LedgerGateway {
+    /// A proof in the form that the node chooses.
+    package func proof(
+        of subject: ProofSubject, goingOnFrom earlier: UInt64?
+    ) async throws -> ProofFile? {
+        try await proof(of: subject, goingOnFrom: earlier, form: ProofForm())
+    }
 }

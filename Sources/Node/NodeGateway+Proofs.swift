@@ -4,7 +4,7 @@ package import Verifier
 
 extension NodeGateway {
     package func proof(
-        of subject: ProofSubject, goingOnFrom earlier: UInt64?
+        of subject: ProofSubject, goingOnFrom earlier: UInt64?, form: ProofForm
     ) async throws -> ProofFile? {
         let network = network.hash
         let trees = store.proofTree
@@ -15,7 +15,7 @@ extension NodeGateway {
                     return try await read { access in
                         try access.proofFile(
                             of: subject, network: network, trees: trees, earlier: earlier,
-                            checkpoint: note)
+                            checkpoint: note, form: form)
                     }
                 } catch is ProofTreeLeftBehind {
                     // Another proof was made of a later block meanwhile: so is this one.

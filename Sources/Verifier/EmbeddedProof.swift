@@ -7,7 +7,7 @@ package struct EmbeddedProof: Sendable {
     /// What the media types of all versions begin with.
     private static let name = Array("application/vnd.drec.proof.v".utf8)
     /// The largest file that is put into a page, in bytes; larger ones are linked to.
-    package static let byteLimit = 256 * 1_024
+    package static let byteLimit = ProofFile.preferredBytes
 
     private static let lead = Array("<script type=\"".utf8)
     private static let closing = Array("</script>".utf8)

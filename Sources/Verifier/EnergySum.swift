@@ -3,8 +3,17 @@ import Merkle
 import Primitives
 import Wire
 
+/// Energy, and the entry that it is valid by.
+struct BackedEnergy {
+    var span: AxisSpan
+    /// The entry that placed or issued it.
+    let entry: UInt64
+    /// The entry that brought the readings, if attestors vouch for them.
+    let verification: UInt64?
+}
+
 /// Adds placements up to the D-RECs: without a gap and without an overlap, each from a read that
-/// was signed for, and none counted twice.
+/// was signed for, and none counted twice. A file without readings adds up its issues instead.
 struct EnergySum {
     private(set) var statement: ProofStatement
     private let entries: [UInt64: ProvenEntry]
@@ -13,10 +22,12 @@ struct EnergySum {
     private var used: Set<UInt64>
     private var mints: [UInt64: MintedEnergy] = [:]
     private var placed: [PlacedRead] = []
+    /// Ascending. In a file with readings, one for each placement.
+    private var backed: [BackedEnergy] = []
     /// By their own entries.
     private var withdrawals: [UInt64: WithdrawnEnergy] = [:]
-    /// The same by the entry whose reads they took back.
-    private var withdrawalsBySource: [UInt64: [WithdrawnEnergy]] = [:]
+    /// Their entries, by an entry whose reads they took back.
+    private var withdrawalsBySource: [UInt64: [UInt64]] = [:]
     /// Where energy begins that only completes a D-REC, and where it ends.
     private var fillings: [SeriesID: [UInt64: UInt64]] = [:]
 
@@ -29,24 +40,35 @@ struct EnergySum {
     }
 
     var summary: String {
-        "\(statement.kilowattHours) kWh of \(statement.sources.count) reads"
+        let source =
+            switch statement.depth {
+            case .readings: "of \(statement.sources.count) reads"
+            case .issuance: "as issued, without readings"
+            case .holdings: "as held, without history or readings"
+            }
+        return "\(statement.kilowattHours) kWh \(source)"
     }
 
     /// - Throws: ``ProofFailure`` of the step ``ProofStep/energy``.
     mutating func add(_ reads: [ProofFile.Read]) throws(ProofFailure) {
-        try collectWithdrawals()
+        let depth = statement.depth
+        guard depth == .readings || reads.isEmpty else {
+            throw ProofFailure(.energy, "readings in a file of depth \(depth.rawValue)")
+        }
+        try collectEntries()
         for read in reads { try prove(read) }
-        for (read, next) in zip(placed, placed.dropFirst())
-        where (read.series, read.offset) >= (next.series, next.offset) {
+        if depth == .issuance { try collectIssues() }
+        for (one, next) in zip(backed, backed.dropFirst()) where !one.span.starts(before: next.span)
+        {
             throw ProofFailure(.energy, "the placements do not ascend")
         }
-        try evidence.collectHoles(of: statement.ranges, besides: placed)
+        try evidence.collectHoles(besides: backed.map(\.span))
         var wanted: Set<Int> = []
-        for range in statement.ranges { try fill(range, &wanted) }
-        guard wanted.count == placed.count else {
+        for range in statement.ranges where depth != .holdings { try fill(range, &wanted) }
+        guard wanted.count == backed.count else {
             throw ProofFailure(.energy, "a placement that belongs to no D-REC")
         }
-        try requireReasons()
+        if depth == .readings { try requireReasons() }
         try requireOneClaim()
         try requireOneMeasure()
         try requireOrder()
@@ -56,14 +78,22 @@ struct EnergySum {
             throw ProofFailure(.energy, "an entry that the proof does not need")
         }
         try evidence.leaves.requireAllUsed(.energy)
+        ProvenStanding(entries: entries, mints: mints, evidence: evidence, backed: backed)
+            .add(to: &statement)
+        if evidence.leaves.version >= .sixth { try requireRetirement() }
     }
 
-    private mutating func collectWithdrawals() throws(ProofFailure) {
-        for entry in entries.values {
-            guard case .withdrawReads = entry.body.action else { continue }
+    private mutating func collectEntries() throws(ProofFailure) {
+        for (index, entry) in entries.sorted(by: { $0.key < $1.key }) {
+            if entry.placed != nil || entry.issued != nil {
+                mints[index] = try MintedEnergy(entry, attested)
+            }
+            guard entry.withdraws else { continue }
             let withdrawal = try WithdrawnEnergy(entry)
-            withdrawals[entry.index] = withdrawal
-            withdrawalsBySource[withdrawal.source, default: []].append(withdrawal)
+            withdrawals[index] = withdrawal
+            for source in withdrawal.rows.keys {
+                withdrawalsBySource[source, default: []].append(index)
+            }
             for issue in withdrawal.filled {
                 fillings[issue.series, default: [:]][issue.energy.lowerBound] =
                     issue.energy.upperBound
@@ -71,15 +101,28 @@ struct EnergySum {
         }
     }
 
-    /// The placements over a range, end to end.
+    /// Without readings, ordinary energy is backed by its issue and attested energy by the
+    /// verification that still stands for it.
+    private mutating func collectIssues() throws(ProofFailure) {
+        for (index, mint) in mints where mint.verification == nil {
+            for issue in mint.issues where statement.ranges.contains(where: issue.span.meets) {
+                used.insert(index)
+                if let asked = try issue.reserved(by: entries, before: index) { used.insert(asked) }
+                backed.append(BackedEnergy(span: issue.span, entry: index, verification: nil))
+            }
+        }
+        backed += try evidence.standingEnergy(mints)
+        backed.sort { $0.span.starts(before: $1.span) }
+    }
+
+    /// The backed energy over a range, end to end.
     private mutating func fill(
         _ range: DRECRange, _ wanted: inout Set<Int>
     ) throws(ProofFailure) {
         let fillings = fillings[range.series] ?? [:]
         var next = range.energy.lowerBound
-        for (number, read) in placed.enumerated() where read.series == range.series {
-            let share = read.energy.clamped(to: range.energy)
-            guard !share.isEmpty else { continue }
+        for (number, one) in backed.enumerated() where one.span.meets(range) {
+            let share = one.span.energy.clamped(to: range.energy)
             next = fillings[next] ?? next
             guard
                 share.lowerBound == next
@@ -87,19 +130,19 @@ struct EnergySum {
             else { throw ProofFailure(.energy, "no read for the energy from \(next) Wh on") }
             next = share.upperBound
             wanted.insert(number)
+            guard statement.depth == .readings else { continue }
+            let read = placed[number]
             statement.sources.append(
                 ProofStatement.Source(
                     device: DeviceID(read.device), start: Timestamp(read.start),
                     end: Timestamp(read.end),
                     share: WattHours(share.upperBound - share.lowerBound),
                     entry: LogIndex(read.entry), isWithdrawn: read.isWithdrawn,
-                    isDerived: entries[read.entry]?.body.channel == .paymentEvent))
+                    isDerived: one.isEstimated(by: entries)))
         }
         next = fillings[next] ?? next
-        guard
-            next == range.energy.upperBound
-                || evidence.isLacking(next..<range.energy.upperBound, of: range.series)
-        else {
+        let end = range.energy.upperBound
+        guard next == end || evidence.isLacking(min(next, end)..<end, of: range.series) else {
             throw ProofFailure(.energy, "no read for the energy from \(next) Wh on")
         }
     }
@@ -110,13 +153,7 @@ struct EnergySum {
             ProofFailure(.energy, "a placement of entry #\(read.entry): \(reason)")
         }
         guard let entry = entries[read.entry] else { throw failure("the entry is missing") }
-        let mint: MintedEnergy
-        if let known = mints[read.entry] {
-            mint = known
-        } else {
-            mint = try MintedEnergy(entry, attested)
-            mints[read.entry] = mint
-        }
+        guard let mint = mints[read.entry] else { throw failure("the entry placed no energy") }
         used.insert(read.entry)
         let isAttested = mint.verification != nil
         guard var placement = PlacedRead(read, isAttested: isAttested) else {
@@ -133,7 +170,7 @@ struct EnergySum {
                 of: LogHash.leaf(Array(read.record)), at: placement.readIndex,
                 size: UInt64(entry.body.readsCount), proof: read.recordInclusion, root: root)
         else { throw failure("its read is not under the body's root") }
-        guard mint.holds(placement.energy, of: placement.series) else {
+        guard mint.holds(placement.span), !mint.skips(row: placement.readIndex) else {
             throw failure("it lies outside of what the entry issued")
         }
         if let asked = try mint.issue(of: placement.series)?
@@ -141,7 +178,10 @@ struct EnergySum {
         {
             used.insert(asked)
         }
-        guard placement.agreesWithRecord(isAttested ? .byPlace : mint.isShared ? .byTime : .none)
+        guard
+            placement.agreesWithRecord(
+                isAttested ? .byPlace : mint.isShared ? .byTime : .none,
+                whole: mint.year(ofRow: placement.readIndex), mayBeCarriedBack: mint.listsPlaces)
         else { throw failure("it is not what its read measured") }
         guard (attested[placement.series.project] != nil) == isAttested else {
             throw failure("attestors vouch for a part of its project only")
@@ -149,14 +189,29 @@ struct EnergySum {
         if let verification = mint.verification {
             try evidence.prove(placement, of: entry, verification)
         }
-        placement.isWithdrawn =
-            withdrawalsBySource[read.entry]?.contains { $0.includes(placement) } ?? false
+        for index in withdrawalsBySource[read.entry] ?? []
+        where withdrawals[index]?.includes(placement) == true {
+            placement.isWithdrawn = true
+            // It may have retired nothing of the subject, if a correction had done so before.
+            if evidence.leaves.version >= .sixth { used.insert(index) }
+        }
         placed.append(placement)
+        backed.append(
+            BackedEnergy(span: placement.span, entry: read.entry, verification: mint.verification))
+    }
+
+    /// No D-REC is still valid that has energy of a withdrawn read.
+    private func requireRetirement() throws(ProofFailure) {
+        let valid = statement.standing.flatMap(\.parts).filter { $0.verdict != .withdrawn }
+        for read in placed where read.isWithdrawn {
+            guard let part = valid.first(where: { read.span.meets($0.range) }) else { continue }
+            throw ProofFailure(.energy, "\(part.range) has energy of a withdrawn reading")
+        }
     }
 
     /// Each D-REC that a withdrawal retired has energy in it of a read that it took back.
     private func requireReasons() throws(ProofFailure) {
-        for step in statement.steps {
+        for step in statement.steps where step.action == "retire" {
             guard let withdrawal = withdrawals[step.entry.rawValue] else { continue }
             var next = step.range.first.rawValue
             for read in placed
@@ -203,10 +258,7 @@ struct EnergySum {
     private func requireOrder() throws(ProofFailure) {
         var ends: [SeriesID: UInt64] = [:]
         for (index, entry) in entries.sorted(by: { $0.key < $1.key }) {
-            let issues =
-                entry.placed == nil && entry.issued == nil
-                ? withdrawals[index]?.filled ?? [] : try MintedEnergy(entry, attested).issues
-            for issue in issues {
+            for issue in (withdrawals[index]?.filled ?? []) + (mints[index]?.issues ?? []) {
                 guard (attested[issue.series.project] != nil) == (entry.issued != nil) else {
                     throw ProofFailure(
                         .energy, "entry #\(index) issued what attestors do not vouch for")

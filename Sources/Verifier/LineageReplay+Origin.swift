@@ -40,12 +40,27 @@ extension LineageReplay {
             capacity: Watts(leaf.details.capacityWatts),
             commissioned: Timestamp(leaf.details.commissioned),
             status: ProofWords.status(leaf.status),
-            profileRoot: Digest(bytes: leaf.details.profileRoot))
+            profileRoot: Digest(bytes: leaf.details.profileRoot),
+            countsFrom: leaf.countsFrom > 0 ? Timestamp(leaf.countsFrom) : nil,
+            predecessor: leaf.predecessor > 0 ? DeviceID(leaf.predecessor) : nil,
+            buyer: leaf.buyer > 0 ? AccountID(leaf.buyer) : nil,
+            successor: leaf.successor > 0 ? DeviceID(leaf.successor) : nil)
         let entry = try origin(leaf.entry)
         guard entry.body.account == leaf.owner, made(leaf, id, entry) else {
             throw ProofFailure(
                 .lineage, "entry #\(entry.index) does not match the state of device \(id)")
         }
+    }
+
+    /// The proof of an account or a device is of the sixth version only if it has a field of it.
+    func requireVersionOfOrigin() throws(ProofFailure) {
+        guard leaves.version == .sixth, !entries.values.contains(where: { $0.version == .sixth })
+        else { return }
+        for key in leaves.ids(of: .device)
+        where try leaves.peek(ProtoDeviceValue.self, key)?.needsSixthVersion == true {
+            return
+        }
+        throw ProofFailure(.lineage, "an older version of the format can express all of this")
     }
 
     private mutating func origin(_ index: UInt64) throws(ProofFailure) -> ProvenEntry {
@@ -68,13 +83,18 @@ extension LineageReplay {
                 let place = Int(exactly: id.rawValue &- event.first),
                 action.devices.indices.contains(place)
             else { return false }
-            return action.devices[place].details.canonicalBytes == leaf.details.canonicalBytes
-                && action.devices[place].externalIDHash == leaf.externalIDHash
+            // A meter's or a predecessor's past can make a device count from later on.
+            let registration = action.devices[place]
+            return registration.details.canonicalBytes == leaf.details.canonicalBytes
+                && registration.externalIDHash == leaf.externalIDHash
+                && registration.countsFrom <= leaf.countsFrom
+                && registration.succeeds == leaf.predecessor
         case .updateDevice(let action):
             return action.device == id.rawValue
                 && action.details.canonicalBytes == leaf.details.canonicalBytes
         case .closeDevice(let action):
             return action.device == id.rawValue && leaf.status == .closed
+                && action.buyer == leaf.buyer
         case .handOverMeter(let action):
             return action.device == id.rawValue
                 && action.meterHash == leaf.details.meterHash

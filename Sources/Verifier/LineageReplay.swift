@@ -22,12 +22,15 @@ struct LineageReplay {
     private(set) var attested: [ProjectID: UInt64] = [:]
     private var pending: [UInt64: [Part]] = [:]
 
-    init(_ subject: ProofSubject, _ parts: ProvenParts) {
+    init(_ subject: ProofSubject, depth: ProofDepth, _ parts: ProvenParts) {
         entries = Dictionary(uniqueKeysWithValues: parts.entries.map { ($0.index, $0) })
         leaves = parts.leaves
         used = parts.leaves.grants
-        statement = ProofStatement(subject: subject)
+        statement = ProofStatement(subject: subject, depth: depth)
     }
+
+    /// Whether the file follows the D-RECs back beyond their last step.
+    private var hasHistory: Bool { statement.depth != .holdings }
 
     /// Notes that an entry is of use.
     mutating func use(_ index: UInt64) { used.insert(index) }
@@ -49,6 +52,7 @@ struct LineageReplay {
         case .device(let id, let effective): try prove(id, effective: effective)
         case .account(let id): try prove(id)
         }
+        if !statement.subject.hasEnergy { try requireVersionOfOrigin() }
         for range in statement.ranges {
             try note(projectOf: range)
             try begin(range)
@@ -71,15 +75,22 @@ struct LineageReplay {
         if leaves.version < .fourth { try leaves.requireAllUsed(.lineage) }
     }
 
-    /// An attested project has a leaf, which names who gets what is issued.
+    /// An attested project has a leaf, which names who gets what is issued. From the sixth version
+    /// on every project has one, for its country.
     private mutating func note(projectOf range: DRECRange) throws(ProofFailure) {
         let project = range.series.project
+        guard !statement.projects.contains(where: { $0.id == project }) else { return }
         let key = ProvenLeaves.Key(.project, project.rawValue)
-        guard attested[project] == nil,
-            let leaf = try leaves.peek(ProtoProjectValue.self, key), leaf.kind == .attested
-        else { return }
+        guard let leaf = try leaves.peek(ProtoProjectValue.self, key) else {
+            guard leaves.version >= .sixth else { return }
+            throw ProofFailure(.lineage, "no leaf of project \(project)")
+        }
+        guard leaf.kind == .attested || leaves.version >= .sixth else { return }
         leaves.use(key)
-        attested[project] = leaf.owner
+        if leaf.kind == .attested { attested[project] = leaf.owner }
+        statement.projects.append(
+            ProofStatement.Project(
+                id: project, country: leaf.country, isAttested: leaf.kind == .attested))
     }
 
     /// Puts the steps in order, and makes one of those that an entry did to neighbours.
@@ -143,8 +154,10 @@ struct LineageReplay {
                     throw ProofFailure(.lineage, "\(part) is not redeemed by entry \(subject)")
                 }
             }
-            pending[value.entry, default: []].append(
-                Part(range: part, owner: value.owner, status: value.status))
+            if hasHistory || value.status == .redeemed || value.status == .retired {
+                pending[value.entry, default: []].append(
+                    Part(range: part, owner: value.owner, status: value.status))
+            }
             statement.holdings.append(
                 ProofStatement.Holding(
                     range: part, owner: AccountID(value.owner),
@@ -158,7 +171,9 @@ struct LineageReplay {
     private mutating func explain(
         _ part: Part, by entry: ProvenEntry
     ) throws(ProofFailure) {
-        if entry.placed != nil || entry.issued != nil {
+        // A replacement retires the old D-RECs and mints others.
+        let isReplaced = entry.withdraws && part.status == .retired
+        if entry.placed != nil || entry.issued != nil, !isReplaced {
             return try explain(part, byMint: entry)
         }
         let events = LotMovement.events(of: entry)
@@ -212,9 +227,9 @@ struct LineageReplay {
         for before in movement.consumed {
             guard let common = before.range.common(with: part.range) else { continue }
             let part = Part(range: common, owner: before.owner, status: before.status)
-            if before.entry < entry.index {
+            if hasHistory, before.entry < entry.index {
                 pending[before.entry, default: []].append(part)
-            } else if place > 0 {
+            } else if hasHistory, place > 0 {
                 try explain(part, by: events[..<place], of: entry)
             }
             // Else the entry completed it itself, and there is no earlier one.

@@ -16,6 +16,9 @@ struct MintedEnergy {
         /// The entry by which the owner had asked for it; nil where whoever acted gets it.
         let reservation: UInt64?
 
+        var length: UInt64 { energy.upperBound - energy.lowerBound }
+        var span: AxisSpan { AxisSpan(series, energy) }
+
         /// The entry that had asked, which explains why the energy is another account's.
         ///
         /// - Throws: ``ProofFailure`` of the step ``ProofStep/lineage``.
@@ -41,7 +44,15 @@ struct MintedEnergy {
     /// At the end of their series' axes, ascending by series.
     let issues: [Issue]
     /// Places that had lost their evidence and have some again, ascending.
-    private(set) var filled: [(series: SeriesID, energy: Range<UInt64>)] = []
+    private(set) var filled: [AxisSpan] = []
+    /// Its issues and what it filled, together.
+    private(set) var all = AxisSet()
+    /// Whether the receipt lists the places, which may then be of an earlier year than their rows.
+    private(set) var listsPlaces = false
+    /// Rows that go whole to one year, ascending.
+    private var vintages: [ProtoVintageRun] = []
+    /// Rows that a correction had replaced, ascending.
+    private var skipped: [ProtoRowRun] = []
     /// The entry that brought the readings, where attestors vouch for them.
     private(set) var verification: UInt64?
     let placementsRoot: Data
@@ -69,7 +80,8 @@ struct MintedEnergy {
             placementsRoot = event.placementsRoot
             placementsCount = event.placementsCount
             verification = action.verification
-            filled = try MintedEnergy.places(event.filled, by: entry)
+            try readPlaces(of: event, by: entry)
+            try setRuns(event.vintages, skipped: event.skipped, by: entry)
             return
         }
         let isSigned =
@@ -88,38 +100,69 @@ struct MintedEnergy {
         issues = try MintedEnergy.issues(event.issues, by: entry)
         placementsRoot = event.placementsRoot
         placementsCount = event.placementsCount
+        try setRuns(event.vintages, skipped: [], by: entry)
     }
 
-    /// Places of an entry on series' axes, ascending and apart.
-    private static func places(
-        _ messages: [ProtoSeriesInterval], by entry: ProvenEntry
-    ) throws(ProofFailure) -> [(series: SeriesID, energy: Range<UInt64>)] {
-        var places: [(series: SeriesID, energy: Range<UInt64>)] = []
-        for message in messages {
-            let (end, overflow) = message.offset.addingReportingOverflow(message.length)
-            let series = SeriesID(project: ProjectID(message.project), vintage: message.vintage)
-            guard !overflow, message.length > 0,
-                places.last.map({
-                    ($0.series, $0.energy.upperBound) <= (series, message.offset)
-                }) ?? true
+    private mutating func readPlaces(
+        of event: ProtoEnergyIssued, by entry: ProvenEntry
+    ) throws(ProofFailure) {
+        func spans(_ messages: [ProtoSeriesInterval]) -> [AxisSpan] {
+            messages.compactMap {
+                AxisSpan(
+                    project: $0.project, vintage: $0.vintage, offset: $0.offset, length: $0.length)
+            }
+        }
+        filled = spans(event.filled)
+        guard filled.count == event.filled.count,
+            zip(filled, filled.dropFirst()).allSatisfy({
+                ($0.series, $0.energy.upperBound) <= ($1.series, $1.energy.lowerBound)
+            })
+        else {
+            throw ProofFailure(
+                .lineage, "entry #\(entry.index): the places that it filled do not ascend")
+        }
+        all = AxisSet(filled + issues.map(\.span))
+        listsPlaces = !event.places.isEmpty
+        let listed = spans(event.places)
+        guard
+            !listsPlaces
+                || listed.count == event.places.count && AxisSet(listed) == all && !all.hasOverlap
+        else {
+            throw ProofFailure(
+                .lineage, "entry #\(entry.index): its places are not what it filled and issued")
+        }
+    }
+
+    private mutating func setRuns(
+        _ vintages: [ProtoVintageRun], skipped: [ProtoRowRun], by entry: ProvenEntry
+    ) throws(ProofFailure) {
+        for runs in [vintages.map(\.rows), skipped.map(\.rows)] {
+            guard runs.allSatisfy({ !$0.isEmpty && $0.upperBound <= entry.body.readsCount }),
+                zip(runs, runs.dropFirst()).allSatisfy({ $0.upperBound <= $1.lowerBound })
             else {
                 throw ProofFailure(
-                    .lineage, "entry #\(entry.index): the places that it filled do not ascend")
+                    .lineage, "entry #\(entry.index): its runs of rows are invalid")
             }
-            places.append((series, message.offset..<end))
         }
-        return places
+        self.vintages = vintages
+        self.skipped = skipped
     }
 
-    /// Whether energy of a series is the entry's.
-    func holds(_ energy: Range<UInt64>, of series: SeriesID) -> Bool {
-        func isWithin(_ place: Range<UInt64>) -> Bool { energy.clamped(to: place) == energy }
-        if let issue = issue(of: series), isWithin(issue.energy) { return true }
-        let place = filled.partitionPoint {
-            ($0.series, $0.energy.upperBound) <= (series, energy.lowerBound)
-        }
-        return place < filled.count && filled[place].series == series
-            && isWithin(filled[place].energy)
+    /// The year that a row goes to as a whole; nil if it is cut at New Year (UTC).
+    func year(ofRow row: UInt64) -> UInt32? {
+        let run = vintages[vintages.partitionPoint { $0.rows.upperBound <= row }...].first
+        return run?.rows.contains(row) == true ? run?.vintage : nil
+    }
+
+    func skips(row: UInt64) -> Bool {
+        let run = skipped[skipped.partitionPoint { $0.rows.upperBound <= row }...].first
+        return run?.rows.contains(row) == true
+    }
+
+    /// Whether a placement's energy is the entry's.
+    func holds(_ span: AxisSpan) -> Bool {
+        guard !listsPlaces else { return all.contains(span) }
+        return [issues.map(\.span), filled].contains { $0.common(with: span) == [span.energy] }
     }
 
     /// Energy that an entry appended to series, which are ascending.
@@ -176,4 +219,12 @@ struct MintedEnergy {
     var isShared: Bool { issues.contains { $0.reservation != nil } }
 
     func issue(of series: SeriesID) -> Issue? { issues.first { $0.series == series } }
+}
+
+extension ProtoVintageRun {
+    fileprivate var rows: Range<UInt64> { UInt64(first)..<UInt64(first) + UInt64(count) }
+}
+
+extension ProtoRowRun {
+    fileprivate var rows: Range<UInt64> { UInt64(first)..<UInt64(first) + UInt64(count) }
 }

@@ -27,8 +27,10 @@ struct PlacedRead {
     private static let delta: UInt8 = 2
     private static let aggregate: UInt8 = 3
     private static let longestWindow: UInt64 = 366 * 86_400
+    private static let hour: UInt64 = 3_600
 
     var energy: Range<UInt64> { offset..<offset + length }
+    var span: AxisSpan { AxisSpan(series, energy) }
 
     /// Nil unless placement and record have their fixed forms.
     ///
@@ -83,10 +85,17 @@ struct PlacedRead {
     }
 
     /// Whether the placement is the read's energy, or a year's part of it, or a part of that.
-    func agreesWithRecord(_ cut: Cut) -> Bool {
-        guard CivilDay(Timestamp(start)).year == Int(series.vintage),
-            end <= PlacedRead.newYear(after: start)
-        else { return false }
+    ///
+    /// - Parameters:
+    ///   - whole: the year that the receipt gives the whole row to, if it does.
+    ///   - mayBeCarriedBack: whether the series may be of an earlier year than the energy.
+    func agreesWithRecord(_ cut: Cut, whole: UInt32?, mayBeCarriedBack: Bool) -> Bool {
+        let year = whole ?? PlacedRead.year(of: start)
+        guard series.vintage == year || mayBeCarriedBack && series.vintage < year else {
+            return false
+        }
+        if whole != nil { return agreesWithWholeRecord(cut, in: year) }
+        guard end <= PlacedRead.newYear(after: start) else { return false }
         guard let window else {
             return (cut == .byTime || end == recordEnd || end == PlacedRead.newYear(after: start))
                 && end <= recordEnd && length <= watthours
@@ -103,26 +112,57 @@ struct PlacedRead {
                 partEnd == window.upperBound
                 ? left
                 : UInt64(UInt128(watthours) * UInt128(partEnd - at) / UInt128(seconds))
-            if at <= start, start < partEnd {
-                guard cut == .byTime else {
-                    return at == start && partEnd == end
-                        && (cut == .byPlace ? length <= share : length == share)
-                }
-                // By seconds, rounded down from the year's beginning on.
-                func until(_ time: UInt64) -> UInt64 {
-                    UInt64(UInt128(share) * UInt128(time - at) / UInt128(partEnd - at))
-                }
-                return end <= partEnd && until(end) - until(start) == length
-            }
+            if at <= start, start < partEnd { return isCut(cut, from: share, in: at..<partEnd) }
             left -= share
             at = partEnd
         }
         return false
     }
 
+    private func agreesWithWholeRecord(_ cut: Cut, in year: UInt32) -> Bool {
+        if let window {
+            return window.upperBound - window.lowerBound <= PlacedRead.longestWindow
+                && PlacedRead.mayGoWhole(window, to: year) && window.contains(start)
+                && isCut(cut, from: watthours, in: window)
+        }
+        guard length <= watthours, end <= recordEnd else { return false }
+        guard cut == .byTime else {
+            return end == recordEnd && PlacedRead.mayGoWhole(start..<end, to: year)
+        }
+        // Only the window's end is known, and that is less than two days after the year's end.
+        return PlacedRead.year(of: recordEnd - min(recordEnd, 48 * PlacedRead.hour)) <= year
+            && year <= PlacedRead.year(of: recordEnd + 24 * PlacedRead.hour)
+    }
+
+    /// Whether the placement is cut in this way from the energy of a time that contains its start.
+    private func isCut(_ cut: Cut, from share: UInt64, in part: Range<UInt64>) -> Bool {
+        guard cut == .byTime else {
+            return part == start..<end && (cut == .byPlace ? length <= share : length == share)
+        }
+        // By seconds, rounded down from the part's start on.
+        func until(_ time: UInt64) -> UInt64 {
+            let seconds = UInt128(part.upperBound - part.lowerBound)
+            return UInt64(UInt128(share) * UInt128(time - part.lowerBound) / seconds)
+        }
+        return end <= part.upperBound && until(end) - until(start) == length
+    }
+
+    /// Whether a window reaches more than 14 hours into at most one year, and its midpoint is in
+    /// the given year somewhere on earth. The file does not show the device's longitude.
+    private static func mayGoWhole(_ window: Range<UInt64>, to given: UInt32) -> Bool {
+        let (start, end) = (window.lowerBound, window.upperBound)
+        let middle = (start + end) / 2
+        return end - min(end, 14 * hour) <= newYear(after: start + 14 * hour)
+            && year(of: middle - min(middle, 12 * hour)) <= given
+            && given <= year(of: middle + 24 * hour)
+    }
+
+    private static func year(of moment: UInt64) -> UInt32 {
+        UInt32(clamping: CivilDay(Timestamp(min(moment, Timestamp.maximum.rawValue))).year)
+    }
+
     /// The first moment of the year after a moment's.
     private static func newYear(after moment: UInt64) -> UInt64 {
-        let year = CivilDay(Timestamp(moment)).year
-        return CivilDay(year: year + 1, month: 1, day: 1)?.start.rawValue ?? .max
+        CivilDay(year: Int(year(of: moment)) + 1, month: 1, day: 1)?.start.rawValue ?? .max
     }
 }

@@ -114,7 +114,7 @@ package struct ProofCheck {
             return (ProvenParts(entries: entries, leaves: leaves), "")
         }
         let replay = step(.lineage, keyed) { parts throws(ProofFailure) in
-            var replay = LineageReplay(file.subject, parts)
+            var replay = LineageReplay(file.subject, depth: file.depth, parts)
             try replay.run()
             return (replay, replay.summary)
         }

@@ -30,10 +30,7 @@ extension ProofFile {
             let known = Version.allCases.map(\.mediaType).joined(separator: " or ")
             throw ProofFailure(.format, "mediaType: must be \(known); newer programs know more")
         }
-        let named = try ProofMembers(try root.value("subject"), "subject", ["kind", "id"])
-        guard
-            let subject = ProofSubject(kind: try named.string("kind"), id: try named.string("id"))
-        else { throw ProofFailure(.format, "subject: no id of its kind") }
+        let (subject, depth) = try ProofFile.subject(try root.value("subject"), in: version)
         guard let network = Digest(hex: try root.string("network")) else {
             throw ProofFailure(.format, "network: must be 64 hexadecimal digits")
         }
@@ -53,6 +50,7 @@ extension ProofFile {
             entries: try root.list("entries", Entry.init),
             reads: try root.list("reads", Read.init), state: try root.list("state", Leaf.init),
             version: version)
+        self.depth = depth
         _ = try root.digest("sha256")
         // One way to write it: order, blanks, escapes, numbers, letters of hexadecimal digits, and
         // the seal.
@@ -61,11 +59,56 @@ extension ProofFile {
         }
     }
 
+    private static func subject(
+        _ value: CanonicalJSON, in version: Version
+    ) throws(ProofFailure) -> (ProofSubject, ProofDepth) {
+        let hasDepth = version >= .sixth && value.object?["depth"] != nil
+        let named = try ProofMembers(
+            value, "subject", hasDepth ? ["depth", "kind", "id"] : ["kind", "id"])
+        guard
+            let subject = ProofSubject(kind: try named.string("kind"), id: try named.string("id"))
+        else { throw ProofFailure(.format, "subject: no id of its kind") }
+        guard hasDepth else { return (subject, .readings) }
+        guard let depth = ProofDepth(rawValue: try named.string("depth")), depth != .readings,
+            subject.hasEnergy
+        else { throw ProofFailure(.format, "subject.depth: issuance or holdings, for D-RECs") }
+        return (subject, depth)
+    }
+
+    /// An upper bound of the number of ``bytes``, within a few percent, without encoding the file.
+    package var byteBound: Int {
+        // Each allowance covers an object's member names, numbers and base64 padding.
+        func size(_ allowance: Int, _ parts: Data..., hashes: Int = 0) -> Int {
+            allowance + parts.reduce(hashes * Digest.byteCount) { $0 + $1.count } * 4 / 3
+        }
+        var sum = size(640, head.header, head.certificate, hashes: earlier?.consistency.count ?? 0)
+        sum += 6 * (checkpoint?.utf8.count ?? 0)
+        for one in transitions {
+            sum += size(64, one.block.header, one.block.certificate, one.nextAuthorities)
+        }
+        for one in entries {
+            let hashes = one.inclusion.count + 2 * one.signatures.count
+            sum += size(100, one.body, one.receipt, hashes: hashes)
+        }
+        for one in reads {
+            let hashes = one.placementInclusion.count + one.recordInclusion.count
+            sum += size(136, one.placement, one.record, hashes: hashes)
+        }
+        for one in state {
+            sum += size(64, one.key, one.value, one.bitmap, hashes: one.siblings.count)
+        }
+        return sum
+    }
+
     private var members: [String: CanonicalJSON] {
-        [
+        var named: [String: CanonicalJSON] = [
+            "kind": .string(subject.kind), "id": .string(subject.id),
+        ]
+        if depth != .readings { named["depth"] = .string(depth.rawValue) }
+        return [
             "mediaType": .string(version.mediaType),
             "network": .string(network.hex),
-            "subject": ["kind": .string(subject.kind), "id": .string(subject.id)],
+            "subject": .object(named),
             "transitions": .array(transitions.map(\.json)),
             "head": head.json,
             "log": [

@@ -1,3 +1,4 @@
+import Foundation
 package import Wire
 
 extension ProofFile {
@@ -16,6 +17,8 @@ extension ProofFile {
         case fourth
         /// Offers of which a part was taken back, too.
         case fifth
+        /// The fields of rules 7, the country, and proofs without readings, too.
+        case sixth
 
         package static func < (left: Version, right: Version) -> Bool {
             left.rawValue < right.rawValue
@@ -28,6 +31,24 @@ extension ProofFile {
 extension ProtoTransactionBody {
     /// The first version of the format that knows all of it; nil for what is in no proof.
     package var proofVersion: ProofFile.Version? {
+        actionVersion.map { hasSixthVersionField ? .sixth : $0 }
+    }
+
+    private var hasSixthVersionField: Bool {
+        switch action {
+        case .registerDevices(let action):
+            action.devices.contains { $0.countsFrom > 0 || $0.succeeds > 0 }
+        case .closeDevice(let action): action.buyer > 0
+        case .submitReads(let action): !action.replaces.isEmpty || !action.counters.isEmpty
+        case .submitEvidence(let action): !action.rows.isEmpty || !action.counters.isEmpty
+        case .reserve(let action): action.localDays
+        case .setRoutePolicy(let action): action.policy.attestorBond > 0
+        case .openProject(let action): action.successor > 0
+        default: false
+        }
+    }
+
+    private var actionVersion: ProofFile.Version? {
         switch action {
         case .setParameters(let action):
             action.parameters.expectationSigmasPpm > 0
@@ -63,7 +84,7 @@ extension ProtoTransactionBody {
         case .commitProfile(let action): .role(action.device == 0 ? .admin : .devices)
         case .attest, .anchorCertificates, .anchorRetirement: .ownRole(.attesting)
         case .revokeAttestation(let action):
-            // The initiative takes back what a banned account had vouched for.
+            // The initiative takes back what a banned or suspended account had vouched for.
             action.attestor == account ? .ownRole(.attesting) : .role(.admin)
         case .issue: .ownKey
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
@@ -95,13 +116,42 @@ extension ProtoReceipt {
                 case .offer, .withdrawOffer, .sell, .request, .release: .fourth
                 }
             case .energyPlaced(let placed):
-                placed.issues.contains { $0.reservation > 0 } ? .third : .first
-            case .readsWithdrawn: .second
+                if placed.vintages.isEmpty {
+                    placed.issues.contains { $0.reservation > 0 } ? .third : .first
+                } else {
+                    .sixth
+                }
+            case .readsWithdrawn(let withdrawn): withdrawn.skipped > 0 ? .sixth : .second
+            case .energyIssued(let issued):
+                issued.places.isEmpty && issued.skipped.isEmpty && issued.vintages.isEmpty
+                    && issued.shortfall.isEmpty ? .fourth : .sixth
+            case .certificatesMoved(let moved): moved.status == .cancelled ? .sixth : .fourth
             case .reservationChanged, .evidenceReviewed: .third
-            case .evidenceMoved, .energyIssued, .energyFrozen, .certificatesMoved, .sold,
-                .unitsMoved, .devicesAssigned, .routeChanged:
+            case .evidenceMoved, .energyFrozen, .sold, .unitsMoved, .devicesAssigned,
+                .routeChanged:
                 .fourth
             }
         }.max() ?? .first
+    }
+}
+
+/// A value of the state that gained fields in the sixth version of the format.
+package protocol ExtendedLeaf {
+    var needsSixthVersion: Bool { get }
+}
+
+extension ProtoDeviceValue: ExtendedLeaf {
+    package var needsSixthVersion: Bool {
+        countsFrom > 0 || predecessor > 0 || buyer > 0 || successor > 0
+    }
+}
+
+extension ProtoFrozenValue: ExtendedLeaf {
+    package var needsSixthVersion: Bool { awaited }
+}
+
+extension ProtoVerificationValue: ExtendedLeaf {
+    package var needsSixthVersion: Bool {
+        !awaited.isEmpty || !correctedRows.isEmpty || !vintages.isEmpty
     }
 }

@@ -6,11 +6,15 @@ package import Primitives
 package struct ProofFile: Equatable, Sendable {
     /// The largest file that is read, in bytes.
     package static let byteLimit = 16 * 1_024 * 1_024
+    /// The size above which a node prefers a proof of less depth.
+    package static let preferredBytes = 1_000_000
 
     package var version: Version
     /// The hash of the genesis document.
     package var network: Digest
     package var subject: ProofSubject
+    /// Less than readings only from the sixth version on, and only for D-RECs.
+    package var depth = ProofDepth.readings
     /// One for each change of authorities since genesis, ascending.
     package var transitions: [Transition]
     package var head: VotedHeader

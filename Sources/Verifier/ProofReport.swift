@@ -144,6 +144,26 @@ package struct ProofStatement: Sendable {
         package let entry: LogIndex
         package let account: AccountID
         package let attestors: [Attestor]
+        /// Whether it lacks an auditor or an operator without those who were banned.
+        let isDoubted: Bool
+    }
+
+    /// Attested energy in a place that had been frozen.
+    package struct Refill: Sendable, Equatable {
+        /// D-RECs of the subject that it reaches into.
+        package let range: DRECRange
+        /// Restored, corrected or replaced.
+        package let kind: Standing.Note
+        /// The issue that filled the place.
+        package let entry: LogIndex
+    }
+
+    /// A project of the subject's D-RECs.
+    package struct Project: Sendable, Equatable {
+        package let id: ProjectID
+        /// The country of all its devices.
+        package let country: String
+        package let isAttested: Bool
     }
 
     /// Energy without standing evidence.
@@ -180,18 +200,31 @@ package struct ProofStatement: Sendable {
         package let status: String
         /// Of an off-chain profile; nil for none.
         package let profileRoot: Digest?
+        /// Earlier energy is claimed elsewhere.
+        package let countsFrom: Timestamp?
+        /// The same plant under its former owner.
+        package let predecessor: DeviceID?
+        /// The account that it was sold to, and the device that this account registered.
+        package let buyer: AccountID?
+        package let successor: DeviceID?
     }
 
     package let subject: ProofSubject
+    package let depth: ProofDepth
     package internal(set) var account: Account?
     package internal(set) var device: Device?
     package internal(set) var ranges: [DRECRange] = []
+    /// One for each range.
+    package internal(set) var standing: [Standing] = []
+    /// Before the sixth version, only the attested ones.
+    package internal(set) var projects: [Project] = []
     package internal(set) var sources: [Source] = []
     package internal(set) var steps: [Step] = []
     package internal(set) var holdings: [Holding] = []
     package internal(set) var redemptions: [Redemption] = []
     package internal(set) var verifications: [Verification] = []
     package internal(set) var frozen: [Frozen] = []
+    package internal(set) var refills: [Refill] = []
     package internal(set) var certificates: [Certificate] = []
     package internal(set) var registryRetirements: [RegistryRetirement] = []
 
@@ -203,5 +236,8 @@ package struct ProofStatement: Sendable {
         }
     }
 
-    init(subject: ProofSubject) { self.subject = subject }
+    init(subject: ProofSubject, depth: ProofDepth) {
+        self.subject = subject
+        self.depth = depth
+    }
 }

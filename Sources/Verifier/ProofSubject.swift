@@ -21,6 +21,14 @@ package enum ProofSubject: Hashable, Sendable {
         }
     }
 
+    /// Whether the subject consists of D-RECs.
+    package var hasEnergy: Bool {
+        switch self {
+        case .drecs, .redemption: true
+        case .device, .account: false
+        }
+    }
+
     /// The id in a file: `DREC101-2021-42..99`, `#1234`, `D5@1546300800`, `A17`.
     package var id: String {
         switch self {

@@ -36,8 +36,10 @@ struct ProvenEntry {
             }
             entries.append(entry)
         }
-        // One file for one proof: the oldest programs that can know it shall.
-        guard entries.compactMap(\.version).max() ?? .first == file.version else {
+        // One file for one proof: the oldest programs that can know it shall. The sixth version
+        // may be needed for leaves instead, which the lineage step checks.
+        let needed = entries.compactMap(\.version).max() ?? .first
+        guard needed == file.version || file.version == .sixth else {
             throw ProofFailure(.log, "an older version of the format can express all of this")
         }
         return entries
@@ -108,8 +110,22 @@ struct ProvenEntry {
         only { if case .readsAccepted(let event) = $0 { event } else { nil } }
     }
 
-    var withdrawn: ProtoReadsWithdrawn? {
-        only { if case .readsWithdrawn(let event) = $0 { event } else { nil } }
+    /// Whether the entry withdraws readings, alone or in order to replace them.
+    var withdraws: Bool {
+        switch body.action {
+        case .withdrawReads: true
+        case .submitReads(let action): !action.replaces.isEmpty
+        default: false
+        }
+    }
+
+    /// Whether the D-RECs that the entry retired were retired as a correction.
+    var isCorrection: Bool {
+        if case .retire(let action) = body.action {
+            action.reason == .correction
+        } else {
+            withdraws
+        }
     }
 
     var moved: ProtoLotsMoved? {

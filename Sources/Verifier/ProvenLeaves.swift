@@ -11,6 +11,7 @@ enum LeafKind: UInt8 {
     case delegation = 4
     case device = 5
     case project = 10
+    case series = 13
     case lot = 15
     case frozen = 16
     case programme = 36
@@ -26,6 +27,7 @@ enum LeafKind: UInt8 {
         case .delegation: "delegation"
         case .device: "device"
         case .project: "project"
+        case .series: "series"
         case .lot: "lot"
         case .frozen: "frozen"
         case .programme: "programme"
@@ -43,6 +45,7 @@ enum LeafKind: UInt8 {
         case .project, .frozen, .programme, .attestor, .verification, .certificate,
             .registryRetirement:
             .fourth
+        case .series: .sixth
         }
     }
 
@@ -50,7 +53,7 @@ enum LeafKind: UInt8 {
     var wordCount: Int {
         switch self {
         case .account, .project, .attestor, .verification: 1
-        case .delegation, .device, .programme: 2
+        case .delegation, .device, .programme, .series: 2
         case .lot, .frozen, .certificate, .registryRetirement: 3
         case .key: 4
         }
@@ -152,11 +155,14 @@ struct ProvenLeaves {
     /// The same, but the leaf may turn out to be of no use.
     func peek<Value: Message>(_ type: Value.Type, _ key: Key) throws(ProofFailure) -> Value? {
         guard let bytes = values[key] else { return nil }
-        do {
-            return try Value(canonical: bytes, limit: 64 * 1_024)
-        } catch {
+        guard let value = try? Value(canonical: bytes, limit: 64 * 1_024) else {
             throw ProofFailure(.state, "a leaf (\(key.kind.name)) is not in canonical form")
         }
+        guard version >= .sixth || (value as? any ExtendedLeaf)?.needsSixthVersion != true else {
+            throw ProofFailure(
+                .state, "a leaf (\(key.kind.name)) has fields unknown to this format")
+        }
+        return value
     }
 
     mutating func use(_ key: Key) { unused.remove(key) }

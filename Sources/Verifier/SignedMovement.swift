@@ -66,11 +66,11 @@ struct SignedMovement {
         case (.retire(let retire), .retire):
             return SignedMovement(
                 "retire", ranges(retire.ranges), Terms(from: owner, becomes: .retired))
-        case (.withdrawReads, .retire):
+        case (_, .retire) where entry.withdraws:
             // Which D-RECs have the energy is the rules' finding; the reads are held against it.
             var movement = SignedMovement(
                 "retire", retired(by: entry, event),
-                Terms(from: owner, takes: [.active], becomes: .retired))
+                Terms(from: owner, becomes: .retired))
             movement.completed = try WithdrawnEnergy(entry).filled.compactMap(\.minted)
             return movement
         default: return nil

@@ -1,4 +1,4 @@
-import Merkle
+import Foundation
 import Primitives
 import Wire
 
@@ -10,19 +10,26 @@ struct StandingEvidence {
     private(set) var frozen: [ProofStatement.Frozen] = []
     private let entries: [UInt64: ProvenEntry]
     private let attested: [ProjectID: UInt64]
+    private let ranges: [DRECRange]
+    private let depth: ProofDepth
     private var known: [UInt64: (ProtoVerificationValue, ProofStatement.Verification)] = [:]
-    /// Places without evidence, by series, ascending and apart.
-    private var holes: [SeriesID: [Range<UInt64>]] = [:]
+    /// Places without evidence.
+    private var holes = AxisSet()
 
     init(_ replay: LineageReplay) {
         leaves = replay.leaves
         entries = replay.entries
         attested = replay.attested
+        ranges = replay.statement.ranges
+        depth = replay.statement.depth
     }
 
     var verifications: [ProofStatement.Verification] {
         known.values.map(\.1).sorted { $0.entry < $1.entry }
     }
+
+    /// The leaf of a verification that was proved to stand.
+    func leaf(ofVerification index: UInt64) -> ProtoVerificationValue? { known[index]?.0 }
 
     private func failure(_ reason: String) -> ProofFailure { ProofFailure(.energy, reason) }
 
@@ -33,9 +40,8 @@ struct StandingEvidence {
         _ read: PlacedRead, of issue: ProvenEntry, _ index: UInt64
     ) throws(ProofFailure) {
         let value = if let known = known[index] { known.0 } else { try verification(index) }
-        guard value.project == read.series.project.rawValue, value.correctedBy == 0,
-            value.issuedAt == issue.index + 1, value.readsRoot == issue.body.readsRoot,
-            value.count == issue.body.readsCount,
+        guard value.project == read.series.project.rawValue, value.stands(by: issue),
+            !value.isCorrected(row: read.readIndex),
             value.standing.contains(where: { interval in
                 let end = interval.offset.addingReportingOverflow(interval.length)
                 return interval.vintage == read.series.vintage && !end.overflow
@@ -43,6 +49,29 @@ struct StandingEvidence {
                     && read.energy.upperBound <= end.partialValue
             })
         else { throw failure("the evidence of entry #\(index) does not cover a placement") }
+    }
+
+    /// For a file without readings: the subject's energy that its verifications stand for.
+    mutating func standingEnergy(
+        _ mints: [UInt64: MintedEnergy]
+    ) throws(ProofFailure) -> [BackedEnergy] {
+        var backed: [BackedEnergy] = []
+        for index in leaves.ids(of: .verification).map({ $0.words[0] }) {
+            let value = try verification(index)
+            let spans = value.standing.compactMap {
+                AxisSpan(
+                    project: value.project, vintage: $0.vintage, offset: $0.offset,
+                    length: $0.length)
+            }.filter { ranges.contains(where: $0.meets) }
+            guard let issue = entries[value.issuedAt &- 1], value.stands(by: issue),
+                let mint = mints[issue.index], mint.verification == index,
+                attested[ProjectID(value.project)] != nil, !spans.isEmpty,
+                spans.allSatisfy(mint.all.contains)
+            else { throw failure("the evidence of entry #\(index) does not cover this energy") }
+            used.insert(issue.index)
+            backed += spans.map { BackedEnergy(span: $0, entry: issue.index, verification: index) }
+        }
+        return backed
     }
 
     private mutating func verification(
@@ -56,18 +85,21 @@ struct StandingEvidence {
         used.insert(index)
         var attestors: [ProofStatement.Verification.Attestor] = []
         var kinds: Set<ProtoAccountKind> = []
+        var unbanned: Set<ProtoAccountKind> = []
         for attestation in leaf.attestations where attestation.revokedAt == 0 {
             let (attestor, kind) = try attestor(attestation, of: leaf, index)
             attestors.append(attestor)
             kinds.insert(kind)
+            if !attestor.isBanned { unbanned.insert(kind) }
         }
-        guard kinds.contains(.auditor),
-            kinds.contains(.meteringOperator) || kinds.contains(.gridOperator)
-        else { throw failure("no auditor or no operator vouches for entry #\(index)") }
+        guard kinds.isQuorum else {
+            throw failure("no auditor or no operator vouches for entry #\(index)")
+        }
         known[index] = (
             leaf,
             ProofStatement.Verification(
-                entry: LogIndex(index), account: AccountID(leaf.account), attestors: attestors)
+                entry: LogIndex(index), account: AccountID(leaf.account), attestors: attestors,
+                isDoubted: !unbanned.isQuorum)
         )
         return leaf
     }
@@ -99,77 +131,90 @@ struct StandingEvidence {
     // MARK: What does not
 
     /// Frozen leaves, and D-RECs that were given up as wrong.
-    mutating func collectHoles(
-        of ranges: [DRECRange], besides placed: [PlacedRead]
-    ) throws(ProofFailure) {
+    ///
+    /// - Parameter backed: the energy with valid evidence, ascending.
+    mutating func collectHoles(besides backed: [AxisSpan]) throws(ProofFailure) {
+        var found: [AxisSpan] = []
         for key in leaves.ids(of: .frozen) {
             guard let leaf = try leaves.value(ProtoFrozenValue.self, key),
-                let vintage = UInt32(exactly: key.words[1])
-            else { throw failure("a frozen leaf of no series") }
-            let series = SeriesID(project: ProjectID(key.words[0]), vintage: vintage)
-            let (end, overflow) = key.words[2].addingReportingOverflow(leaf.length)
-            guard !overflow, leaf.length > 0, let entry = entries[leaf.entry],
-                entry.froze(series)
-            else { throw failure("entry #\(leaf.entry) froze nothing of \(series)") }
-            used.insert(entry.index)
-            let hole = key.words[2]..<end
-            guard !StandingEvidence.covers(placed, hole, of: series) else {
+                let vintage = UInt32(exactly: key.words[1]),
+                let hole = AxisSpan(
+                    project: key.words[0], vintage: vintage, offset: key.words[2],
+                    length: leaf.length),
+                attested[hole.series.project] != nil
+            else { throw failure("a frozen leaf of no attested energy") }
+            guard backed.common(with: hole).isEmpty else {
                 throw failure("a reading covers energy that is frozen")
             }
-            let reached = ranges.filter { $0.series == series && $0.energy.overlaps(hole) }
-            guard !reached.isEmpty else {
+            found.append(hole)
+            if ranges.contains(where: hole.meets) {
+                try note(hole, frozenBy: leaf.entry)
+            } else if depth != .holdings || !ranges.contains(where: { $0.series == hole.series }) {
                 throw failure("a frozen leaf that the proof does not need")
             }
-            for range in reached {
-                let energy = hole.clamped(to: range.energy)
-                let lacking = DRECRange(
-                    series: series, first: DRECSerial(energy.lowerBound / WattHours.perDREC + 1),
-                    last: DRECSerial((energy.upperBound - 1) / WattHours.perDREC + 1))
-                guard let lacking else { continue }
-                frozen.append(
-                    ProofStatement.Frozen(
-                        range: lacking, entry: LogIndex(entry.index),
-                        time: Timestamp(entry.receipt.time)))
-            }
-            holes[series, default: []].append(hole)
         }
+        if depth == .holdings { try requireAllHoles(found) }
         for (range, lot) in leaves.lots where lot.status == .retired {
             guard case .retire(let action)? = entries[lot.entry]?.body.action,
                 action.reason == .correction
             else { continue }
-            holes[range.series, default: []].append(range.energy)
+            found.append(AxisSpan(range.series, range.energy))
         }
-        for (series, found) in holes {
-            var joined: [Range<UInt64>] = []
-            for hole in found.sorted(by: { $0.lowerBound < $1.lowerBound }) {
-                if let last = joined.last, hole.lowerBound <= last.upperBound {
-                    joined[joined.count - 1] =
-                        last.lowerBound..<max(last.upperBound, hole.upperBound)
-                } else {
-                    joined.append(hole)
-                }
-            }
-            holes[series] = joined
+        holes = AxisSet(found)
+    }
+
+    private mutating func note(_ hole: AxisSpan, frozenBy index: UInt64) throws(ProofFailure) {
+        guard let entry = entries[index], entry.froze(hole.series) else {
+            throw failure("entry #\(index) froze nothing of \(hole.series)")
+        }
+        used.insert(index)
+        for range in ranges where hole.meets(range) {
+            let energy = hole.energy.clamped(to: range.energy)
+            guard let lacking = DRECRange(series: hole.series, touching: energy) else { continue }
+            frozen.append(
+                ProofStatement.Frozen(
+                    range: lacking, entry: LogIndex(index), time: Timestamp(entry.receipt.time)))
         }
     }
 
-    /// Whether placements, which ascend, have some of a place.
-    private static func covers(
-        _ placed: [PlacedRead], _ place: Range<UInt64>, of series: SeriesID
-    ) -> Bool {
-        let next = placed.partitionPoint {
-            ($0.series, $0.energy.upperBound) <= (series, place.lowerBound)
+    /// Without evidence in the file, only a series' total of frozen energy shows that no hole was
+    /// left out.
+    private mutating func requireAllHoles(_ found: [AxisSpan]) throws(ProofFailure) {
+        var sums: [SeriesID: UInt128] = [:]
+        for hole in found {
+            sums[hole.series, default: 0] += UInt128(
+                hole.energy.upperBound - hole.energy.lowerBound)
         }
-        return next < placed.count && placed[next].series == series
-            && placed[next].energy.overlaps(place)
+        for series in ranges.map(\.series) where attested[series.project] != nil {
+            let key = ProvenLeaves.Key(.series, series.project.rawValue, UInt64(series.vintage))
+            guard let leaf = try leaves.value(ProtoSeriesValue.self, key),
+                UInt128(leaf.frozenWattHours) == sums[series, default: 0]
+            else { throw failure("the file does not show all frozen energy of \(series)") }
+        }
     }
 
     /// Whether nothing has to stand for some energy of an attested project.
     func isLacking(_ energy: Range<UInt64>, of series: SeriesID) -> Bool {
-        guard attested[series.project] != nil, !energy.isEmpty, let holes = holes[series]
-        else { return false }
-        let place = holes.partitionPoint { $0.upperBound <= energy.lowerBound }
-        return place < holes.count && energy.clamped(to: holes[place]) == energy
+        attested[series.project] != nil && !energy.isEmpty
+            && holes.contains(AxisSpan(series, energy))
+    }
+}
+
+extension Set<ProtoAccountKind> {
+    fileprivate var isQuorum: Bool {
+        contains(.auditor) && (contains(.meteringOperator) || contains(.gridOperator))
+    }
+}
+
+extension ProtoVerificationValue {
+    /// Whether the entry is the latest issue of these readings, of which some are still in force.
+    fileprivate func stands(by issue: ProvenEntry) -> Bool {
+        correctedBy == 0 && issuedAt == issue.index + 1 && readsRoot == issue.body.readsRoot
+            && count == issue.body.readsCount
+    }
+
+    fileprivate func isCorrected(row: UInt64) -> Bool {
+        (correctedRows.dropFirst(Int(row / 8)).first ?? 0) >> UInt8(row % 8) & 1 == 1
     }
 }
 

@@ -2,13 +2,10 @@ import Merkle
 import Primitives
 import Wire
 
-/// What an entry took back: rows of an earlier one. The D-RECs that their energy is in are retired
-/// by it.
+/// The rows of earlier entries that an entry withdrew. It retires the D-RECs that hold their energy.
 struct WithdrawnEnergy {
-    /// The entry that had placed the energy.
-    let source: UInt64
-    /// Rows of that entry, ascending; nil for all.
-    private let rows: [UInt32]?
+    /// By the entry that had placed the energy: its rows, ascending; none for all.
+    private(set) var rows: [UInt64: [UInt32]] = [:]
     /// Energy that nobody generated: it completes a D-REC that is retired, so that nothing else
     /// does.
     let filled: [MintedEnergy.Issue]
@@ -18,29 +15,40 @@ struct WithdrawnEnergy {
         func failure(_ reason: String) -> ProofFailure {
             ProofFailure(.lineage, "entry #\(entry.index): \(reason)")
         }
-        guard case .withdrawReads(let action) = entry.body.action, let event = entry.withdrawn,
-            event.entry == action.entry, action.entry < entry.index
+        let signed: [(entry: UInt64, rows: [UInt32], count: Int)] =
+            switch entry.body.action {
+            case .withdrawReads(let action):
+                [(action.entry, action.rows, Int(entry.body.readsCount))]
+            case .submitReads(let action):
+                action.replaces.map { ($0.entry, $0.rows, $0.recorded.device.count) }
+            default: []
+            }
+        let events: [ProtoReadsWithdrawn] = entry.receipt.events.compactMap {
+            if case .readsWithdrawn(let event) = $0.event { event } else { nil }
+        }
+        let sources = signed.map(\.entry)
+        guard let first = events.first, events.map(\.entry) == sources,
+            zip(sources, sources.dropFirst() + [entry.index]).allSatisfy({ $0 < $1 })
         else { throw failure("it withdrew readings other than those signed") }
-        guard zip(action.rows, action.rows.dropFirst()).allSatisfy({ $0 < $1 }),
-            action.rows.last ?? 0 < entry.body.readsCount,
-            event.count == (action.rows.isEmpty ? entry.body.readsCount : UInt32(action.rows.count))
-        else { throw failure("it withdrew rows other than those signed") }
-        source = action.entry
-        rows = action.rows.isEmpty ? nil : action.rows
-        filled = try MintedEnergy.issues(event.filled, by: entry)
-        guard
+        for (source, event) in zip(signed, events) {
+            guard zip(source.rows, source.rows.dropFirst()).allSatisfy({ $0 < $1 }),
+                source.rows.last ?? 0 < source.count,
+                event.count == (source.rows.isEmpty ? source.count : source.rows.count)
+            else { throw failure("it withdrew rows other than those signed") }
+            rows[source.entry] = source.rows
+        }
+        filled = try MintedEnergy.issues(first.filled, by: entry)
+        guard events.dropFirst().allSatisfy(\.filled.isEmpty),
             filled.allSatisfy({ issue in
-                issue.reservation == nil && issue.energy.count < WattHours.perDREC
+                issue.reservation == nil && issue.length < WattHours.perDREC
                     && issue.energy.upperBound.isMultiple(of: WattHours.perDREC)
             })
         else { throw failure("it filled up more than a last D-REC") }
     }
 
-    /// Whether a read is among those that were taken back.
     func includes(_ read: PlacedRead) -> Bool {
-        guard read.entry == source else { return false }
-        guard let rows else { return true }
-        let place = rows.partitionPoint { $0 < read.readIndex }
-        return place < rows.count && rows[place] == read.readIndex
+        guard let rows = rows[read.entry] else { return false }
+        let index = rows.partitionPoint { $0 < read.readIndex }
+        return rows.isEmpty || index < rows.count && rows[index] == read.readIndex
     }
 }

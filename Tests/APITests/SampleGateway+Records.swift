@@ -45,7 +45,7 @@ extension SampleGateway {
     }
 
     func proof(
-        of subject: ProofSubject, goingOnFrom earlier: UInt64?
+        of subject: ProofSubject, goingOnFrom earlier: UInt64?, form: ProofForm
     ) async throws -> ProofFile? {
         if let proofFailure { throw proofFailure }
         var file = proofFile

@@ -123,7 +123,7 @@ struct MemoryGateway: ListedGateway {
         return provenances[range]
     }
     func proof(
-        of subject: ProofSubject, goingOnFrom earlier: UInt64?
+        of subject: ProofSubject, goingOnFrom earlier: UInt64?, form: ProofForm
     ) async throws -> ProofFile? {
         if let proofFailure { throw proofFailure }
         return proofFile

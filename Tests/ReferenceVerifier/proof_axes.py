@@ -6,7 +6,7 @@ import bisect
 import datetime
 import typing
 
-from proof_pieces import SINCE, Refused, need, numbers
+from proof_pieces import BODY, RECEIPT, SINCE, Refused, has_sixth_field, need, numbers
 
 
 def check_range(project, vintage, first, last):
@@ -66,6 +66,9 @@ def event(entry, name):
 def version_of(entry):
     """The first version of proof files that knows all of an entry."""
     body, events = entry["body"], entry["receipt"]["events"]
+    is_cancelled = any((told["certificates_moved"] or {}).get("status") == 5 for told in events)
+    if is_cancelled or has_sixth_field(BODY, body) or has_sixth_field(RECEIPT, entry["receipt"]):
+        return 6
     changed = (body["set_parameters"] or {}).get("parameters") or {}
     found = [1]
     for message, values in (("TransactionBody", body), ("Parameters", changed), *(("Event", told) for told in events)):
@@ -101,17 +104,52 @@ def placed_by(issues, entry):
     return appended(issues, lambda issue: issue["reservation"] or issue["owner"] == entry["body"]["account"])
 
 
+def withdraws(entry):
+    """Whether an entry withdraws readings, alone or in order to replace them."""
+    return entry["actions"] == ["withdraw_reads"] or bool((entry["body"]["submit_reads"] or {}).get("replaces"))
+
+
 def withdrawal(entry):
-    """The entry whose reads were taken back, their rows (none: all), and what completed D-RECs."""
-    action, body, told = entry["body"]["withdraw_reads"], entry["body"], event(entry, "reads_withdrawn")
-    need(told and told["entry"] == action["entry"] < entry["index"], "other reads")
-    rows = numbers(action["rows"])
-    need(rows == sorted(set(rows)) and max(rows, default=0) < body["reads_count"]
-         and told["count"] == (len(rows) or body["reads_count"]), "other rows")
-    filled = placed_by(told["filled"], entry)
-    need(all(not issue["reservation"] and issue["length"] < 1000 and (issue["offset"] + issue["length"]) % 1000 == 0
-             for issue in filled.values()), "more than the rest of a D-REC")
-    return action["entry"], set(rows), filled
+    """The rows that were taken back (none: all) by the entry that had placed them, and what completed D-RECs."""
+    body = entry["body"]
+    if body["withdraw_reads"]:
+        signed = [(body["withdraw_reads"], body["reads_count"])]
+    else:
+        signed = [(one, len(numbers((one["recorded"] or {}).get("device", b""))))
+                  for one in body["submit_reads"]["replaces"]]
+    events = [told["reads_withdrawn"] for told in entry["receipt"]["events"] if told["reads_withdrawn"]]
+    sources = [one["entry"] for one, _ in signed]
+    need([told["entry"] for told in events] == sources == sorted(set(sources)) and sources[-1] < entry["index"],
+         "other reads")
+    taken = {}
+    for (one, count), told in zip(signed, events):
+        rows = numbers(one["rows"])
+        need(rows == sorted(set(rows)) and max(rows, default=0) < count and told["count"] == (len(rows) or count),
+             "other rows")
+        taken[one["entry"]] = set(rows)
+    filled = placed_by(events[0]["filled"], entry)
+    need(not any(told["filled"] for told in events[1:]) and all(
+        not issue["reservation"] and issue["length"] < 1000 and (issue["offset"] + issue["length"]) % 1000 == 0
+        for issue in filled.values()), "more than the rest of a D-REC")
+    return taken, filled
+
+
+def check_runs(runs, entry):
+    """Runs of an entry's rows ascend."""
+    end = 0
+    for run in runs:
+        need(run["count"] and run["first"] >= end, "runs of rows that do not ascend")
+        end = run["first"] + run["count"]
+    need(end <= entry["body"]["reads_count"], "rows that do not exist")
+
+
+def run_with(row, runs):
+    return next((run for run in runs if 0 <= row - run["first"] < run["count"]), None)
+
+
+def span_of(place, project=None):
+    """The energy of a message with an offset and a length, from its first Wh to its last."""
+    return place.get("project", project), place["vintage"], place["offset"], place["offset"] + place["length"] - 1
 
 
 class Movement(typing.NamedTuple):
@@ -129,10 +167,10 @@ class Movement(typing.NamedTuple):
 def movement(entry, before):
     """That of the actions which every version knows, of lots that may have one of these statuses."""
     index, account, name = entry["index"], entry["body"]["account"], entry["actions"][0]
-    if name == "withdraw_reads":
+    if withdraws(entry):
         # Which D-RECs have the energy is the rules' finding; the reads are held against it.
-        filled = withdrawal(entry)[2].items()
-        return Movement(3, created_as(event(entry, "lots_moved"), 5, index), account, {1}, 5,
+        filled = withdrawal(entry)[1].items()
+        return Movement(3, created_as(event(entry, "lots_moved"), 5, index), account, before, 5,
                         completed=tuple(series + (issue["first"], issue["last"]) for series, issue in filled))
     action, after = {"trade": (1, None), "redeem": (2, 4), "retire": (3, 5)}.get(name, (0, 0))
     need(action, "nothing that moves D-RECs")
@@ -181,11 +219,12 @@ def check_moved(index, consumed, created, allowed):
 
 
 EPOCH = datetime.datetime(1970, 1, 1)
+HOUR = 3600
 LAST_SECOND = 253_402_300_799  # 9999-12-31T23:59:59Z
 
 
 def year(seconds):
-    return (EPOCH + datetime.timedelta(seconds=seconds)).year
+    return (EPOCH + datetime.timedelta(seconds=min(max(seconds, 0), LAST_SECOND))).year
 
 
 def new_year(seconds):
@@ -205,8 +244,8 @@ def shares(start, end, energy):
         left, moment = left - share, part_end
 
 
-def read_of(placement, record):
-    """A placement and its record, as far as they are judged alike for all entries."""
+def read_of(placement, record, told):
+    """A placement of an event and its record, as far as they are judged alike for all entries."""
     need(len(placement) == 48 and len(record) in (33, 97), "no placement or record")
 
     def at(raw, place, size=8):
@@ -220,24 +259,49 @@ def read_of(placement, record):
     start, end = read["start"], read["end"]
     need(read["length"] and read["end_offset"] < 2**64 and start < end <= LAST_SECOND and 1 <= read["kind"] <= 3
          and read["window"][1] <= LAST_SECOND, "no placement or record")
-    need(year(start) == read["series"][1] and end <= new_year(start), "of another year")
+    whole = run_with(read["row"], told["vintages"])
+    read["whole"] = whole["vintage"] if whole else None
+    own, vintage = whole["vintage"] if whole else year(start), read["series"][1]
+    need((vintage <= own if told.get("places") else vintage == own) and (whole or end <= new_year(start)),
+         "of another year")
     return read
+
+
+def check_whole(start, end, vintage):
+    """A window that goes whole to a year is short of two years, and its midpoint is in that year somewhere."""
+    middle = (start + end) // 2
+    need(end - 14 * HOUR <= new_year(start + 14 * HOUR)
+         and year(middle - 12 * HOUR) <= vintage <= year(middle + 24 * HOUR), "not of that year anywhere")
 
 
 def parts_of(read):
     """What lies in each year of a read with a window."""
     start, end = read["window"]
     need(start < end <= start + 366 * 86400, "no window")
-    return shares(start, end, read["watt_hours"])
+    if read["whole"] is None:
+        return shares(start, end, read["watt_hours"])
+    check_whole(start, end, read["whole"])
+    return [(start, end, read["watt_hours"])]
+
+
+def check_open(read, is_shared):
+    """A counter's window began where the one before ended, which its record does not say."""
+    start, end, to_time = read["start"], read["end"], read["window"][1]
+    need(end <= to_time and read["length"] <= read["watt_hours"], "not what was measured")
+    if read["whole"] is None:
+        need(is_shared or end in (to_time, new_year(start)), "not what was measured")
+    elif is_shared:
+        need(year(to_time - 48 * HOUR) <= read["whole"] <= year(to_time + 24 * HOUR), "not of that year anywhere")
+    else:
+        need(end == to_time, "not what was measured")
+        check_whole(start, end, read["whole"])
 
 
 def check_placed(read, is_shared):
     """Where the entry's energy was shared with who had reserved some, it may be a part of the read's."""
     start, end, length = read["start"], read["end"], read["length"]
-    from_time, to_time = read["window"]
-    if read["kind"] == 3 or read["kind"] == 2 and from_time == 0:
-        need((is_shared or end in (to_time, new_year(start))) and end <= to_time and length <= read["watt_hours"],
-             "not what was measured")
+    if read["kind"] == 3 or read["kind"] == 2 and read["window"][0] == 0:
+        check_open(read, is_shared)
         return
     for part_start, part_end, share in parts_of(read):
         if is_shared and part_start <= start < part_end:

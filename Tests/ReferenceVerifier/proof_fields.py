@@ -88,6 +88,11 @@ MESSAGES = {
     "RegistryRetirementValue": {
         1: ("last", "u64"), 2: ("id", "text"), 3: ("retired", "u64"), 4: ("document", "bytes"), 5: ("entry", "u64"),
     },
+    "SeriesValue": {
+        1: ("issued_watt_hours", "u64"), 2: ("active", "u64"), 3: ("listed", "u64"), 4: ("registry_locked", "u64"),
+        5: ("redeemed", "u64"), 6: ("retired", "u64"), 7: ("owner", "u64"), 8: ("frozen_watt_hours", "u64"),
+        9: ("void_watt_hours", "u64"), 10: ("awaited_watt_hours", "u64"),
+    },
     "Signer": {
         1: ("public_key", "bytes"), 2: ("nonce", "u64"),
     },

@@ -2,11 +2,12 @@
 attestors, holes, registries and sales. It was written from the format's page and the .proto files alone.
 """
 
+import collections
 import datetime
 
 from proof_axes import (
-    EPOCH, LAST_SECOND, Movement, appended, check_moved, check_range, common, created_as, event, joined, missing,
-    movement, parts_of, ranges, sides_of)
+    EPOCH, LAST_SECOND, Movement, appended, check_moved, check_range, check_runs, common, created_as, event, joined,
+    missing, movement, parts_of, ranges, run_with, sides_of, span_of)
 from proof_pieces import ACCOUNT, MESSAGES, decode, need, numbers, u64
 
 ATTESTING = 16
@@ -19,6 +20,9 @@ LEAVES = {PROJECT: ("project", 8, "ProjectValue"), FROZEN: ("frozen", 24, "Froze
           PROGRAMME: ("programme", 16, "Programme"), ATTESTOR: ("attestor", 8, "AttestorValue"),
           VERIFICATION: ("verification", 8, "VerificationValue"), CERTIFICATE: ("certificate", 24, "CertificateValue"),
           RETIREMENT: ("registry-retirement", 24, "RegistryRetirementValue")}
+# From the sixth version on.
+SERIES = 13
+LEAVES[SERIES] = ("series", 16, "SeriesValue")
 ACTIVE, LISTED, LOCKED, RETIRED = 1, 2, 3, 5
 AUDITOR, OPERATORS = 8, {9, 10}
 CORRECTION = 4
@@ -84,7 +88,7 @@ class VerifiedEnergy:
         found = []
         for place, lot in consumed:
             piece = common(place, part)
-            if piece and lot["entry"] == entry["index"] and len(changes) > 1:
+            if piece and lot["entry"] == entry["index"] and len(changes) > 1 and self.depth != "holdings":
                 found += self.origins(entry, piece, lot["owner"], lot["status"], len(changes) - 1)
             elif piece:
                 found.append((lot["entry"], piece, lot["owner"], lot["status"]))
@@ -178,6 +182,12 @@ class VerifiedEnergy:
             need(last is None or begin[:2] > last[:2] or begin[:2] == last[:2] and begin[2] >= last[2],
                  "places that do not ascend")
             last = (*begin[:2], end)
+        check_runs(told["vintages"], entry)
+        check_runs(told["skipped"], entry)
+        if told["places"]:
+            listed = joined(sorted(map(span_of, told["places"])))
+            need(all(place["length"] for place in told["places"]) and listed == energy_issued(told)
+                 and not any(map(common, listed, listed[1:])), "other places than it filled and issued")
 
         def is_owned(issue):
             project = self.attested(issue["project"])
@@ -235,16 +245,40 @@ class VerifiedEnergy:
 
     def check_issued(self, entry, read):
         """A read of an issue is there in whole years' parts, and stands."""
-        told, body = event(entry, "energy_issued"), entry["body"]
+        told = event(entry, "energy_issued")
         need(any((start, end) == (read["start"], read["end"]) and read["length"] <= share
                  for start, end, share in parts_of(read)), "not what was measured")
-        leaf = self.verification(told["verification"])
-        project, vintage = read["series"]
-        need(self.attested(project) and leaf["project"] == project and leaf["issued_at"] == entry["index"] + 1
+        leaf = self.verification_behind(entry)
+        need(not run_with(read["row"], told["skipped"])
+             and not int.from_bytes(leaf["corrected_rows"], "little") >> read["row"] & 1, "a row that was corrected")
+        need(is_within(energy_of(read), [span_of(place, leaf["project"]) for place in leaf["standing"]]),
+             "energy that does not stand")
+
+    def verification_behind(self, entry):
+        """The leaf of the verification whose latest issue an entry is."""
+        body = entry["body"]
+        leaf = self.verification(body["issue"]["verification"])
+        need(self.attested(leaf["project"]) and leaf["issued_at"] == entry["index"] + 1
              and (leaf["reads_root"], leaf["count"]) == (body["reads_root"], body["reads_count"]),
              "another verification")
-        need(any(place["vintage"] == vintage and lies_in(read, place) for place in leaf["standing"]),
-             "energy that does not stand")
+        return leaf
+
+    def standing_energy(self):
+        """For a file without readings: the ranges' energy that its verifications stand for, with their issues."""
+        for (number,), leaf in self.leaves_of(VERIFICATION):
+            entry = self.by_index.get(leaf["issued_at"] - 1)
+            told = entry and event(entry, "energy_issued")
+            need(told and told["verification"] == number, "evidence that was not issued")
+            self.issued(entry)
+            self.verification_behind(entry)
+            self.explaining.add(entry["index"])
+            spans = [span for span in (span_of(place, leaf["project"]) for place in leaf["standing"])
+                     if span[3] + 1 < 2**64 and self.meets_ranges(span)]
+            need(spans and all(is_within(span, energy_issued(told)) for span in spans), "evidence of other energy")
+            yield from ((span, entry) for span in spans)
+
+    def meets_ranges(self, span):
+        return any(common(span, watt_hours(one)) for one in self.ranges)
 
     def verification(self, number):
         """A verification that stands, by who submitted and who attested it."""
@@ -268,39 +302,35 @@ class VerifiedEnergy:
             listed = self.verified_leaf(ATTESTOR, account)
             need(holder and listed, "an attestor who is missing")
             attestors.append((account, holder, listed))
-        kinds = {holder["kind"] for _, holder, _ in attestors}
-        need(AUDITOR in kinds and kinds & OPERATORS, "no auditor and operator")
+        need(is_quorum(holder for _, holder, _ in attestors), "no auditor and operator")
         self.verified[number] = leaf, attestors
         return leaf
 
-    def check_holes(self, placed):
+    def check_holes(self, backed):
         """The energy of attested ranges that needs no read: what is frozen, and what was given up."""
-        self.frozen = []
+        self.frozen, sums = [], collections.Counter()
         for (project, vintage, offset), leaf in self.leaves_of(FROZEN):
             entry = self.by_index.get(leaf["entry"])
             place = project, vintage, offset, offset + leaf["length"] - 1
             need(leaf["length"] and offset + leaf["length"] < 2**64, "no hole")
-            need(self.attested(project) and any(common(place, watt_hours(one)) for one in self.ranges),
-                 "a hole elsewhere")
-            need(not any(common(place, energy_of(read)) for read in placed), "frozen and standing")
+            need(self.attested(project), "a hole in energy that needs no evidence")
+            sums[project, vintage] += leaf["length"]
+            if not self.meets_ranges(place):
+                need(self.depth == "holdings" and any(one[:2] == place[:2] for one in self.ranges), "a hole elsewhere")
+                continue
+            need(not any(common(place, span) for span in backed), "frozen and standing")
             # An entry that takes back several attestations tells of each verification by itself.
             told = [one["energy_frozen"] for one in entry["receipt"]["events"]] if entry else []
             need(any((one["project"], one["vintage"]) == (project, vintage)
                      for frozen in told if frozen for one in frozen["intervals"]), "frozen by nobody")
             self.explaining.add(leaf["entry"])
             self.frozen.append((place, entry))
+        for series in {one[:2] for one in self.ranges if self.depth == "holdings" and self.attested(one[0])}:
+            need((self.verified_leaf(SERIES, *series) or {}).get("frozen_watt_hours") == sums[series],
+                 "a hole that was left out")
         given_up = [watt_hours(lot["range"]) for lot in self.lots if lot["status"] == RETIRED
-                    and (self.by_index[lot["entry"]]["body"]["retire"] or {}).get("reason") == CORRECTION]
+                    and lot["entry"] in self.by_index and is_given_up(self.by_index[lot["entry"]])]
         return [place for place, _ in self.frozen] + given_up
-
-    def check_covered(self, wanted, placed, holes):
-        """Energy of an attested range stands, or has a reason not to; which reads are of use by that."""
-        energy = watt_hours(wanted)
-        of_use = [place for place, read in enumerate(placed) if common(energy_of(read), energy)]
-        found = [energy_of(placed[place]) for place in of_use]
-        need(all(one[3] < other[2] for one, other in zip(found, found[1:])), "energy twice")
-        need(not missing(energy, found + holes), "energy without a read")
-        return of_use
 
     def claims(self, placed):
         """The reads, of which the pieces of one row of verified energy are one."""
@@ -354,5 +384,20 @@ def energy_of(read):
     return (*read["series"], read["offset"], read["end_offset"] - 1)
 
 
-def lies_in(read, place):
-    return place["offset"] <= read["offset"] and read["end_offset"] <= place["offset"] + place["length"]
+def is_within(span, spans):
+    return any(common(span, one) == span for one in spans)
+
+
+def energy_issued(told):
+    """All energy that an issue filled or appended, ascending."""
+    return joined(sorted(map(span_of, told["filled"] + told["issues"])))
+
+
+def is_quorum(accounts):
+    kinds = {account["kind"] for account in accounts}
+    return AUDITOR in kinds and bool(kinds & OPERATORS)
+
+
+def is_given_up(entry):
+    """Whether a holder retired D-RECs as a correction."""
+    return (entry["body"]["retire"] or {}).get("reason") == CORRECTION

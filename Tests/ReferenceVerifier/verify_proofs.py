@@ -2,12 +2,14 @@
 """A verifier of proof files that shares nothing with drec: it was written from the page
 Sources/drec/Manual/Proof-format.md and the .proto files alone. The steps are here; proof_pieces.py has what
 files are made of, proof_axes.py what entries did with energy and D-RECs, proof_verified.py what verified energy needs
-besides, proof_disclosed.py fields of profiles, proof_fields.py the messages' fields.
+besides, proof_standing.py the D-RECs' standing, proof_disclosed.py fields of profiles, proof_fields.py the
+messages' fields.
 
     verify_proofs.py FILE --genesis genesis.json [--require-witness K] [--min-checkpoint FILE]
 
 Prints a line for each step, and where all that is mandatory holds who verified the energy, what is frozen, what
-official registries issued and retired, and the fields shown of a profile. It ends with 0 only then. Needs PyNaCl.
+official registries issued and retired, the standing, and the fields shown of a profile. It ends with 0 only then.
+Needs PyNaCl.
 """
 
 import argparse
@@ -17,18 +19,20 @@ import sys
 import urllib.parse
 
 import proof_disclosed
+import proof_standing
 import proof_verified
 from proof_axes import (
-    check_placed, check_range, common, event, placed_by, ranges, read_of, version_of, withdrawal)
+    check_placed, check_range, check_runs, common, event, missing, placed_by, ranges, read_of, span_of, version_of,
+    withdrawal, withdraws)
 from proof_pieces import (
     ACCOUNT, AUTHORITY_SET, BODY, DELEGATION, DETAILS, DEVICE, FINALIZATION, H, HEADER, KEY, LOT, RECEIPT, VERSIONS,
-    Refused, canonical, data, decode, encode_authorities, hashes, is_consistent, is_in_state, is_signed,
-    is_signed_as, items, log_root, members, need, number, parse, pieces, tagged, u64)
+    Refused, canonical, data, decode, encode_authorities, has_sixth_field, hashes, is_consistent, is_in_state,
+    is_signed, is_signed_as, items, log_root, members, need, number, parse, pieces, tagged, u64)
+from proof_verified import energy_issued, energy_of, is_within, watt_hours
 
 STEPS = ["format", "genesis", "authorities", "head", "log", "signatures", "state", "keys",
          "lineage", "energy", "witnesses"]
 MEDIA_TYPES = [f"application/vnd.drec.proof.v{place + 1}+json" for place in range(len(VERSIONS))]
-MEDIA_TYPE = MEDIA_TYPES[0]
 # What an action needs a signer for: admin 1, devices 2, metering 4, trading 8.
 ROLES = {"submit_reads": 4, "withdraw_reads": 4, "mint": 4, "trade": 8, "redeem": 8, "retire": 8, "reserve": 8,
          "register_account": 1, "change_delegation": 1, "register_devices": 2, "update_device": 2, "close_device": 2,
@@ -50,7 +54,7 @@ def unwrapped(raw):
     return content.replace(b"\\u003c", b"<")
 
 
-class Proof(proof_verified.VerifiedEnergy):
+class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
     def __init__(self, raw, genesis, witnesses=0, minimum=None):
         self.raw, self.genesis = raw, genesis
         self.demanded, self.minimum = witnesses, minimum
@@ -106,7 +110,13 @@ class Proof(proof_verified.VerifiedEnergy):
         self.version = MEDIA_TYPES.index(kind) + 1
         need(isinstance(network, str) and re.fullmatch("[0-9a-f]{64}", network), "no network")
         self.network = bytes.fromhex(network)
-        self.read_subject(*members(subject, "kind", "id"))
+        self.depth = "readings"
+        if self.version >= 6 and isinstance(subject, dict) and "depth" in subject:
+            self.depth, *named = members(subject, "depth", "kind", "id")
+            need(self.depth in ("issuance", "holdings") and named[0] in ("drecs", "redemption"), "no depth")
+        else:
+            named = members(subject, "kind", "id")
+        self.read_subject(*named)
         self.transitions = [
             [data(part) for part in members(item, "header", "certificate", "nextAuthorities")]
             for item in items(transitions)]
@@ -247,7 +257,8 @@ class Proof(proof_verified.VerifiedEnergy):
             need(max(1, last_height) <= receipt["height"] <= self.head["height"]
                  and receipt["time"] <= seconds, "a receipt of another moment")
             last_index, last_height = entry["index"], receipt["height"]
-        need(max([1, *(entry["version"] for entry in self.entries)]) == self.version,
+        # The sixth version may be needed for leaves instead, which the lineage step checks.
+        need(self.version in (6, max([1, *(entry["version"] for entry in self.entries)])),
              "not the first version that knows all of it")
 
     def check_signatures(self):
@@ -265,7 +276,8 @@ class Proof(proof_verified.VerifiedEnergy):
         kinds = {2: ("account", 8), 3: ("key", 32), 4: ("delegation", 16), 5: ("device", 16),
                  15: ("lot", 24)}
         if self.version >= 4:
-            kinds.update({kind: (name, size) for kind, (name, size, _) in proof_verified.LEAVES.items()})
+            kinds.update({kind: (name, size) for kind, (name, size, _) in proof_verified.LEAVES.items()
+                          if kind != proof_verified.SERIES or self.version >= 6})
         last, self.state, self.lots = b"", {}, []
         for key, value, bitmap, siblings in self.leaves:
             need(key > last and value, "leaves that do not ascend")
@@ -289,7 +301,9 @@ class Proof(proof_verified.VerifiedEnergy):
             return None
         self.unused.discard(key)
         need(len(self.state[key]) <= 2**16, "too large")
-        return decode(schema, self.state[key])
+        value = decode(schema, self.state[key])
+        need(self.version >= 6 or not has_sixth_field(schema, value), "a leaf with fields of a later version")
+        return value
 
     def check_keys(self):
         self.explaining = set()
@@ -356,6 +370,9 @@ class Proof(proof_verified.VerifiedEnergy):
         if self.kind in ("account", "device"):
             self.ranges = []
             self.check_origin()
+            need(self.version < 6 or any(entry["version"] == 6 for entry in self.entries)
+                 or self.kind == "device" and has_sixth_field(DEVICE, self.leaf(self.leaf_key, DEVICE)),
+                 "not the first version that knows all of it")
         pending, self.retired = [], []
         for wanted in self.ranges:
             place = wanted[2]
@@ -368,7 +385,8 @@ class Proof(proof_verified.VerifiedEnergy):
                 self.unused.discard(lot["key"])
                 if self.kind == "redemption":
                     need(lot["status"] == 4 and lot["entry"] == self.redemption, "not redeemed")
-                pending.append((lot["entry"], part, lot["owner"], lot["status"]))
+                if self.depth != "holdings" or lot["status"] in (4, 5):
+                    pending.append((lot["entry"], part, lot["owner"], lot["status"]))
             need(place == wanted[3] + 1, "no lot")
         while pending:
             pending.sort(key=lambda part: part[0])
@@ -376,7 +394,9 @@ class Proof(proof_verified.VerifiedEnergy):
             entry = self.by_index.get(index)
             need(entry, f"entry {index} is missing")
             self.explaining.add(index)
-            if event(entry, "energy_placed") or event(entry, "energy_issued"):
+            # A replacement retires the old D-RECs and mints others.
+            is_replaced = withdraws(entry) and status == 5
+            if not is_replaced and (event(entry, "energy_placed") or event(entry, "energy_issued")):
                 issue = self.issues(entry).get(part[:2])
                 need(issue and issue["first"] and issue["first"] <= part[2]
                      and part[3] <= issue["last"], "not minted there")
@@ -384,19 +404,27 @@ class Proof(proof_verified.VerifiedEnergy):
                 self.use_reservation(issue, entry)
             else:
                 before = self.origins(entry, part, owner, status)
-                if entry["actions"] == ["withdraw_reads"]:
+                if withdraws(entry):
                     self.retired += [(index, place) for _, place, _, _ in before]
                 # What an entry completed itself has no earlier one.
-                pending += [one for one in before if one[0] < index]
+                pending += [one for one in before if one[0] < index and self.depth != "holdings"]
         for lot in self.lots:
             if lot["status"] == 4:
                 entry = self.by_index.get(lot["entry"])
                 need(entry and entry["actions"] == ["redeem"], "no redemption")
-        for project, *_ in self.ranges:
-            self.attested(project)
+        self.check_projects()
         self.check_certificates()
         # From the fourth version on the energy asks for leaves, too.
         need(self.version >= 4 or not self.unused, "a leaf of no use")
+
+    def check_projects(self):
+        """Attested projects have a leaf; from the sixth version on all have, for their countries."""
+        self.projects = {}
+        for project, *_ in self.ranges:
+            leaf = self.verified_leaf(proof_verified.PROJECT, project) if self.version >= 6 else self.attested(project)
+            need(leaf or self.version < 6, "a project that is missing")
+            if leaf:
+                self.projects[project] = leaf
 
     def check_origin(self):
         """An account or a device: its leaf, and the entry that made it so."""
@@ -425,11 +453,12 @@ class Proof(proof_verified.VerifiedEnergy):
                  and 0 <= number - registered["first"] < registered["count"], "not there")
             made = action["devices"][number - registered["first"]]
             same = (made["details"] or decode(DETAILS, b"")) == details \
-                and made["external_id_hash"] == leaf["external_id_hash"]
+                and made["external_id_hash"] == leaf["external_id_hash"] \
+                and made["counts_from"] <= leaf["counts_from"] and made["succeeds"] == leaf["predecessor"]
         else:
             same = action.get("device") == number and {
                 "update_device": lambda: (action["details"] or decode(DETAILS, b"")) == details,
-                "close_device": lambda: leaf["status"] == 2,
+                "close_device": lambda: leaf["status"] == 2 and action["buyer"] == leaf["buyer"],
                 **dict.fromkeys(("hand_over_meter", "replace_meter"), lambda: all(
                     action[part] == details[part] for part in ("meter_hash", "meter_key"))),
                 "commit_profile": lambda: action["root"] == details["profile_root"],
@@ -452,6 +481,7 @@ class Proof(proof_verified.VerifiedEnergy):
             need(accepted and not accepted["deferred"] and not placed["evidence"], "not accepted")
             need((accepted["reads_root"], accepted["count"])
                  == (body["reads_root"], body["reads_count"]), "other reads accepted")
+        check_runs(placed["vintages"], entry)
         return placed_by(placed["issues"], entry)
 
     def use_reservation(self, issue, entry):
@@ -466,66 +496,78 @@ class Proof(proof_verified.VerifiedEnergy):
         self.explaining.add(asked["index"])
 
     def check_energy(self):
-        withdrawals = {entry["index"]: withdrawal(entry) for entry in self.entries
-                       if entry["actions"] == ["withdraw_reads"]}
-        filled = {series + (issue["offset"],): issue["offset"] + issue["length"]
-                  for _, _, issues in withdrawals.values() for series, issue in issues.items()}
-        placed, last = [], None
-        for entry_index, position, placement, placement_path, record, record_path in self.reads:
-            entry = self.by_index.get(entry_index)
-            need(entry, "a read of an entry that is missing")
-            issued = event(entry, "energy_issued")
-            issues, used = self.issues(entry), issued or event(entry, "energy_placed")
-            self.explaining.add(entry_index)
-            read = read_of(placement, record)
-            read["entry"] = entry_index
-            if issued:
-                self.check_issued(entry, read)
-            else:
-                check_placed(read, any(issue["reservation"] for issue in issues.values()))
-            place = read["series"] + (read["offset"],)
-            need(last is None or place > last, "placements that do not ascend")
-            last = place
-            root = log_root(H(b"\0", placement), position, used["placements_count"],
-                            placement_path)
-            need(root is not None and root == used["placements_root"], "no such placement")
-            root = log_root(H(b"\0", record), read["row"], entry["body"]["reads_count"],
-                            record_path)
-            need(root is not None and root == entry["body"]["reads_root"], "no such read")
-            places = [issues[read["series"]]] if read["series"] in issues else []
-            places += [place for place in (issued or {}).get("filled", ())
-                       if (place["project"], place["vintage"]) == read["series"]]
-            need(any(proof_verified.lies_in(read, place) for place in places), "not issued")
-            if not issued:
-                self.use_reservation(places[0], entry)
-            placed.append(read)
-        of_use, holes = set(), self.check_holes(placed)
-        for wanted in self.ranges:
-            project, vintage, first, final = wanted
-            if self.attested(project):
-                of_use.update(self.check_covered(wanted, placed, holes))
-                continue
-            at, end = 1000 * (first - 1), 1000 * final
-            for place, read in enumerate(placed):
-                low, high = max(at, read["offset"]), min(end, read["end_offset"])
-                if read["series"] != (project, vintage) or \
-                        read["end_offset"] <= 1000 * (first - 1) or read["offset"] >= end:
-                    continue
-                at = filled.get((project, vintage, at), at)
-                need(low == at and read["offset"] <= at < high, "energy without a read")
-                at = high
-                of_use.add(place)
-            need(filled.get((project, vintage, at), at) == end, "energy without a read")
-        need(len(of_use) == len(placed), "a placement of no use")
-        taken = {index: [read for read in placed if read["entry"] == source
-                         and (not rows or read["row"] in rows)]
-                 for index, (source, rows, _) in withdrawals.items()}
-        for index, part in self.retired:
-            serials = {serial for read in taken.get(index, ()) if read["series"] == part[:2]
-                       for serial in range(max(read["offset"] // 1000 + 1, part[2]),
-                                           min((read["end_offset"] - 1) // 1000 + 1, part[3]) + 1)}
-            need(index not in taken or len(serials) == part[3] - part[2] + 1, "nothing was taken back")
+        need(self.depth == "readings" or not self.reads, "reads in a file of less depth")
+        withdrawals = {entry["index"]: withdrawal(entry) for entry in self.entries if withdraws(entry)}
+        placed = [self.proven_read(*parts) for parts in self.reads]
+        # Energy, and the entry that it is valid by.
+        self.backed = [(energy_of(read), self.by_index[read["entry"]]) for read in placed]
+        if self.depth == "issuance":
+            self.backed = sorted([*self.issued_energy(), *self.standing_energy()], key=lambda one: one[0])
+        spans = [span for span, _ in self.backed]
+        need(all(one[:3] < other[:3] for one, other in zip(spans, spans[1:])), "placements that do not ascend")
+        need(all(map(self.meets_ranges, spans)), "a placement of no use")
+        holes = self.check_holes(spans)
+        fillings = [span_of(issue) for _, issues in withdrawals.values() for issue in issues.values()]
+        for wanted in self.ranges if self.depth != "holdings" else ():
+            energy = watt_hours(wanted)
+            found, unread = (spans, holes) if self.attested(wanted[0]) else (sorted(spans + fillings), [])
+            found = [span for span in found if common(span, energy)]
+            need(all(one[3] < other[2] for one, other in zip(found, found[1:])), "energy twice")
+            need(not missing(energy, found + unread), "energy without a read")
+        self.check_claims(placed, self.check_withdrawn(placed, withdrawals))
+        self.check_order(withdrawals)
+        need(self.explaining == set(self.by_index), "an entry of no use")
+        need(not self.unused, "a leaf of no use")
+
+    def proven_read(self, index, position, placement, placement_path, record, record_path):
+        """A placement is one of its entry's, and its read one that the entry was signed for."""
+        entry = self.by_index.get(index)
+        need(entry, "a read of an entry that is missing")
+        issued = event(entry, "energy_issued")
+        issues, told = self.issues(entry), issued or event(entry, "energy_placed")
+        self.explaining.add(index)
+        read = {**read_of(placement, record, told), "entry": index}
+        root = log_root(H(b"\0", placement), position, told["placements_count"], placement_path)
+        need(root is not None and root == told["placements_root"], "no such placement")
+        root = log_root(H(b"\0", record), read["row"], entry["body"]["reads_count"], record_path)
+        need(root is not None and root == entry["body"]["reads_root"], "no such read")
+        places = energy_issued(told) if told.get("places") else map(span_of, told["issues"] + told.get("filled", []))
+        need(is_within(energy_of(read), places), "not issued")
+        if issued:
+            self.check_issued(entry, read)
+        else:
+            check_placed(read, any(issue["reservation"] for issue in issues.values()))
+            self.use_reservation(issues[read["series"]], entry)
+        return read
+
+    def issued_energy(self):
+        """For a file without readings: the ranges' energy that needs no evidence, with its mints."""
+        for entry in self.entries:
+            for issue in self.issues(entry).values() if event(entry, "energy_placed") else ():
+                if self.meets_ranges(span_of(issue)):
+                    self.explaining.add(entry["index"])
+                    self.use_reservation(issue, entry)
+                    yield span_of(issue), entry
+
+    def check_withdrawn(self, placed, withdrawals):
+        """The reads that were taken back, which are the reason for what the withdrawals retired."""
+        taken = {index: [read for read in placed if read["entry"] in rows
+                         and (not rows[read["entry"]] or read["row"] in rows[read["entry"]])]
+                 for index, (rows, _) in withdrawals.items()}
+        for index, part in self.retired if self.depth == "readings" else ():
+            need(not missing(part, [proof_standing.touched(energy_of(read)) for read in taken[index]]),
+                 "nothing was taken back")
         gone = [read for reads in taken.values() for read in reads]
+        if self.version >= 6:
+            # A withdrawal retires nothing of the ranges if a correction had done so before.
+            self.explaining.update(index for index, reads in taken.items() if reads)
+            valid = [common(lot["range"], wanted) for lot in self.lots for wanted in self.ranges
+                     if common(lot["range"], wanted) and not self.is_withdrawn(lot)]
+            need(not any(common(energy_of(read), watt_hours(part)) for read in gone for part in valid),
+                 "a valid D-REC of a withdrawn read")
+        return gone
+
+    def check_claims(self, placed, gone):
         claims = sorted((read for read in self.claims(placed) if read not in gone),
                         key=lambda read: (read["device"], read["start"]))
         for read, following in zip(claims, claims[1:]):
@@ -536,17 +578,18 @@ class Proof(proof_verified.VerifiedEnergy):
             key = (read["entry"], read["row"])
             measured[key] = measured.get(key, 0) + read["end_offset"] - read["offset"]
             need(measured[key] <= read["watt_hours"], "placed with more than was measured")
+
+    def check_order(self, withdrawals):
+        """What is issued later lies behind on its axis."""
         ends = {}
         for entry in self.entries:
-            is_mint = event(entry, "energy_placed") or event(entry, "energy_issued")
-            if is_mint or entry["index"] in withdrawals:
-                found = self.issues(entry) if is_mint else withdrawals[entry["index"]][2]
-                for series, issue in found.items():
-                    need(event(entry, "energy_issued") or not self.attested(series[0]), "energy that nobody verified")
-                    need(ends.get(series, 0) <= issue["offset"], "issued over another entry's")
-                    ends[series] = issue["offset"] + issue["length"]
-        need(self.explaining == set(self.by_index), "an entry of no use")
-        need(not self.unused, "a leaf of no use")
+            found = list(withdrawals[entry["index"]][1].items()) if entry["index"] in withdrawals else []
+            if event(entry, "energy_placed") or event(entry, "energy_issued"):
+                found += self.issues(entry).items()
+            for series, issue in found:
+                need(event(entry, "energy_issued") or not self.attested(series[0]), "energy that nobody verified")
+                need(ends.get(series, 0) <= issue["offset"], "issued over another entry's")
+                ends[series] = issue["offset"] + issue["length"]
 
     def check_witnesses(self):
         if not (self.demanded or self.minimum or self.checkpoint is not None or self.earlier):
@@ -628,7 +671,7 @@ def main():
     for step in STEPS:
         print(f"{step:12}{proof.verdicts[step]:11}{proof.reasons.get(step, '')}".rstrip())
     if proof.holds:
-        found = [*proof.findings(), *(proof.disclosure.findings() if proof.disclosure else ())]
+        found = [*proof.findings(), *proof.standing_lines(), *(proof.disclosure.findings() if proof.disclosure else ())]
         print("".join(line + "\n" for line in found), end="")
     elif proof.is_proved:
         print("The fields that it shows of a profile are not the registered ones.")

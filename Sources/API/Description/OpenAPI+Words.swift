@@ -26,6 +26,8 @@ extension OpenAPI {
         "offTaker": "Who takes the energy of the device.",
         "externalIdHash": "The hash of the id assigned by its owner.",
         "after": "The size of an earlier log, which the current log is proved to extend.",
+        "depth": "How far back the proof goes. By default, as far as fits 1 MB.",
+        "withCountry": "Whether to prove the country even if only that needs format 6.",
         "q": "An identifier: A17, a DID, D5, P101, DREC101-2021-42, #12, a block's height, a hash.",
         "leastWatts": "Not smaller.",
         "mostWatts": "Not larger.",

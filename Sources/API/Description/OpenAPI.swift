@@ -1,5 +1,6 @@
 import HTTPTypes
 import Primitives
+import Verifier
 
 /// The description of a port's routes in OpenAPI 3.1, served at `/openapi.json`.
 ///
@@ -213,6 +214,8 @@ enum OpenAPI {
                 RequestParameters.limits.lowerBound)...Int64(RequestParameters.limits.upperBound)),
         "cursor": .text("`next` from the previous page, with the same filters."),
         "format": .words(ListForm.allCases.map(\.rawValue).sorted()),
+        "depth": .words(ProofDepth.allCases.map(\.rawValue).sorted()),
+        "withCountry": .words(["false", "true"]),
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
         "buyer": .account, "after": .natural, "q": .text("An id of any kind, or a name."),
         "month": .form("^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$", example: "2021-11"),

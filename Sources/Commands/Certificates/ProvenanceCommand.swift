@@ -24,10 +24,14 @@ struct ProvenanceCommand: AsyncParsableCommand {
         name: .customLong("after-checkpoint"),
         help: "With --proof: show that the log extends this checkpoint.")
     var checkpoint: String?
+    @OptionGroup var form: ProofFormOptions
 
     func validate() throws {
         guard checkpoint == nil || proof != nil else {
             throw ValidationError("--after-checkpoint belongs to --proof")
+        }
+        guard form.query.isEmpty || proof != nil else {
+            throw ValidationError("--depth and --country belong to --proof")
         }
     }
 
@@ -37,7 +41,8 @@ struct ProvenanceCommand: AsyncParsableCommand {
                 throw ValidationError(
                     "\(id) is not a D-REC, range, #entry, account or device")
             }
-            return try ProofDownload.write(await download.bytes(goingOnFrom: checkpoint), to: proof)
+            let bytes = try await download.bytes(goingOnFrom: checkpoint, query: form.query)
+            return try ProofDownload.write(bytes, to: proof)
         }
         switch Identifier(id) {
         case .drecs(let range): try await show(range)

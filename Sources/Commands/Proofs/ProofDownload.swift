@@ -23,9 +23,11 @@ struct ProofDownload {
 
     /// - Parameter earlier: the file of a checkpoint that the log is shown to go on from.
     /// - Throws: ``ClientFailure``.
-    func bytes(goingOnFrom earlier: String? = nil) async throws -> [UInt8] {
-        let query = try earlier.map { "?after=\(try CheckpointFile.load($0).size)" } ?? ""
-        return try await client.get(path + query)
+    func bytes(
+        goingOnFrom earlier: String? = nil, query: [(String, String?)] = []
+    ) async throws -> [UInt8] {
+        let size = try earlier.map { String(try CheckpointFile.load($0).size) }
+        return try await client.get(NodeClient.address(path, [("after", size)] + query))
     }
 
     /// - Throws: ``ClientFailure``, also where there is such a file already.

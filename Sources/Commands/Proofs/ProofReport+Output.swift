@@ -28,7 +28,8 @@ extension ProofReport {
             for field in disclosed { Output.line("  \(field.name): \(field.value)") }
             Output.line("")
         }
-        Output.line(holds ? "The proof holds." : "The proof does not hold.")
+        Output.line(
+            holds ? "The proof holds.\(statement?.fault ?? "")" : "The proof does not hold.")
         if isInPage {
             Output.line(
                 """

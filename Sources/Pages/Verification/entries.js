@@ -3,7 +3,7 @@ import { H, ZERO, bigAt, hex, isEqual, isSignedAs, joined, need, order, u64 }
   from "./bytes.js";
 import { ATTESTING, NO_ROLE, ROLES, roleOf } from "./kinds.js";
 import {
-  ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, decode, onlyEvent, versionOf,
+  ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, decode, hasSixthField, onlyEvent, versionOf,
 } from "./messages.js";
 import { rangeOf } from "./proof-file.js";
 import { isInLog, isInState } from "./trees.js";
@@ -40,8 +40,9 @@ export async function readEntries(file, head) {
     lastHeight = receipt.height;
     entries.push(entry);
   }
-  // One file for one proof: the oldest programs that can know it shall.
-  need(Math.max(1, ...entries.map(versionOf)) === file.version,
+  // One file for one proof: the oldest programs that can know it shall. The sixth version may be
+  // needed for leaves instead, which the lineage step checks.
+  need(file.version === 6 || Math.max(1, ...entries.map(versionOf)) === file.version,
     "an older version of the format can express all of this");
   await Promise.all(entries.map(async (entry) => {
     const leaf = await H(ZERO, ...await Promise.all([
@@ -74,10 +75,11 @@ const FOURTH_KINDS = {
   ...KINDS, 10: ["project", 8], 16: ["frozen", 24], 36: ["programme", 16], 37: ["attestor", 8],
   38: ["verification", 8], 39: ["certificate", 24], 41: ["registry-retirement", 24],
 };
+const SIXTH_KINDS = { ...FOURTH_KINDS, 13: ["series", 16] };
 
 /** Step 7: the leaves, each of them in the head's state. */
 export async function readState(file, head) {
-  const kinds = file.version < 4 ? KINDS : FOURTH_KINDS;
+  const kinds = file.version < 4 ? KINDS : file.version < 6 ? FOURTH_KINDS : SIXTH_KINDS;
   const leaves = new Map();
   const lots = [];
   let last = new Uint8Array();
@@ -102,7 +104,7 @@ export async function readState(file, head) {
     });
     lots.push({ ...lot, range, key: hex(key) });
   }
-  return { leaves, lots, unused: new Set(leaves.keys()), grants: new Set() };
+  return { version: file.version, leaves, lots, unused: new Set(leaves.keys()), grants: new Set() };
 }
 
 /** The value of a leaf, which is thereby of use; null where there is none. */
@@ -111,7 +113,10 @@ export function leafOf(state, key, schema) {
   if (found === undefined) return null;
   state.unused.delete(hex(key));
   need(found.value.length <= LEAF_LIMIT, "a leaf too large");
-  return decode(schema, found.value);
+  const value = decode(schema, found.value);
+  need(state.version >= 6 || !hasSixthField(schema, value),
+    `a leaf (${found.name}) has fields unknown to this format`);
+  return value;
 }
 
 /** The keys of all leaves of a kind, and the numbers that they are made of. */

@@ -1,10 +1,10 @@
 // Who vouches for energy, and where nobody does any more: a part of step 10.
 import { U64_LIMIT, isEqual, joined, need, u64 } from "./bytes.js";
 import { keysOf, leafOf } from "./entries.js";
-import { ACCOUNT, ATTESTOR, FROZEN, VERIFICATION } from "./messages.js";
-import { attestedProject, isMint } from "./mints.js";
+import { ACCOUNT, ATTESTOR, FROZEN, SERIES, VERIFICATION } from "./messages.js";
+import { attestedProject, isMint, mintOf, withdraws } from "./mints.js";
 import { originOf } from "./origins.js";
-import { isSameSeries } from "./ranges.js";
+import { clamped, isSameSeries, liesIn, spanIn, spanOf } from "./ranges.js";
 
 const CORRECTION = 4;
 const AUDITORS = [8];
@@ -41,13 +41,15 @@ export function verificationBehind(replay, entry) {
     "another account submitted it");
   const attestors = leaf.attestations.filter(({ revokedAt }) => revokedAt === 0n)
     .map((attestation) => attestorOf(replay, id, leaf, attestation));
-  for (const kinds of [AUDITORS, OPERATORS]) {
-    fails(attestors.some(({ kind }) => kinds.includes(kind)),
-      "an auditor or an operator is missing");
-  }
-  const verification = { id, leaf, issue: entry, source, attestors };
+  fails(isQuorum(attestors), "an auditor or an operator is missing");
+  const isDoubted = !isQuorum(attestors.filter(({ bannedAt }) => bannedAt === 0n));
+  const verification = { id, leaf, issue: entry, source, attestors, isDoubted };
   replay.verifications.set(entry.index, verification);
   return verification;
+}
+
+function isQuorum(attestors) {
+  return [AUDITORS, OPERATORS].every((kinds) => attestors.some(({ kind }) => kinds.includes(kind)));
 }
 
 /** An account that vouches for readings, by its own word. */
@@ -68,35 +70,72 @@ function attestorOf(replay, id, leaf, { account, entry: index }) {
 /** A placement of an issue lies in what stands of its verification. */
 export function needStanding(replay, entry, read) {
   const { id, leaf } = verificationBehind(replay, entry);
-  need(leaf.project === read.project && leaf.standing.some(({ vintage, offset, length }) =>
+  const isCorrected = leaf.correctedRows[Number(read.row / 8n)] & (1 << Number(read.row % 8n));
+  need(!isCorrected && leaf.project === read.project && leaf.standing.some(({ vintage, offset, length }) =>
     BigInt(vintage) === read.vintage && offset <= read.offset
       && read.endOffset <= offset + length),
   `verification #${id} does not cover the energy from ${read.offset} Wh on`);
 }
 
-/** The holes in attested series: energy that nobody vouches for any more. */
-export function holesOf(replay, placed) {
-  return keysOf(replay.state, "frozen").map(({ key, ids: [project, vintage, offset] }) => {
-    const { length, entry: index } = leafOf(replay.state, key, FROZEN);
-    const hole = { project, vintage, offset, end: offset + length, entry: originOf(replay, index) };
-    const meets = (start, end) => start < hole.end && offset < end;
-    need(length > 0n && hole.end < U64_LIMIT
-      && replay.ranges.some((range) => isSameSeries(range, hole)
-        && meets(1000n * (range.first - 1n), 1000n * range.last))
-      && attestedProject(replay, project) !== null
-      && !placed.some((read) => isSameSeries(read, hole) && meets(read.offset, read.endOffset)),
+/** For a file without readings: the subject's energy that its verifications stand for. */
+export function standingEnergy(replay) {
+  return keysOf(replay.state, "verification").flatMap(({ key, ids: [id] }) => {
+    const { issuedAt, project, standing } = leafOf(replay.state, key, VERIFICATION);
+    const entry = originOf(replay, issuedAt - 1n);
+    const spans = standing.map((one) => spanIn({ ...one, project, entry: entry.index }))
+      .filter((span) => span.end < U64_LIMIT && meetsSubject(replay, span));
+    need(entry.body.issue?.verification === id && spans.length > 0
+      && spans.every((span) => mintOf(replay, entry).all.some((one) => liesIn(span, one))),
+    `verification #${id} does not cover this energy`);
+    verificationBehind(replay, entry);
+    return spans;
+  });
+}
+
+export function meetsSubject({ ranges }, span) {
+  return ranges.some((range) => clamped(span, spanOf(range)) !== null);
+}
+
+/** The holes in the subject: attested energy that nobody vouches for any more. */
+export function holesOf(replay, backed) {
+  const isHoldings = replay.depth === "holdings";
+  const all = keysOf(replay.state, "frozen").map(({ key, ids: [project, vintage, offset] }) => {
+    const hole = spanIn({ ...leafOf(replay.state, key, FROZEN), project, vintage, offset });
+    need(hole.length > 0n && hole.end < U64_LIMIT && attestedProject(replay, project) !== null
+      && (isHoldings ? replay.ranges.some((range) => isSameSeries(range, hole))
+        : meetsSubject(replay, hole))
+      && !backed.some((span) => clamped(span, hole)),
     `no energy is frozen from ${offset} Wh on`);
-    need(hole.entry.receipt.events.some(({ energyFrozen }) => energyFrozen?.intervals.some(
-      (interval) => isSameSeries({ ...interval, vintage: BigInt(interval.vintage) }, hole))),
-    `entry #${index} froze no energy of this series`);
     return hole;
   });
+  if (isHoldings) needAllHoles(replay, all);
+  return all.filter((hole) => meetsSubject(replay, hole)).map((hole) => {
+    const entry = originOf(replay, hole.entry);
+    need(entry.receipt.events.some(({ energyFrozen }) => energyFrozen?.intervals.some(
+      (interval) => isSameSeries(spanIn(interval), hole))),
+    `entry #${entry.index} froze no energy of this series`);
+    return { ...hole, entry };
+  });
+}
+
+/** Without evidence in the file, only a series' total shows that no hole was left out. */
+function needAllHoles(replay, holes) {
+  for (const range of replay.ranges) {
+    if (attestedProject(replay, range.project) === null) continue;
+    const key = joined(Uint8Array.of(13), u64(range.project), u64(range.vintage));
+    const sum = holes.reduce((all, one) => all + (isSameSeries(one, range) ? one.length : 0n), 0n);
+    need(leafOf(replay.state, key, SERIES)?.frozenWattHours === sum,
+      "the file does not show all frozen energy of a series");
+  }
+}
+
+/** Whether an entry retired D-RECs as a correction. */
+export function isCorrection(entry) {
+  return withdraws(entry) || entry.body.retire?.reason === CORRECTION;
 }
 
 /** Energy of D-RECs that their owner gave up since they were wrong. */
 export function correctedEnergy({ steps }) {
   return steps.filter(({ entry }) => entry.body.retire?.reason === CORRECTION)
-    .map(({ range }) => ({
-      ...range, offset: 1000n * (range.first - 1n), end: 1000n * range.last, entry: null,
-    }));
+    .map(({ range }) => spanOf(range));
 }

@@ -98,6 +98,12 @@ export const MESSAGES = {
     1: ["last", "u64"], 2: ["id", "text"], 3: ["retired", "u64"], 4: ["document", "bytes"],
     5: ["entry", "u64"],
   },
+  SeriesValue: {
+    1: ["issuedWattHours", "u64"], 2: ["active", "u64"], 3: ["listed", "u64"],
+    4: ["registryLocked", "u64"], 5: ["redeemed", "u64"], 6: ["retired", "u64"],
+    7: ["owner", "u64"], 8: ["frozenWattHours", "u64"], 9: ["voidWattHours", "u64"],
+    10: ["awaitedWattHours", "u64"],
+  },
   Signer: {
     1: ["publicKey", "bytes"], 2: ["nonce", "u64"],
   },

@@ -20,7 +20,16 @@ export const FORMATS = [
     Parameters: [], Event: [24, 25, 26, 27, 28, 29, 30, 31],
   },
   { TransactionBody: [115], Parameters: [], Event: [] },
+  { TransactionBody: [], Parameters: [], Event: [] },
 ];
+
+/** The fields that the sixth version added to other messages, by number. */
+export const SIXTH_FIELDS = {
+  DeviceRegistration: [3, 4], CloseDevice: [3], SubmitReads: [2, 3], SubmitEvidence: [3, 4],
+  Reserve: [9], RoutePolicy: [8], OpenProject: [4], ReadsWithdrawn: [6], EnergyPlaced: [5],
+  EnergyIssued: [6, 7, 8, 9], DeviceValue: [8, 9, 10, 11], FrozenValue: [3],
+  VerificationValue: [12, 13, 14],
+};
 
 const [ADMIN, DEVICES, METERING, TRADING] = [1, 2, 4, 8];
 export const [NO_ROLE, ATTESTING] = [0, 16];

@@ -1,15 +1,16 @@
 // From the lots of today back to their mints: step 9.
 import { need } from "./bytes.js";
 import { proveCertificates } from "./certificates.js";
-import { isMint, issueOf, useReservation } from "./mints.js";
-import { ACTIVE, REDEEMED, movementBehind } from "./movements.js";
-import { proveAccount, proveDevice } from "./origins.js";
+import { isMint, issueOf, projectsOf, useReservation, withdraws } from "./mints.js";
+import { ACTIVE, REDEEMED, RETIRED, movementBehind } from "./movements.js";
+import { needVersionOfOrigin, proveAccount, proveDevice } from "./origins.js";
 import { ascending, common, covers } from "./ranges.js";
 
 /** Step 9. Gives what happened, what is, and the entries that explain it. */
-export function replayLineage({ subject, version }, entries, state) {
+export function replayLineage({ subject, version, depth }, entries, state) {
   const replay = {
-    subject, version, state, entries: new Map(entries.map((entry) => [entry.index, entry])),
+    subject, version, depth, state,
+    entries: new Map(entries.map((entry) => [entry.index, entry])),
     used: new Set(state.grants), mints: new Map(), movements: new Map(), verifications: new Map(),
     ranges: [], steps: [], holdings: [], redemptions: [], pending: [], certificates: [],
     retirements: [],
@@ -22,6 +23,8 @@ export function replayLineage({ subject, version }, entries, state) {
   }
   if (subject.kind === "account") proveAccount(replay, state);
   if (subject.kind === "device") proveDevice(replay, state);
+  if (replay.ranges.length === 0) needVersionOfOrigin(replay);
+  if (version >= 6) projectsOf(replay);
   for (const range of replay.ranges) begin(replay, range, state);
   while (replay.pending.length > 0) {
     const index = replay.pending.reduce((most, { entry }) => (entry > most ? entry : most), 0n);
@@ -56,15 +59,18 @@ function begin(replay, range, state) {
       || (lot.status === REDEEMED && lot.entry === replay.subject.entry),
     "a lot that is not redeemed by that entry");
     const { owner, status, entry } = lot;
-    replay.pending.push({ range: part, owner, status, entry });
-    replay.holdings.push({ range: part, owner, status });
+    if (replay.depth !== "holdings" || status === REDEEMED || status === RETIRED) {
+      replay.pending.push({ range: part, owner, status, entry });
+    }
+    replay.holdings.push({ range: part, owner, status, entry });
   }
   need(next === range.last + 1n, `no lot holds ${next} of the range`);
 }
 
 function explain(replay, part, entry) {
   const { range } = part;
-  if (isMint(entry)) {
+  // A replacement retires the old D-RECs and mints others.
+  if (isMint(entry) && !(withdraws(entry) && part.status === RETIRED)) {
     const issue = issueOf(replay, entry, range);
     need(issue && issue.first > 0n && issue.first <= range.first && range.last <= issue.last,
       `entry #${entry.index} did not mint these D-RECs`);
@@ -82,7 +88,7 @@ function explain(replay, part, entry) {
     const shared = common(before.range, range);
     if (shared === null) continue;
     // What an entry completed itself has no earlier one; what it moved twice was moved before.
-    if (before.entry < entry.index || place > 0) {
+    if (replay.depth !== "holdings" && (before.entry < entry.index || place > 0)) {
       replay.pending.push({
         range: shared, owner: before.owner, status: before.status, entry: before.entry,
         until: before.entry < entry.index ? undefined : place,

@@ -1,7 +1,7 @@
 // Protobuf messages of the network, in their canonical encoding alone.
 import { need, joined, textOf } from "./bytes.js";
 import { MESSAGES } from "./fields.js";
-import { FORMATS } from "./kinds.js";
+import { FORMATS, SIXTH_FIELDS } from "./kinds.js";
 
 /** The version that brought a field, by message and name. */
 const BROUGHT = {};
@@ -16,6 +16,9 @@ for (const message of Object.keys(FORMATS[0])) {
   }
   MESSAGES[message] = known;
 }
+for (const [message, numbers] of Object.entries(SIXTH_FIELDS)) {
+  for (const number of numbers) MESSAGES[message][number].push(true);
+}
 // A message's name becomes its fields.
 const linked = (kind) => (Array.isArray(kind) ? [linked(kind[0])] : MESSAGES[kind] ?? kind);
 for (const field of Object.values(MESSAGES).flatMap(Object.values)) field[1] = linked(field[1]);
@@ -26,7 +29,7 @@ export const {
   AccountValue: ACCOUNT, DeviceValue: DEVICE, LotValue: LOT, ProjectValue: PROJECT,
   FrozenValue: FROZEN, Programme: PROGRAMME, AttestorValue: ATTESTOR,
   VerificationValue: VERIFICATION, CertificateValue: CERTIFICATE,
-  RegistryRetirementValue: REGISTRY_RETIREMENT,
+  RegistryRetirementValue: REGISTRY_RETIREMENT, SeriesValue: SERIES,
 } = MESSAGES;
 export const ACTIONS = Object.entries(BODY).filter(([number]) => number >= 16)
   .map(([, [name]]) => name);
@@ -112,8 +115,23 @@ function varint(reader) {
   }
 }
 
+/** Whether a decoded message, or one within it, has a field of the sixth version. */
+export function hasSixthField(schema, message) {
+  return Object.values(schema).some(([name, kind, isSixth]) => {
+    const value = message[name];
+    if (isSixth) return (value.length ?? Number(value)) > 0;
+    const inner = Array.isArray(kind) ? kind[0] : kind;
+    return typeof inner === "object"
+      && [value ?? []].flat().some((one) => hasSixthField(inner, one));
+  });
+}
+
+const CANCELLED = 5;
+
 /** The first version of proof files that knows all of an entry. */
 export function versionOf({ action, body, receipt }) {
+  if (hasSixthField(BODY, body) || hasSixthField(RECEIPT, receipt)
+    || receipt.events.some((event) => event.certificatesMoved?.status === CANCELLED)) return 6;
   const { rules, expectationSigmasPpm } = body.set_parameters?.parameters ?? {};
   const versions = [1, BROUGHT.TransactionBody[action] ?? 1];
   if (rules > 0n) versions.push(BROUGHT.Parameters.rules);

@@ -2,15 +2,32 @@
 import { U64_LIMIT, isEqual, joined, need, u64 } from "./bytes.js";
 import { leafOf } from "./entries.js";
 import { PROJECT, numbersOf, onlyEvent } from "./messages.js";
-import { isSameSeries } from "./ranges.js";
+import { bySpan, isSameSeries, joinedSpans, spanIn } from "./ranges.js";
 
 const ATTESTED = 3;
 
 /** The leaf of a project whose energy is attested; null where none is there. */
-export function attestedProject({ state }, project) {
+export function attestedProject(replay, project) {
+  const leaf = projectLeaf(replay, project);
+  return leaf?.kind === ATTESTED ? leaf : null;
+}
+
+function projectLeaf({ state, version, ranges }, project) {
   const leaf = leafOf(state, joined(Uint8Array.of(10), u64(project)), PROJECT);
-  need(leaf === null || leaf.kind === ATTESTED, "a leaf of a project that needs no attestation");
+  need(leaf === null || leaf.kind === ATTESTED
+    || (version >= 6 && ranges.some((range) => range.project === project)),
+  "a leaf of a project that needs no attestation");
   return leaf;
+}
+
+/** The subject's projects that have a leaf: from the sixth version on all, for their countries. */
+export function projectsOf(replay) {
+  return [...new Set(replay.ranges.map(({ project }) => project))].flatMap((project) => {
+    const leaf = projectLeaf(replay, project);
+    need(leaf !== null || replay.version < 6, `no leaf of project P${project}`);
+    return leaf === null ? []
+      : [{ id: `P${project}`, country: leaf.country, attested: leaf.kind === ATTESTED }];
+  });
 }
 
 /** What an entry says of energy that it appended to series: to plain ones, or to attested ones. */
@@ -37,7 +54,8 @@ function isOfBody(entry, placed) {
 
 /**
  * What a mint did: `issues`, the energy that it appended to series; `filled`, the places within
- * them that got evidence again; and the tree of its placements.
+ * them that got evidence again; `all`, both together; `places`, where a placement may lie; its
+ * runs of rows; and the tree of its placements.
  */
 export function mintOf(replay, entry) {
   const { index, body } = entry;
@@ -56,18 +74,45 @@ export function mintOf(replay, entry) {
   const mint = {
     issues: issuesIn(event.issues, entry, isFor), filled: filledIn(issued?.filled ?? [], entry),
     placementsRoot: event.placementsRoot, placementsCount: event.placementsCount,
+    vintages: runsIn(event.vintages, entry), skipped: runsIn(issued?.skipped ?? [], entry),
+    listsPlaces: issued !== null && placed === null && issued.places.length > 0,
   };
+  mint.places = [...mint.issues, ...mint.filled];
+  mint.all = joinedSpans(mint.places);
+  if (mint.listsPlaces) {
+    need(isLaidOver(issued.places.map(spanIn), mint.all),
+      `entry #${index}: its places are not what it filled and issued`);
+    mint.places = mint.all;
+  }
   replay.mints.set(index, mint);
   return mint;
+}
+
+/** Whether places cover just these spans, and nothing twice. */
+function isLaidOver(places, all) {
+  const listed = joinedSpans(places);
+  return places.every(({ length }) => length > 0n) && listed.length === all.length
+    && listed.every((span, at) => bySpan(span, all[at]) === 0 && span.end === all[at].end
+      && (at === 0 || !isSameSeries(span, all[at - 1]) || all[at - 1].end < span.offset));
+}
+
+/** Runs of an entry's rows, which ascend. */
+function runsIn(runs, { index, body }) {
+  need(runs.every(({ first, count }, at) => count > 0 && first + count <= body.readsCount
+    && (at === 0 || runs[at - 1].first + runs[at - 1].count <= first)),
+  `entry #${index}: its runs of rows are invalid`);
+  return runs;
+}
+
+export function runWithRow(runs, row) {
+  return runs.find(({ first, count }) => first <= row && row < first + count);
 }
 
 /** Energy that an entry appended to series, which ascend. */
 function issuesIn(messages, entry, isFor) {
   const issues = [];
   for (const message of messages) {
-    const issue = {
-      ...message, vintage: BigInt(message.vintage), end: message.offset + message.length,
-    };
+    const issue = spanIn(message);
     const last = issues.at(-1);
     need(!last || last.project < issue.project
       || (last.project === issue.project && last.vintage < issue.vintage),
@@ -86,9 +131,7 @@ function issuesIn(messages, entry, isFor) {
 
 /** Places of series that had lost their evidence: they ascend, and none is in another one. */
 function filledIn(messages, entry) {
-  const places = messages.map((message) => ({
-    ...message, vintage: BigInt(message.vintage), end: message.offset + message.length,
-  }));
+  const places = messages.map(spanIn);
   const isAfter = (place, last) => {
     if (place.project !== last.project) return place.project > last.project;
     if (place.vintage !== last.vintage) return place.vintage > last.vintage;
@@ -116,22 +159,38 @@ export function useReservation(replay, issue, entry) {
   replay.used.add(asked.index);
 }
 
-/** The rows that an entry took back, null for all, and the energy that only completed D-RECs. */
+/** Whether an entry withdraws readings, alone or in order to replace them. */
+export function withdraws({ action, body }) {
+  return action === "withdraw_reads" || body.submit_reads?.replaces.length > 0;
+}
+
+/**
+ * What an entry withdrew: `rows` by the entry that had placed them, an empty set for all; and
+ * `filled`, the energy that only completed D-RECs.
+ */
 export function withdrawalOf(entry) {
   const { index, body } = entry;
   const fails = (condition, reason) => need(condition, `entry #${index}: ${reason}`);
-  const action = body.withdraw_reads;
-  const event = onlyEvent(entry, "readsWithdrawn");
-  fails(event !== null && event.entry === action.entry && action.entry < index,
-    "it withdrew readings other than those signed");
-  const rows = numbersOf(action.rows);
-  fails(rows.every((row, place) => place === 0 || rows[place - 1] < row)
-    && (rows.length === 0 ? 0n : rows.at(-1)) < BigInt(body.readsCount)
-    && event.count === (rows.length || body.readsCount),
+  const signed = body.withdraw_reads ? [{ ...body.withdraw_reads, count: body.readsCount }]
+    : body.submit_reads.replaces.map((one) => ({
+      ...one, count: numbersOf(one.recorded?.device ?? []).length,
+    }));
+  const events = entry.receipt.events.flatMap((event) => event.readsWithdrawn ?? []);
+  fails(events.length === signed.length && signed.every((one, at) =>
+    one.entry === events[at].entry && one.entry < (signed[at + 1]?.entry ?? index)),
+  "it withdrew readings other than those signed");
+  const rows = new Map(signed.map((one, at) => {
+    const named = numbersOf(one.rows);
+    fails(named.every((row, place) => place === 0 || named[place - 1] < row)
+      && (named.at(-1) ?? 0n) < BigInt(one.count)
+      && events[at].count === (named.length || one.count),
     "it withdrew rows other than those signed");
-  const filled = issuesIn(event.filled, entry, ({ owner, reservation }) =>
+    return [one.entry, new Set(named)];
+  }));
+  const filled = issuesIn(events[0].filled, entry, ({ owner, reservation }) =>
     reservation === 0n && owner === body.account);
-  fails(filled.every(({ length, end }) => length < 1000n && end % 1000n === 0n),
-    "it filled up more than a last D-REC");
-  return { source: action.entry, rows: rows.length === 0 ? null : new Set(rows), filled };
+  fails(events.slice(1).every((event) => event.filled.length === 0)
+    && filled.every(({ length, end }) => length < 1000n && end % 1000n === 0n),
+  "it filled up more than a last D-REC");
+  return { rows, filled };
 }

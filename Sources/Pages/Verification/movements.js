@@ -1,7 +1,7 @@
 // What entries did to lots, each found consistent in itself: a part of step 9.
 import { need } from "./bytes.js";
 import { onlyEvent } from "./messages.js";
-import { withdrawalOf } from "./mints.js";
+import { withdrawalOf, withdraws } from "./mints.js";
 import { ascending, common, count, covers, joinedRanges, meetings, runOf } from "./ranges.js";
 
 export const [ACTIVE, LISTED, LOCKED, REDEEMED, RETIRED] = [1, 2, 3, 4, 5];
@@ -113,9 +113,11 @@ function ruleOf(replay, entry, event, consumed, created) {
     case "retire 3":
       return { ranges: ascending(value.ranges), from, before: spendable, status: RETIRED };
     case "withdraw_reads 3":
+    case "submit_reads 3":
+      if (!withdraws(entry)) return null;
       // Which D-RECs have the energy is the rules' finding; the reads are held against it. Only a
       // withdrawal completes D-RECs that it then takes.
-      return { ranges: ascending(retired), from, before: [ACTIVE], status: RETIRED,
+      return { ranges: ascending(retired), from, before: spendable, status: RETIRED,
         completed: withdrawalOf(entry).filled };
     case "offer 4": {
       const before = FREE.filter((status) => status === consumed[0].status);

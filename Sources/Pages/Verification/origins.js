@@ -1,7 +1,7 @@
 // Accounts and devices: a leaf of today, and the entry that made it so. A part of step 9.
 import { isEqual, joined, need, u64 } from "./bytes.js";
 import { leafOf } from "./entries.js";
-import { ACCOUNT, DEVICE, detailsOf, onlyEvent } from "./messages.js";
+import { ACCOUNT, DEVICE, detailsOf, hasSixthField, onlyEvent, versionOf } from "./messages.js";
 
 const CLOSED = 2;
 
@@ -30,6 +30,13 @@ export function proveDevice(replay, state) {
     `entry #${entry.index} does not match the state of device D${number}`);
 }
 
+/** The proof of an account or a device is of the sixth version only if it has a field of it. */
+export function needVersionOfOrigin({ version, entries, device }) {
+  need(version < 6 || [...entries.values()].some((entry) => versionOf(entry) === 6)
+    || (device !== undefined && hasSixthField(DEVICE, device)),
+  "an older version of the format can express all of this");
+}
+
 /** An entry that a leaf names, which is thereby of use. */
 export function originOf(replay, index) {
   const entry = replay.entries.get(index);
@@ -46,12 +53,13 @@ function isMadeBy(entry, leaf, number) {
       || number - event.first >= BigInt(event.count)) return false;
     const made = action.devices[Number(number - event.first)];
     return isSameValue(detailsOf(made), leaf.details)
-      && isEqual(made.externalIDHash, leaf.externalIDHash);
+      && isEqual(made.externalIDHash, leaf.externalIDHash)
+      && made.countsFrom <= leaf.countsFrom && made.succeeds === leaf.predecessor;
   }
   if (action.device !== number) return false;
   switch (entry.action) {
     case "update_device": return isSameValue(detailsOf(action), leaf.details);
-    case "close_device": return leaf.status === CLOSED;
+    case "close_device": return leaf.status === CLOSED && action.buyer === leaf.buyer;
     case "hand_over_meter":
     case "replace_meter":
       return isEqual(action.meterHash, leaf.details.meterHash)

@@ -14,6 +14,14 @@ const MEANINGS = {
   energy: "Meter reads add up to the D-RECs, without a gap or an overlap.",
   witnesses: "Authorities cosigned the log, and it extends earlier ones.",
 };
+// The same for files without readings, by their depth.
+const SHALLOW_MEANINGS = {
+  issuance: { energy: "The issued energy adds up to the D-RECs, except for what is frozen." },
+  holdings: {
+    lineage: "The D-RECs have these owners, and were redeemed or retired by these entries.",
+    energy: "No frozen energy is left out.",
+  },
+};
 const MARKS = {
   holds: ["good", "✓", "holds"], fails: ["bad", "✗", "fails"],
   unchecked: ["unchecked", "–", "not checked"], "not asked": ["unchecked", "–", "not asked"],
@@ -79,7 +87,7 @@ export function energyOf(range) {
 }
 
 function originOfReads(sources) {
-  // Of frozen energy a file has no reads.
+  // A file has no reads of frozen energy, and none at all if its depth is less.
   if (sources.length === 0) return "of solar energy";
   const devices = new Set(sources.map((source) => source.device)).size;
   return `from ${countOf(devices, "device", "devices")}, generated `
@@ -88,7 +96,7 @@ function originOfReads(sources) {
 
 /** What a valid proof says, in one sentence. */
 export function sentence({ subject, account, device, kilowattHours: total, sources, lots,
-  redemptions }) {
+  redemptions, projects, standing }) {
   if (account) {
     return [written(account.legalName || account.id), ` (${account.id}, ${account.country}) is `
       + `registered as ${account.kind} and is ${account.status}.`];
@@ -99,8 +107,10 @@ export function sentence({ subject, account, device, kilowattHours: total, sourc
       + `${device.effective.slice(0, 10)}, is ${device.status}. Whether a later revision took its `
       + "place is not shown."];
   }
-  const origin = `${Number(total).toLocaleString("en")} kWh ${originOfReads(sources)}`;
-  const derived = sources.some((source) => source.derived)
+  const countries = [...new Set(projects.map(({ country }) => country))].join(", ");
+  const origin = `${Number(total).toLocaleString("en")} kWh ${originOfReads(sources)}`
+    + (countries === "" ? "" : ` in ${countries}`);
+  const derived = standing.parts.some(({ notes }) => notes.includes("estimated"))
     ? " It includes energy derived from payments, not measured." : "";
   if (subject.kind === "redemption" || (lots.every((lot) => lot.status === "redeemed")
     && redemptions.length === 1)) {
@@ -163,6 +173,8 @@ function level(name, verdict, text) {
 
 /** What a step shows; where energy is frozen no reads are asked for. */
 function shownBy(step, { statement }) {
+  const meaning = SHALLOW_MEANINGS[statement?.depth]?.[step];
+  if (meaning) return meaning;
   return step === "energy" && statement?.frozen.length > 0
     ? "Meter reads add up to the D-RECs, except for what is frozen." : MEANINGS[step];
 }

@@ -15,14 +15,14 @@ const chosen = { proof: null, genesis: null, checkpoint: null };
 let latest = 0;
 
 /** Tells how it stands, to screen readers too. */
-function tell(isBad, ...parts) {
+function tell(tone, ...parts) {
   const state = byId("state");
-  state.className = isBad ? "state-failed" : parts.length > 1 ? "state-good" : "";
+  state.className = tone;
   state.replaceChildren(...parts);
 }
 
 function say(text, isBad = false) {
-  tell(isBad, ...(text === "" ? [] : [element("p", {}, text)]));
+  tell(isBad ? "state-failed" : "", ...(text === "" ? [] : [element("p", {}, text)]));
 }
 
 async function bytesOf(file, limit) {
@@ -138,14 +138,17 @@ function show(report, milliseconds, sources) {
   const lead = report.holds ? sentence(report.statement) : [failure(report)];
   const json = element("pre", { id: "report", tabindex: "0" }, JSON.stringify(report, null, 1));
   const result = byId("result");
-  tell(!report.holds,
-    element("h2", {}, report.holds ? verdictOf(report.statement) : "The proof does not hold"),
+  const [tone, headline] = report.holds ? verdictOf(report.statement)
+    : ["state-failed", "The proof does not hold"];
+  tell(tone,
+    element("h2", {}, headline),
     element("p", { class: "lead", id: "sentence" }, ...lead),
     ...(report.holds ? evidenceLines(report.statement) : []), ...shownFields(report.disclosed));
   result.replaceChildren(
     ...(report.inPage ? [element("p", { class: "note" }, "The proof is embedded in a page. "
       + "Anything else that page says was not checked: "
       + "compare it with what is proved here.")] : []),
+    ...(report.statement?.limits ?? []).map((limit) => element("p", { class: "note" }, limit)),
     levels(report), sources,
     ...(report.holds ? [element("details", { id: "proves" },
       element("summary", {}, "What it proves, in full"),

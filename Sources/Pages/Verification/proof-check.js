@@ -62,8 +62,12 @@ const checks = {
     return `${run.replay.holdings.length} lots, ${run.replay.used.size} entries`;
   },
   async energy(run) {
-    const sources = await addEnergy(run.file, run.replay);
-    return `${kilowattHours(run.replay)} kWh of ${sources.length} reads`;
+    await addEnergy(run.file, run.replay);
+    const source = {
+      readings: `of ${run.replay.sources.length} reads`, issuance: "as issued, without readings",
+      holdings: "as held, without history or readings",
+    };
+    return `${kilowattHours(run.replay)} kWh ${source[run.file.depth]}`;
   },
   async witnesses(run) {
     const { file, demands } = run;

@@ -22,9 +22,9 @@ export async function readProof(bytes) {
   need(MEDIA_TYPES.includes(kind), "another media type, perhaps of a newer program");
   need(isEqual(asBytes(canonical(root)), bytes), "not in canonical form");
   need(typeof network === "string" && /^[0-9a-f]{64}$/.test(network), "network is not a hash");
+  const version = MEDIA_TYPES.indexOf(kind) + 1;
   const file = {
-    version: MEDIA_TYPES.indexOf(kind) + 1, size: bytes.length, network: fromHex(network),
-    subject: subjectOf(...members(subject, "kind", "id")),
+    version, size: bytes.length, network: fromHex(network), ...subjectAndDepth(subject, version),
   };
   file.transitions = items(transitions).map((item) => {
     const [header, certificate, next] = members(item, "header", "certificate", "nextAuthorities");
@@ -54,6 +54,16 @@ export async function readProof(bytes) {
   root.delete("sha256");
   need(isEqual(fromBase64(seal), await H(canonical(root))), "changed since it was sealed");
   return file;
+}
+
+function subjectAndDepth(value, version) {
+  if (version < 6 || !(value instanceof Map) || !value.has("depth")) {
+    return { subject: subjectOf(...members(value, "kind", "id")), depth: "readings" };
+  }
+  const [kind, id, depth] = members(value, "kind", "id", "depth");
+  need(["issuance", "holdings"].includes(depth) && ["drecs", "redemption"].includes(kind),
+    "subject.depth: issuance or holdings, for D-RECs");
+  return { subject: subjectOf(kind, id), depth };
 }
 
 /** Whether a file has fields of a profile and the proof beside them: no other one begins so. */

@@ -73,3 +73,48 @@ export function meetings(ones, others) {
   }
   return result;
 }
+
+/** The watt-hours of a range of D-RECs, from `offset` to before `end`: a span. */
+export function spanOf({ project, vintage, first, last }) {
+  return { project, vintage, offset: 1000n * (first - 1n), end: 1000n * last };
+}
+
+/** The span of a message that has an offset and a length. */
+export function spanIn(message) {
+  return { ...message, vintage: BigInt(message.vintage), end: message.offset + message.length };
+}
+
+/** The D-RECs that have energy of a span. */
+export function touchedBy({ project, vintage, offset, end }) {
+  return { project, vintage, first: offset / 1000n + 1n, last: (end - 1n) / 1000n + 1n };
+}
+
+/** The first span, cut to the second one; null if they do not meet. */
+export function clamped(one, other) {
+  const offset = one.offset > other.offset ? one.offset : other.offset;
+  const end = one.end < other.end ? one.end : other.end;
+  return isSameSeries(one, other) && offset < end ? { ...one, offset, end } : null;
+}
+
+export function liesIn(one, other) {
+  return isSameSeries(one, other) && other.offset <= one.offset && one.end <= other.end;
+}
+
+export function bySpan(one, other) {
+  return Number(one.project - other.project || one.vintage - other.vintage
+    || one.offset - other.offset);
+}
+
+/** Spans in ascending order, with those that touch made one. Overlapping ones stay apart. */
+export function joinedSpans(spans, mayJoin = () => true) {
+  const result = [];
+  for (const span of [...spans].sort(bySpan)) {
+    const last = result.at(-1);
+    if (last && isSameSeries(last, span) && last.end === span.offset && mayJoin(last, span)) {
+      last.end = span.end;
+    } else {
+      result.push({ ...span });
+    }
+  }
+  return result;
+}

@@ -1,9 +1,17 @@
 // What a file proves, in the words of `drec verify --json`.
+import { projectsOf } from "./mints.js";
 import { count, isSameSeries } from "./ranges.js";
-import { verifiedOf } from "./verified.js";
+import { isEstimated, standingOf, verifiedOf } from "./verified.js";
 
-/** The channel of readings that were derived from payments. */
-const PAYMENT_EVENT = 5;
+/** What a file of each depth does not show. */
+const DEPTH_LIMITS = {
+  readings: [],
+  issuance: ["This file stops at the entries that issued the energy. It shows no readings, devices "
+    + "or dates of generation; proofs of smaller ranges do."],
+  holdings: ["This file shows only the present state. It shows no readings, earlier owners, "
+    + "attestors, or registry numbers of redeemed D-RECs; proofs of smaller ranges do."],
+};
+const GENERAL_LIMIT = "A proof cannot show that no other range has the same energy.";
 
 export const ACCOUNT_KINDS = [
   "unknown", "initiative", "authority", "developer", "aggregator", "buyer", "intermediary",
@@ -44,12 +52,16 @@ function accountOf(subject, leaf) {
   };
 }
 
-function deviceOf(subject, { owner, status, details }) {
+function deviceOf(subject, { owner, status, details, countsFrom, ...others }) {
+  const idOf = (letter, number) => (number > 0n ? `${letter}${number}` : null);
   return {
     id: `D${subject.number}`, effective: timeText(subject.effective), owner: `A${owner}`,
     kind: DEVICE_KINDS[details.kind] ?? "unknown", country: details.country,
     capacityWatts: told(details.capacityWatts), commissioned: timeText(details.commissioned),
     status: DEVICE_STATUSES[status] ?? "unknown", laterRevisions: "not looked for",
+    countsFrom: countsFrom > 0n ? timeText(countsFrom) : null,
+    predecessor: idOf("D", others.predecessor), buyer: idOf("A", others.buyer),
+    successor: idOf("D", others.successor),
   };
 }
 
@@ -65,7 +77,7 @@ export function statementOf(replay) {
       device: `D${source.device}`, start: timeText(source.start), end: timeText(source.end),
       shareWattHours: told(source.share), entry: told(source.entry),
       withdrawn: source.isWithdrawn,
-      derived: replay.entries.get(source.entry).body.channel === PAYMENT_EVENT,
+      derived: isEstimated(replay, source.entry),
     })),
     steps: joinedSteps(replay.steps).map(({ entry, action, range, from, to }) => ({
       entry: told(entry.index), time: timeText(entry.receipt.time), kind: action,
@@ -81,6 +93,10 @@ export function statementOf(replay) {
         end: timeText(redeem.periodEnd),
       })),
     ...verifiedOf(replay),
+    depth: replay.depth,
+    projects: projectsOf(replay),
+    ...standingOf(replay),
+    limits: replay.ranges.length > 0 ? [...DEPTH_LIMITS[replay.depth], GENERAL_LIMIT] : [],
   };
 }
 

@@ -1,5 +1,6 @@
 // What the page shows of verified energy: who vouches for it, what is frozen, what registries say.
 import { day, element, energyOf, table, written } from "./page-parts.js";
+import { FAULTS } from "./verified.js";
 
 const SPENT = ["redeemed", "retired"];
 
@@ -8,24 +9,52 @@ function line(word, tone, ...content) {
     " ", ...content);
 }
 
-/** The verdict, which is no reason to buy where energy is frozen. */
-export function verdictOf({ frozen, kilowattHours }) {
-  if (frozen.length === 0) return "The proof holds";
-  const isAll = frozenEnergy(frozen) === Number(kilowattHours);
-  return `The proof holds, but ${isAll ? "the energy" : "a part"} is frozen`;
+/** The headline and its tone, which is good only if the file shows no fault and can hide none. */
+export function verdictOf({ standing, kilowattHours, depth, projects }) {
+  if (FAULTS.includes(standing?.verdict)) {
+    const [some, all] = [standing.kilowattHours, kilowattHours].map(
+      (amount) => BigInt(amount).toLocaleString("en"));
+    const part = some === all ? "the energy is"
+      : `${some} of ${all} kWh ${some === "1" ? "is" : "are"}`;
+    return ["state-faulty", `The proof holds, but ${part} ${standing.verdict}`];
+  }
+  if (depth === "holdings" && projects.some(({ attested }) => attested)) {
+    return ["state-open", "The proof holds, but does not show who attested the energy"];
+  }
+  return ["state-good", "The proof holds"];
 }
 
-function frozenEnergy(frozen) {
-  return frozen.reduce((sum, { range }) => sum + energyOf(range), 0);
+function energyWhere({ standing }, isMeant) {
+  return (standing?.parts ?? []).filter(isMeant).reduce((sum, one) => sum + energyOf(one.range), 0);
+}
+
+/** A line for each verdict or note that some D-RECs have: its word, tone and explanation. */
+const STANDING_LINES = {
+  withdrawn: ["Withdrawn", "bad", "retired as a correction: not evidence of solar energy."],
+  doubted: ["Doubted", "bad", "verified only with the word of an attestor who has been banned."],
+  restored: ["Restored", "waiting", "frozen earlier, and attested again."],
+  corrected: ["Corrected", "waiting", "backed by a correction of the first readings."],
+  replaced: ["Replaced", "waiting", "backed by other energy than at first, wholly or in part."],
+};
+
+function standingLines(statement) {
+  return Object.entries(STANDING_LINES).flatMap(([word, [title, tone, text]]) => {
+    const energy = energyWhere(statement, (one) => [one.verdict, ...one.notes].includes(word));
+    return energy === 0 ? [] : [line(title, tone, `${energy.toLocaleString("en")} kWh, ${text}`)];
+  });
 }
 
 /** What a buyer wants to know first, in a line each. */
-export function evidenceLines({ verifications, frozen, certificates, registryRetirements, lots }) {
+export function evidenceLines(statement) {
+  const { verifications, frozen, certificates, registryRetirements, lots, standing } = statement;
+  const tone = FAULTS.includes(standing?.verdict) ? "waiting" : "good";
   const isSpent = lots.length > 0 && lots.every(({ status }) => SPENT.includes(status));
   return [
-    ...(frozen.length > 0 ? [frozenLine(frozen, isSpent)] : []),
-    ...verifiedLine(verifications),
-    ...certificates.map(registryLine),
+    ...(frozen.length > 0 ? [frozenLine(statement, isSpent)] : []),
+    ...standingLines(statement),
+    ...statement.warnings.map((warning) => line("Registry", "bad", warning)),
+    ...verifiedLine(verifications, tone),
+    ...certificates.map((certificate) => registryLine(certificate, tone)),
     ...registryRetirements.map(({ range, id, retired }) => line("Retired there", "spent",
       `${range} on ${day(Date.parse(retired))} as `, written(id), ".")),
     ...(isSpent && certificates.length > 0 && registryRetirements.length === 0
@@ -34,20 +63,22 @@ export function evidenceLines({ verifications, frozen, certificates, registryRet
   ];
 }
 
-function frozenLine(frozen, isSpent) {
+function frozenLine(statement, isSpent) {
+  const { frozen } = statement;
+  const energy = energyWhere(statement, ({ verdict }) => verdict === "frozen");
   const since = day(Math.min(...frozen.map((part) => Date.parse(part.since))));
   return line("Frozen", "bad", `since ${since}: nobody vouches for `
-    + `${frozenEnergy(frozen).toLocaleString("en")} kWh of it any more. `, isSpent
+    + `${energy.toLocaleString("en")} kWh of it any more. `, isSpent
     ? "It stays used, but is not evidence of solar energy until it is attested again."
     : "Do not pay for it: it cannot be sold or used until it is attested again.");
 }
 
-function verifiedLine(verifications) {
+function verifiedLine(verifications, tone) {
   // Each account once, whatever it attested.
   const attestors = [...new Map(verifications.flatMap((one) => one.attestors)
     .map((one) => [one.account, one])).values()];
   if (attestors.length === 0) return [];
-  return [line("Verified", "good", "by ", ...attestors.flatMap((one, place) => [
+  return [line("Verified", tone, "by ", ...attestors.flatMap((one, place) => [
     place === 0 ? "" : place === attestors.length - 1 ? " and " : ", ",
     written(one.name || one.account), ` (${roleOfAttestor(one)})`]), ".")];
 }
@@ -56,13 +87,13 @@ function roleOfAttestor({ kind, banned }) {
   return `${kind}${banned ? ", banned since" : ""}`;
 }
 
-function registryLine(certificate) {
+function registryLine(certificate, tone) {
   const { range, issued, registry, programme } = certificate;
   const where = written(registry || programme || "the registry");
   if (issued === null) {
     return line("Registry", "waiting", `${range} was requested from `, where, ".");
   }
-  return line("Registry", "good", `${range} has the ${numbersOfRun(certificate)} at `, where, ".");
+  return line("Registry", tone, `${range} has the ${numbersOfRun(certificate)} at `, where, ".");
 }
 
 /** The registry's numbers of a run of EACs, which ascend with them. */
@@ -71,9 +102,16 @@ function numbersOfRun({ range, number }) {
   return last === BigInt(number) ? `number ${number}` : `numbers ${number} to ${last}`;
 }
 
-/** All that is proved of verified energy, in tables. */
-export function verifiedTables({ verifications, frozen, certificates, registryRetirements }) {
+/** The standing and all that is proved of verified energy, in tables. */
+export function verifiedTables({
+  standing, refills, verifications, frozen, certificates, registryRetirements,
+}) {
   return [
+    ["Standing", ["D-RECs", "Verdict", "Notes"],
+      (standing?.parts ?? []).map(({ range, verdict, notes }) => [range, verdict,
+        notes.join(", ").replace("registryNumber", "registry number") || "–"])],
+    ["Energy that was frozen earlier", ["D-RECs", "Now", "Entry"],
+      refills.map((one) => [one.range, one.kind, `#${one.entry}`])],
     ["Who vouches for this energy", ["Who", "Account", "Role", "Readings", "When", "Entry"],
       verifications.flatMap(({ entry, attestors }) => attestors.map((one) => [
         written(one.name), one.account, roleOfAttestor(one), `#${entry}`, one.time,

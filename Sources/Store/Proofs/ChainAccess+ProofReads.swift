@@ -12,7 +12,7 @@ import Wire
 extension ChainAccess {
     /// The placements that a file wants, with their reads.
     func proofReads(_ draft: ProofDraft) throws -> [ProofFile.Read] {
-        var reads: [(key: PlacementKey, read: ProofFile.Read)] = []
+        var reads: [(key: ProofDraft.PlacementKey, read: ProofFile.Read)] = []
         for (index, wanted) in draft.placements {
             guard let entry = draft.entries[index] else { continue }
             let rows = try rows(of: index)
@@ -30,9 +30,10 @@ extension ChainAccess {
             }
             let readTree = LogTree(leafHashes: records.map { LogHash.leaf($0) })
             for (position, placement) in placements.enumerated() {
-                let key = PlacementKey(series: placement.series, offset: placement.offset)
+                let key = ProofDraft.PlacementKey(
+                    series: placement.series, offset: placement.offset)
                 let row = Int(placement.readIndex)
-                guard wanted[key] != nil else { continue }
+                guard wanted.contains(key) else { continue }
                 guard let inclusion = tree.inclusionProof(of: position),
                     let readInclusion = readTree.inclusionProof(of: row)
                 else { throw StoreError.damaged("placement of entry \(index)") }
@@ -72,11 +73,12 @@ extension ChainAccess {
                 return AttestedEnergy.placements(of: rows, in: issued)
             }
             guard case .energyPlaced(let placed)? = event.event else { continue }
+            let whole = Set(placed.vintages.flatMap { $0.first..<$0.first + $0.count })
             for issue in placed.issues {
                 let series = SeriesID(
                     project: ProjectID(issue.project), vintage: issue.vintage)
                 placements += try self.placements(
-                    of: series, from: issue.offset, to: issue.offset + issue.length)
+                    of: series, from: issue.offset, to: issue.offset + issue.length, whole: whole)
             }
         }
         placements.sort { ($0.readIndex, $0.start) < ($1.readIndex, $1.start) }
@@ -91,8 +93,9 @@ extension ChainAccess {
         return placements
     }
 
+    /// - Parameter whole: the rows that were not cut at New Year.
     private func placements(
-        of series: SeriesID, from first: UInt64, to end: UInt64
+        of series: SeriesID, from first: UInt64, to end: UInt64, whole: Set<UInt32>
     ) throws -> [Placement] {
         let reads = try db.cachedStatement(
             sql: """
@@ -129,9 +132,10 @@ extension ChainAccess {
             }
             let start = Timestamp(unsigned(row[3]))
             let newYear = CivilDay(year: CivilDay(start).year + 1, month: 1, day: 1)?.start
+            let end = whole.contains(read.row) ? read.end : min(newYear ?? read.end, read.end)
             return Placement(
                 series: series, offset: unsigned(row[0]), length: unsigned(row[1]),
-                readIndex: read.row, start: start, end: min(newYear ?? read.end, read.end))
+                readIndex: read.row, start: start, end: end)
         }
     }
 }

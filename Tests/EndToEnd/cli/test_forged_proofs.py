@@ -45,6 +45,9 @@ class ForgedProofTests(unittest.TestCase):
         self.assertEqual(report["holds"], result.returncode == 0, name)
         self.assertEqual(report["levels"]["witnessed"], proof.witnesses, name)
         self.assertEqual((report["holds"], report["disclosed"]), (proof.holds, proof.disclosed), name)
+        if proof.holds:
+            summary = proof.summary()
+            self.assertEqual({member: report["statement"][member] for member in summary}, summary, name)
         return failing(report)
 
     def test_each_is_found_in_its_step(self):
@@ -82,11 +85,18 @@ class ForgedVerifiedEnergyTests(ForgedProofTests):
                 (edit(of_sold, banned), [
                     "Verified by The operator (A8) and A\ufffd[2J (A7, banned by entry 14): the readings of entry 2",
                     "EAC101-2021-1..2: number 501..502 of NJ-2021, issued 2021-03-31 00:00:00Z",
-                    "EAC101-2021-1: retired by the registry 2021-04-01 00:00:00Z as R-77"]),
+                    "EAC101-2021-1: retired by the registry 2021-04-01 00:00:00Z as R-77", "P101 is in USA",
+                    "DREC101-2021-1..1000: doubted, registryNumber",
+                    "DREC101-2021-1001..2000: doubted, registryNumber", "DREC101-2021-2001..3000: doubted"]),
                 (of_refused, ["Verified by The operator (A8) and The auditor (A7): the readings of entry 2",
-                              "EAC101-2021-2: requested from the registry"]),
+                              "EAC101-2021-2: requested from the registry", "P101 is in USA",
+                              "DREC101-2021-1..1000: available", "DREC101-2021-1001..2000: requested",
+                              "DREC101-2021-2001..3000: available"]),
                 (of_frozen, ["Verified by The operator (A8) and The auditor (A7): the readings of entry 6",
-                             "Frozen since 2021-03-01 00:00:00Z by entry 14: DREC101-2021-2851..3500"])):
+                             "Frozen since 2021-03-01 00:00:00Z by entry 14: DREC101-2021-2851..3500",
+                             "P101 is in USA", "DREC101-2021-1..2850: available, corrected",
+                             "DREC101-2021-2851..3500: frozen", "DREC101-2021-3501..4000: withdrawn",
+                             "DREC101-2021-1..2850: was frozen, corrected by entry 9"])):
             maker, paths = forged_proofs.Maker(make()), []
             for name, data in (("told.json", maker.file()), ("founding.json", maker.genesis)):
                 paths.append(os.path.join(self.folder, name))
@@ -95,5 +105,6 @@ class ForgedVerifiedEnergyTests(ForgedProofTests):
             result = subprocess.run(
                 [sys.executable, "-B", verify_proofs.__file__, paths[0], "--genesis", paths[1]], capture_output=True,
                 encoding="utf-8", timeout=processes.PATIENCE)
-            self.assertEqual(result.stdout.splitlines()[len(verify_proofs.STEPS):], lines, result)
+            self.assertEqual(result.stdout.splitlines()[len(verify_proofs.STEPS):],
+                             [*lines, "A proof cannot show that no other range has the same energy."], result)
             self.assertEqual(result.returncode, 0)

@@ -15,7 +15,7 @@ import unittest
 import proof_pieces
 import verify_proofs
 from harness.processes import PATIENCE, poll
-from harness.proof_network import OPENING, ProofNetwork
+from harness.proof_network import OPENING, STATEMENT_TYPE, ProofNetwork
 from harness.running_network import FAILED, REFUSED, USAGE
 from harness.settings import DREC, SEED
 
@@ -141,7 +141,7 @@ class ProofFileTests(ProofNetwork):
         page = self.statement()
         begin = page.index(OPENING)
         end = page.index(b"</script>", begin) + len(b"</script>")
-        element, kind = page[begin:end], verify_proofs.MEDIA_TYPE.encode()
+        element, kind = page[begin:end], STATEMENT_TYPE
         inner = element[len(OPENING):-len(b"</script>")]
         other = self.raw("DREC101-2022-1")
         for altered in [

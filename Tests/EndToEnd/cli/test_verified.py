@@ -8,7 +8,6 @@ import datetime
 import os
 
 import verify_proofs
-from harness.processes import poll
 from harness.proof_network import ProofNetwork
 from harness.settings import ROOT
 
@@ -53,13 +52,6 @@ class VerifiedFileTests(ProofNetwork):
                 found += verify_proofs.Proof(raw, file.read()).run().findings()
         return "\n".join(found)
 
-    def statement(self, redemption):
-        """The page of a redemption, once the node can prove it."""
-        def proved():
-            page = self.network.get(f"/redemptions/{redemption}")[1]
-            return page if verify_proofs.MEDIA_TYPES[3].encode() in page else None
-        return poll("a proof in the statement", proved)
-
     def test_a_schools_year(self):
         registrar, auditor = self.people["registry"][1], self.people["auditor"][1]
         june = self.submitted("2023-06-01", "2023-07-01", 12_000_000)
@@ -95,9 +87,9 @@ class VerifiedFileTests(ProofNetwork):
         self.assertIn("as R-1", self.holds(f"#{redeemed}", "1", "1001", "2001..3000", "1..12000"))
         page = self.statement(redeemed)
         self.assertTrue(self.agree(page, True)["inPage"])
-        self.agree(page.replace(b"proof.v4", b"proof.v1", 1), False)
-        self.agree(page.replace(b"proof.v4", b"proof.v5"), False)
-        self.agree(page.replace(b"proof.v4", b"proof.v9"), False)
+        self.agree(page.replace(b"proof.v6", b"proof.v1", 1), False)
+        self.agree(page.replace(b"proof.v6", b"proof.v5"), False)
+        self.agree(page.replace(b"proof.v6", b"proof.v9"), False)
         # The registry retires one that is on offer, and one that was not.
         offer = sell(eacs + "3..4")
         self.drec("eac", "retired", eacs + "2..3", "--id", "R-2", *on_a_day)

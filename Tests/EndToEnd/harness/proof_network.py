@@ -12,8 +12,9 @@ from harness.processes import PATIENCE, poll
 from harness.running_network import REFUSED, RunningNetwork
 from harness.settings import DREC, ROOT
 
-#: What begins a proof in a page.
-OPENING = f'<script type="{verify_proofs.MEDIA_TYPE}">'.encode()
+#: The format of redemptions under rules 7, which has the country, and the start of such a proof in a page.
+STATEMENT_TYPE = verify_proofs.MEDIA_TYPES[5].encode()
+OPENING = b'<script type="' + STATEMENT_TYPE + b'">'
 
 
 class ProofNetwork(RunningNetwork):
@@ -84,6 +85,9 @@ class ProofNetwork(RunningNetwork):
         self.assertEqual(ours, proof.verdicts, (name, report["steps"], proof.reasons))
         self.assertEqual(report["levels"]["witnessed"], proof.witnesses, name)
         self.assertEqual((report["holds"], report["disclosed"]), (proof.holds, proof.disclosed), name)
+        if proof.holds:
+            summary = proof.summary()
+            self.assertEqual({member: report["statement"][member] for member in summary}, summary, name)
         if holds is not None:
             self.assertEqual(report["holds"], holds, (name, report["steps"]))
         return report
@@ -102,12 +106,12 @@ class ProofNetwork(RunningNetwork):
             self.assertEqual(error.code, 503)
             return 0
 
-    def statement(self, redemption=None, opening=OPENING):
+    def statement(self, redemption=None):
         """The page of a redemption, once the node can prove it."""
         def proved():
             status, page = self.network.get(f"/redemptions/{redemption or self.redemption}")
             self.assertEqual(status, 200)
-            return page if opening in page else None
+            return page if OPENING in page else None
         return poll("a proof in the statement", proved)
 
     def checkpoint(self, status):

@@ -228,7 +228,7 @@ class VerificationPageTests(RunningNetwork):
         self.choose(self.raw(f"#{self.redemption}"))
         self.assertEqual(
             self.page.inner_text("#sentence"),
-            "2 kWh from 1 device, generated on 2 May 2022, redeemed by A3 on behalf of "
+            "2 kWh from 1 device, generated on 2 May 2022 in KEN, redeemed by A3 on behalf of "
             "A school – Nairobi for the use of electricity from 1 January 2022 to "
             "31 December 2022.")
         self.assertEqual(self.page.inner_text("#command"),
@@ -299,7 +299,7 @@ class VerificationPageTests(RunningNetwork):
             for text in texts:
                 self.assertIn(text, self.page.inner_text("#state"), serials)
         self.assertNotIn("PJM-GATS", self.page.inner_text("#result"))
-        statement = self.statement(redeemed, OPENING.replace(b"v1", b"v4"))
+        statement = self.statement(redeemed)
         self.assertTrue(self.judge(statement, True)["inPage"])
         self.page.goto(f"{self.home}/verify?id={drec.replace('DREC', 'EAC')}2")
         self.assertTrue(self.outcome()["holds"])

@@ -7,7 +7,7 @@ import Verifier
 extension PublicRoutes {
     /// Proof files: what anybody can check offline.
     func addProofs(to table: inout RouteTable) {
-        table.read("/v1/drecs/{id}/proof", operation(of: .range)) { asked in
+        table.read("/v1/drecs/{id}/proof", operation(of: .range, hasForm: true)) { asked in
             try await proof(.drecs(asked.identified(by: .drecs)), asked)
         }
         table.read("/v1/accounts/{id}/proof", operation(of: .account)) { asked in
@@ -17,14 +17,15 @@ extension PublicRoutes {
             let device = try await device(asked)
             return try await proof(.device(device.id, effective: device.effective), asked)
         }
-        table.read("/v1/redemptions/{id}/proof", operation(of: .entry)) { asked in
+        table.read("/v1/redemptions/{id}/proof", operation(of: .entry, hasForm: true)) { asked in
             try await proof(.redemption(asked.identified(by: .entry)), asked)
         }
     }
 
-    private func operation(of id: Shape) -> OpenAPI.Operation {
+    private func operation(of id: Shape, hasForm: Bool = false) -> OpenAPI.Operation {
         OpenAPI.Operation(
-            summary: "A proof that can be verified offline.", id: id, queries: ["after"],
+            summary: "A proof that can be verified offline.", id: id,
+            queries: hasForm ? ["after", "depth", "withCountry"] : ["after"],
             answer: .either(ProofFile.Version.allCases.map(\.mediaType)))
     }
 
@@ -35,7 +36,13 @@ extension PublicRoutes {
         if let earlier, try await gateway.status().logSize < earlier {
             throw Problem.badParameter("after", wanted: wanted)
         }
-        guard let file = try await gateway.proof(of: subject, goingOnFrom: earlier) else {
+        let form = ProofForm(
+            depth: try asked.value("depth", "readings, issuance or holdings") {
+                ProofDepth(rawValue: $0)
+            },
+            withCountry: try asked.value("withCountry", "true or false") { Bool($0) })
+        guard let file = try await gateway.proof(of: subject, goingOnFrom: earlier, form: form)
+        else {
             throw Problem.unknown("subject of a proof", subject.id)
         }
         let bytes = file.bytes

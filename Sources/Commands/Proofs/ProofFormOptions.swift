@@ -1,0 +1,31 @@
+import ArgumentParser
+import Verifier
+
+/// The options by which a user chooses the form of a proof of D-RECs.
+struct ProofFormOptions: ParsableArguments {
+    @Option(
+        help: """
+            With --proof: how far back it goes: readings, issuance or holdings. By default, as far \
+            as fits 1 MB.
+            """,
+        transform: { text in
+            guard let depth = ProofDepth(rawValue: text) else {
+                throw ValidationError("must be readings, issuance or holdings")
+            }
+            return depth
+        })
+    var depth: ProofDepth?
+    @Flag(
+        inversion: .prefixedNo,
+        help: """
+            With --proof: prove the country, which drec before 0.7.0 cannot verify. By default, \
+            only for redemptions made under rules 7.
+            """)
+    var country: Bool?
+
+    /// The query parameters of the options that were given.
+    var query: [(String, String?)] {
+        [("depth", depth?.rawValue), ("withCountry", country.map { String($0) })]
+            .filter { $0.1 != nil }
+    }
+}

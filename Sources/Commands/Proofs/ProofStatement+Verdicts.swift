@@ -1,0 +1,63 @@
+import Primitives
+import Verifier
+
+/// The standing of a proof's D-RECs, as text and as JSON.
+extension ProofStatement {
+    /// The sentence that must follow "The proof holds." if energy is withdrawn, frozen or doubted.
+    var fault: String? {
+        guard let worst, worst.verdict.isFault else { return nil }
+        let verb = worst.kilowattHours == 1 ? "is" : "are"
+        return
+            " But \(worst.kilowattHours) of \(kilowattHours) kWh \(verb) \(worst.verdict.rawValue)."
+    }
+
+    func tellStanding() {
+        Output.line("\nStanding")
+        for part in standing.flatMap(\.parts) {
+            let isUsed =
+                part.verdict.isFault && part.verdict != .withdrawn && part.use != .available
+            let notes = part.notes.map { $0 == .registryNumber ? "registry number" : $0.rawValue }
+            let words = [part.verdict.rawValue] + (isUsed ? [part.use.rawValue] : []) + notes
+            Output.line(
+                "  \(part.range)  \(part.range.count) kWh  \(words.joined(separator: ", "))")
+        }
+        for refill in refills {
+            Output.line(
+                "  \(refill.range)  was frozen, \(refill.kind.rawValue) by entry \(refill.entry)")
+        }
+        for warning in warnings { Output.line("  \(warning)") }
+    }
+
+    var standingJSON: CanonicalJSON {
+        guard let worst else { return .null }
+        let parts = standing.flatMap(\.parts).map { part -> CanonicalJSON in
+            [
+                "range": .string(part.range.description), "verdict": .string(part.verdict.rawValue),
+                "use": .string(part.use.rawValue),
+                "notes": .array(part.notes.map { .string($0.rawValue) }),
+            ]
+        }
+        return [
+            "verdict": .string(worst.verdict.rawValue),
+            "kilowattHours": .unsigned(worst.kilowattHours), "parts": .array(parts),
+        ]
+    }
+}
+
+extension ProofStatement.Refill {
+    var json: CanonicalJSON {
+        [
+            "range": .string(range.description), "kind": .string(kind.rawValue),
+            "entry": .unsigned(entry.rawValue),
+        ]
+    }
+}
+
+extension ProofStatement.Project {
+    var json: CanonicalJSON {
+        [
+            "id": .string(id.description), "country": .string(country),
+            "attested": .boolean(isAttested),
+        ]
+    }
+}

@@ -1,0 +1,134 @@
+"""The standing of a proof's D-RECs, for the verifier in Python: a verdict and notes for each part of the ranges."""
+
+import collections
+import itertools
+
+from proof_axes import common, event, missing, span_of, withdraws
+from proof_verified import RETIRED, is_given_up, is_quorum, shown, span, watt_hours
+
+# In order of precedence: a D-REC gets the first verdict that applies.
+FAULTS = ["withdrawn", "frozen", "doubted"]
+USES = ["redeemed", "retired", "requested", "offered", "available"]
+NOTES = ["estimated", "restored", "corrected", "replaced", "registryNumber"]
+USE_OF_STATUS = {2: "offered", 4: "redeemed", 5: "retired"}
+PAYMENT_EVENT = 5
+LIMITS = {
+    "readings": [],
+    "issuance": ["This file stops at the entries that issued the energy. It shows no readings, devices or dates of "
+                 "generation; proofs of smaller ranges do."],
+    "holdings": ["This file shows only the present state. It shows no readings, earlier owners, attestors, or "
+                 "registry numbers of redeemed D-RECs; proofs of smaller ranges do."]}
+
+
+def touched(energy):
+    """The D-RECs that have some of this energy."""
+    return (*energy[:2], energy[2] // 1000 + 1, energy[3] // 1000 + 1)
+
+
+class Standing:
+    """Of a proof whose energy was checked."""
+
+    def is_withdrawn(self, lot):
+        entry = self.by_index.get(lot["entry"])
+        return lot["status"] == RETIRED and (withdraws(entry) or is_given_up(entry))
+
+    def facts(self):
+        """Pairs of a verdict or a note and the D-RECs that it applies to."""
+        for lot in self.lots:
+            yield USE_OF_STATUS.get(lot["status"], "available"), lot["range"]
+            if self.is_withdrawn(lot):
+                yield "withdrawn", lot["range"]
+        yield from (("frozen", touched(place)) for place, _ in self.frozen)
+        yield from (("registryNumber" if leaf["issued"] else "requested", run) for run, leaf in self.certificates)
+        yield from ((kind, place) for place, kind, _ in self.refills())
+        for energy, entry in self.backed:
+            if entry["actions"] == ["issue"]:
+                number = entry["body"]["issue"]["verification"]
+                if not is_quorum(holder for _, holder, listed in self.verified[number][1] if not listed["banned_at"]):
+                    yield "doubted", touched(energy)
+                entry = self.by_index[number]
+            if entry["body"]["channel"] == PAYMENT_EVENT:
+                yield "estimated", touched(energy)
+
+    def refills(self):
+        """Energy that lies where an earlier issue's had been frozen: its D-RECs, its kind and its entry."""
+        runs = []
+        for energy, entry in self.backed:
+            if runs and runs[-1][1] is entry and (*runs[-1][0][:2], runs[-1][0][3] + 1) == energy[:3]:
+                energy = (*runs.pop()[0][:3], energy[3])
+            runs.append((energy, entry))
+        first_issues = [(span_of(issue), told["verification"]) for entry in self.entries
+                        for told in [event(entry, "energy_issued")] if told for issue in told["issues"]]
+        for wanted, (energy, entry) in itertools.product(self.ranges, runs):
+            told, inside = event(entry, "energy_issued"), common(energy, watt_hours(wanted))
+            for place in told["filled"] if told and inside else ():
+                piece = common(span_of(place), inside)
+                if piece:
+                    known = [(common(piece, issue), number) for issue, number in first_issues if common(piece, issue)]
+                    unknown = [(rest, None) for rest in missing(piece, [part for part, _ in known])]
+                    for part, first in sorted(known + unknown, key=lambda one: one[0]):
+                        yield touched(part), self.kind_of_refill(told["verification"], first), entry["index"]
+
+    def kind_of_refill(self, number, first):
+        """`first` is the verification that first placed energy there, if the file has its issue."""
+        leaf = self.verified[number][0]
+        if first == number:
+            return "restored"
+        if leaf["corrects"]:
+            return "corrected"
+        was_revoked = any(attestation["revoked_at"] for attestation in leaf["attestations"])
+        return "restored" if first is None and was_revoked else "replaced"
+
+    def parts(self):
+        """The ranges in parts of which neighbours differ, as (range, verdict, use, notes)."""
+        facts = list(self.facts())
+        for wanted in self.ranges:
+            changes, found, counts = collections.defaultdict(collections.Counter), [], collections.Counter()
+            for word, place in facts:
+                if shared := common(place, wanted):
+                    changes[shared[2]][word] += 1
+                    changes[shared[3] + 1][word] -= 1
+            for first, end in itertools.pairwise(sorted(changes)):
+                counts.update(changes[first])
+                words = [next(filter(counts.get, FAULTS + USES)), next(filter(counts.get, USES)),
+                         list(filter(counts.get, NOTES))]
+                if found and found[-1][1:] == words:
+                    first = found.pop()[0][2]
+                found.append([(*wanted[:2], first, end - 1), *words])
+            yield from found
+
+    def warnings(self):
+        for (place, verdict, *_), (run, leaf) in itertools.product(self.parts(), self.certificates):
+            if verdict == "withdrawn" and leaf["issued"] and (shared := common(place, run)):
+                first, last = ((leaf["number"] + (serial - run[2]) // 1000) % 2**64 for serial in shared[2:])
+                numbers = f"number {first} still stands" if first == last else f"numbers {first} to {last} still stand"
+                yield f"{span('DREC', *shared)}: withdrawn, but registry {numbers}."
+
+    def summary(self):
+        """The members of `drec verify --json`'s statement that say what the D-RECs are worth."""
+        parts = list(self.parts())
+        worst = min((verdict for _, verdict, *_ in parts), key=(FAULTS + USES).index, default=None)
+        return {
+            "depth": self.depth,
+            "projects": [{"id": f"P{number}", "country": leaf["country"], "attested": leaf["kind"] == 3}
+                         for number, leaf in self.projects.items()],
+            "standing": worst and {
+                "verdict": worst,
+                "kilowattHours": sum(place[3] - place[2] + 1 for place, verdict, *_ in parts if verdict == worst),
+                "parts": [{"range": span("DREC", *place), "verdict": verdict, "use": use, "notes": notes}
+                          for place, verdict, use, notes in parts]},
+            "refills": [{"range": span("DREC", *place), "kind": kind, "entry": index}
+                        for place, kind, index in self.refills()],
+            "warnings": list(self.warnings()),
+            "limits": [*LIMITS[self.depth], "A proof cannot show that no other range has the same energy."]
+            if parts else []}
+
+    def standing_lines(self):
+        summary = self.summary()
+        for project in summary["projects"]:
+            yield f"{project['id']} is in {shown(project['country'])}"
+        for part in summary["standing"]["parts"] if summary["standing"] else ():
+            yield f"{part['range']}: " + ", ".join([part["verdict"], *part["notes"]])
+        for refill in summary["refills"]:
+            yield f"{refill['range']}: was frozen, {refill['kind']} by entry {refill['entry']}"
+        yield from summary["warnings"] + summary["limits"]
