@@ -5,12 +5,15 @@ import Primitives
 import SwiftProtobuf
 import Wire
 
+/// Read once: the parser creates each option many times, and every access copies all variables.
+private let environment = ProcessInfo.processInfo.environment
+
 /// Where the node is.
 struct NodeOptions: ParsableArguments {
     @Option(
         name: .customLong("public"),
         help: "The node's public port, or environment DREC_PUBLIC.")
-    var publicURL = ProcessInfo.processInfo.environment["DREC_PUBLIC"] ?? "http://127.0.0.1:8080"
+    var publicURL = environment["DREC_PUBLIC"] ?? "http://127.0.0.1:8080"
     @Flag(help: "Print JSON.") var json = false
 
     var client: NodeClient { Output.client(publicURL: publicURL, memberURL: "") }
@@ -24,34 +27,40 @@ struct NodeOptions: ParsableArguments {
     func display(_ value: CanonicalJSON) { answer(value, or: value.outline()) }
 }
 
-/// Where a member's node is.
-struct MemberOptions: ParsableArguments {
-    @OptionGroup var node: NodeOptions
+/// The node's member port.
+struct MemberPortOption: ParsableArguments {
     @Option(
         name: .customLong("member"),
         help: "The node's member port, or environment DREC_MEMBER.")
-    var memberURL = ProcessInfo.processInfo.environment["DREC_MEMBER"] ?? "http://127.0.0.1:8081"
+    var memberURL = environment["DREC_MEMBER"] ?? "http://127.0.0.1:8081"
+}
 
-    var client: NodeClient { Output.client(publicURL: node.publicURL, memberURL: memberURL) }
+/// Where a member's node is.
+struct MemberOptions: ParsableArguments {
+    @OptionGroup var node: NodeOptions
+    @OptionGroup var port: MemberPortOption
+
+    var client: NodeClient { Output.client(publicURL: node.publicURL, memberURL: port.memberURL) }
 
     /// Whether both addresses are given, or neither: the usual member port belongs to the node on
     /// the usual public port, and not to another one.
     var isOfOneNode: Bool {
-        (node.publicURL == "http://127.0.0.1:8080") == (memberURL == "http://127.0.0.1:8081")
+        (node.publicURL == "http://127.0.0.1:8080") == (port.memberURL == "http://127.0.0.1:8081")
     }
 }
 
 /// Where the node is, who signs and for whom.
 struct SigningOptions: ParsableArguments {
-    @OptionGroup var member: MemberOptions
+    // Not `MemberOptions`: in a debug build each level of nesting makes parsing five times slower.
+    @OptionGroup var node: NodeOptions
+    @OptionGroup var port: MemberPortOption
     @Option(help: "Key file that signs, or environment DREC_KEY.")
-    var key: String = ProcessInfo.processInfo.environment["DREC_KEY"] ?? ""
+    var key: String = environment["DREC_KEY"] ?? ""
     @Option(name: .customLong("account"), help: "Account to act for, or environment DREC_ACCOUNT.")
-    var accountText: String = ProcessInfo.processInfo.environment["DREC_ACCOUNT"] ?? ""
+    var accountText: String = environment["DREC_ACCOUNT"] ?? ""
     @Option(help: "Key file that signs too; may be repeated.") var cosign: [String] = []
 
-    var node: NodeOptions { member.node }
-    var client: NodeClient { member.client }
+    var client: NodeClient { Output.client(publicURL: node.publicURL, memberURL: port.memberURL) }
 
     func account() throws -> AccountID {
         guard !accountText.isEmpty else {
