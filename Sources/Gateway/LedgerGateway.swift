@@ -86,9 +86,10 @@ package protocol LedgerGateway: Sendable {
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
     func provenance(of range: DRECRange) async throws -> ProvenanceRecord?
-    /// Whether D-RECs have energy that was derived from payments; nil where so many of their reads,
-    /// or those that this node has, do not tell.
-    func hasDerivedEnergy(in ranges: [DRECRange], limit: Int) async throws -> Bool?
+    /// When and by which devices D-RECs were generated: exact, at the cost of their readings.
+    func generation(of ranges: [DRECRange]) async throws -> GenerationSummary
+    /// The latest reading for attestors that has a claim id.
+    func reading(claim id: Digest) async throws -> ReadRecord?
     /// What proves a subject to anybody who has the genesis document, as of the head; nil where
     /// there is no such subject.
     ///
@@ -120,7 +121,7 @@ package protocol LedgerGateway: Sendable {
     func promises(of device: DeviceID) async throws -> [DevicePromise]
     /// Devices that can be reserved, as many as one reservation asks for.
     func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection
-    /// Active D-RECs of an account that are wholly of some origin: the oldest first.
+    /// Available D-RECs of an account that are wholly of some origin: the oldest first.
     func matching(
         _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64
     ) async throws -> [DRECRange]
@@ -197,6 +198,15 @@ extension LedgerGateway {
 
     package func redemption(_ entry: LogIndex) async throws -> RedemptionRecord? {
         try await item(entry.rawValue)
+    }
+
+    /// The EAC that holds a granular certificate; nil if there is none with this id.
+    package func eac(withGranule text: String) async throws -> DRECRange? {
+        let id = text.uppercased()
+        guard let eac = GranuleRecord.eac(named: id) else { return nil }
+        // A granule has at least 1 Wh, and one more may begin before the EAC.
+        let all = try await granules(of: eac, limit: eac.energy.count + 1)
+        return all.contains { $0.id == id } ? eac : nil
     }
 }
 

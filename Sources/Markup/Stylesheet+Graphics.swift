@@ -25,7 +25,7 @@ extension Stylesheet {
         .s0{fill:var(--c0)}.s1{fill:var(--c1)}.s2{fill:var(--c2)}
         .s3{fill:var(--c3)}.s4{fill:var(--c4)}.s5{fill:var(--c5)}
         .mint{fill:var(--soft)}.owned{fill:var(--good)}
-        .redeemed{fill:var(--spent)}.retired{fill:var(--wait)}
+        .redeemed{fill:var(--spent)}.retired{fill:var(--wait)}.faulty{fill:var(--bad)}
         .flow{fill-opacity:.3}
         figure{margin:0}
 
@@ -38,7 +38,7 @@ extension Stylesheet {
         .answer>span:nth-child(2){flex:1 1 20rem;color:var(--fg)}
         .answer strong{display:block;font-size:1.2rem}
         .spent.answer strong{color:var(--spent)}.good.answer strong{color:var(--good)}
-        .waiting.answer strong{color:var(--wait)}
+        .waiting.answer strong{color:var(--wait)}.bad.answer strong{color:var(--bad)}
         .answer .ic{background:none}
         .life li{display:grid;grid-template-columns:2rem minmax(0,1fr) auto;gap:0 .9rem;
         padding-bottom:1.3rem;position:relative}

@@ -92,7 +92,7 @@ package enum Stylesheet {
         .badge,.ic,.good.answer{background:var(--tint)}
         .badge.spent,.ic.spent,.spent.answer{background:var(--spent-tint)}
         .badge.waiting,.ic.waiting,.waiting.answer{background:var(--wait-tint)}
-        .badge.bad,.ic.bad{background:var(--bad-tint)}
+        .badge.bad,.ic.bad,.bad.answer{background:var(--bad-tint)}
         main section,main>.facts,main>.scroll,main>details,.card{background:var(--card);
         border:1px solid var(--faint);border-radius:.9rem;padding:1.1rem 1.25rem;margin:1rem 0;
         min-width:0}

@@ -60,7 +60,7 @@ extension NodeGateway {
     package func matching(
         _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64
     ) async throws -> [DRECRange] {
-        try await read { try $0.matching(origin, of: owner, atMost: count) }
+        try await readNow { try $0.matching(origin, of: owner, atMost: count, at: $1) }
     }
 
     package func named(_ text: String, limit: Int) async throws -> NameMatches {

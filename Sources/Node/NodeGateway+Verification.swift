@@ -16,6 +16,10 @@ extension NodeGateway {
     }
 
     package func verifiedEnergy(of range: DRECRange) async throws -> VerifiedEnergy? {
-        try await read { try $0.verifiedEnergy(of: range) }
+        try await readNow { try $0.verifiedEnergy(of: range, at: $1) }
+    }
+
+    package func reading(claim id: Digest) async throws -> ReadRecord? {
+        try await read { try $0.reading(claim: id) }
     }
 }

@@ -188,14 +188,14 @@ extension NodeGateway {
     }
 
     package func lots(holding range: DRECRange) async throws -> [LotRecord]? {
-        try await read { try $0.lots(holding: range) }
+        try await readNow { try $0.lots(holding: range, at: $1) }
     }
 
     package func provenance(of range: DRECRange) async throws -> ProvenanceRecord? {
-        try await read { try $0.provenance(of: range) }
+        try await readNow { try $0.provenance(of: range, at: $1) }
     }
 
-    package func hasDerivedEnergy(in ranges: [DRECRange], limit: Int) async throws -> Bool? {
-        try await read { try $0.hasDerivedEnergy(in: ranges, limit: limit) }
+    package func generation(of ranges: [DRECRange]) async throws -> GenerationSummary {
+        try await read { try $0.generation(of: ranges) }
     }
 }

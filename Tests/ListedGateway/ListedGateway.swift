@@ -111,9 +111,20 @@ extension ListedGateway {
 
     package func verifiedEnergy(of range: DRECRange) async throws -> VerifiedEnergy? { nil }
 
-    package func hasDerivedEnergy(in ranges: [DRECRange], limit: Int) async throws -> Bool? {
-        false
+    package func generation(of ranges: [DRECRange]) async throws -> GenerationSummary {
+        var windows: [ReadWindow] = []
+        for range in ranges {
+            windows += try await provenance(of: range)?.sources.map(\.read) ?? []
+        }
+        var summary = GenerationSummary()
+        summary.devices = Set(windows.map(\.device)).sorted()
+        if let start = windows.map(\.start).min(), let end = windows.map(\.end).max() {
+            summary.period = start..<end
+        }
+        return summary
     }
+
+    package func reading(claim id: Digest) async throws -> ReadRecord? { nil }
 
     /// A search by size pauses behind the first device, and then finds the second.
     package func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection {

@@ -32,11 +32,12 @@ struct DownloadTests {
             "/projects/P101", "P101-series.csv",
             "vintage,issuedWattHours,activeKilowattHours,listedKilowattHours,"
                 + "registryLockedKilowattHours,redeemedKilowattHours,retiredKilowattHours,"
-                + "openWattHours", "2021,250400,130,0,0,100,20,400"
+                + "openWattHours,certifiedWattHours,frozenKilowattHours,withdrawnKilowattHours",
+            "2021,250400,130,0,0,100,20,400,250400,0,0"
         ),
         (
-            "/redemptions/6", "redemption-6.csv", "drecs,kilowattHours,vintage",
-            "DREC101-2021-1..100,100,2021"
+            "/redemptions/6", "redemption-6.csv", "drecs,kilowattHours,vintage,standing",
+            "DREC101-2021-1..100,100,2021,redeemed"
         ),
     ]
 

@@ -30,7 +30,7 @@ struct PageContentTests {
                 "250\u{A0}kWh of solar energy from 3 devices in India, generated "
                     + "22–28\u{A0}November 2021",
                 "130\u{A0}kWh not used", "100\u{A0}kWh used",
-                "130 of 250 are not used yet.",
+                "100 of 250 kWh are used.",
                 "/v1/drecs/DREC101-2021-1..250", "<svg", "/redemptions/6", "Traded",
                 "<ol class=\"life\">", "Verify in this",
                 "<code>drec provenance DREC101-2021-1..250 --public http://localhost</code>",
@@ -86,8 +86,10 @@ struct PageContentTests {
         (
             "/redemptions/6",
             [
-                "Statement of use #6", "100\u{A0}kWh of solar energy</strong> from India",
-                "in 2021.", "Germany", "(school), commissioned 1\u{A0}January 2020",
+                "Statement of use #6", "has redeemed <strong>100\u{A0}kWh of solar energy</strong>",
+                "generated in India in 2021, outside the market of its use.", "0.1\u{A0}MWh",
+                "Issuing network", "on behalf of", "Germany",
+                "(school), commissioned 1\u{A0}January 2020",
                 "Office &amp; branches", "class=\"statement\"", "<svg class=\"code\"",
                 "<a href=\"http://localhost/redemptions/6\">", "data-print hidden",
                 "drec provenance &#39;#6&#39; --proof statement.proof.json",

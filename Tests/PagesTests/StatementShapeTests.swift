@@ -51,9 +51,39 @@ struct StatementShapeTests {
         ] as [(UInt64, UInt64, String)])
     func period(start: UInt64, end: UInt64, expected: String) async throws {
         let body = try await body { value in
+            value.location = "IND"
             value.periodStart = start
             value.periodEnd = end
         }
         #expect(body.contains("for its electricity \(expected).</p>"))
+    }
+
+    @Test(
+        "Energy of another market or year is redeemed, not used for the beneficiary's electricity",
+        arguments: [
+            ("DEU", 2021, "the market of"), ("IND", 2020, "the period of"),
+            ("IND", 2022, "the period of"), ("KEN", 2019, "the market and period of"),
+        ])
+    func outside(location: String, year: Int, expected: String) async throws {
+        let start = try #require(CivilDay(year: year, month: 1, day: 1)?.start)
+        let end = try #require(CivilDay(year: year + 1, month: 1, day: 1)?.start)
+        let body = try await body { value in
+            value.location = location
+            (value.periodStart, value.periodEnd) = (start.rawValue, end.rawValue)
+        }
+        #expect(body.contains("generated in India in 2021, outside \(expected) its use.</p>"))
+        #expect(!body.contains("for its electricity"))
+    }
+
+    @Test(
+        "Neighbours that share a market count as one",
+        arguments: [
+            (["CAN", "USA"], "USA", false), (["NOR"], "DEU", false), (["DEU", "KEN"], "DEU", true),
+            (["USA"], "DEU", true), (["UGA"], "KEN", true),
+        ])
+    func markets(countries: [String], location: String, isOutside: Bool) {
+        let scope = ClaimScope(
+            of: [], generatedIn: countries, usedIn: location, from: Timestamp(0), to: Timestamp(1))
+        #expect(scope.isOutsideMarket == isOutside)
     }
 }

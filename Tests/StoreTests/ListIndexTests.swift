@@ -76,10 +76,12 @@ struct ListIndexTests {
 
     private static let forgetting = [
         "DROP TABLE posting", "DROP TABLE source_run", "DROP TABLE tally",
-        "DROP TABLE name",
+        "DROP TABLE name", "DROP TABLE registry_retirement",
         """
         DELETE FROM grdb_migrations
-        WHERE identifier IN ('lists by what items are', 'names, generation by day')
+        WHERE identifier IN (
+            'lists by what items are', 'names, generation by day',
+            'corrections and registries'' retirements')
         """,
     ]
 

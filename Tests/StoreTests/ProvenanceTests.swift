@@ -30,15 +30,22 @@ struct ProvenanceTests {
         return chain
     }
 
-    @Test("Energy is called measured only where all of its reads were looked at")
-    func measured() throws {
+    @Test("A summary has the devices and the period of all sources, for any two ranges")
+    func generation() throws {
         let directory = try Directory()
         let chain = try chain(directory)
-        let ranges = [try range(1, 1), try range(11, 11)]
-        let found = try [4, 3].map { limit in
-            try chain.store.readNow { try $0.hasDerivedEnergy(in: ranges, limit: limit) }
+        try chain.store.readNow { access in
+            for (first, last) in [(1, 11), (1, 3), (2, 4), (4, 10)] as [(UInt64, UInt64)] {
+                let ranges = [try range(first, first), try range(last, last)]
+                let reads = try ranges.flatMap { try access.provenance(of: $0)?.sources ?? [] }
+                    .map(\.read)
+                let summary = try access.generation(of: ranges)
+                #expect(summary.devices == Set(reads.map(\.device)).sorted())
+                #expect(summary.period?.lowerBound == reads.map(\.start).min())
+                #expect(summary.period?.upperBound == reads.map(\.end).max())
+                #expect(summary.period != nil && summary.isComplete && !summary.isEstimated)
+            }
         }
-        #expect(found == [false, nil])
         try chain.store.close()
     }
 

@@ -5,29 +5,40 @@ import Wire
 
 extension CanonicalJSON {
     /// Who holds which part of the range now.
-    init(holding range: DRECRange, in lots: [LotRecord]) {
+    ///
+    /// - Parameter standing: if more is known than the lots tell.
+    init(holding range: DRECRange, in lots: [LotRecord], standing: Standing? = nil) {
         self = [
             "range": .id(range),
             "kilowattHours": .unsigned(range.count),
             "lots": .array(
                 range.parts(of: lots).map { CanonicalJSON($0.lot).with(["part": .id($0.part)]) }),
         ]
+        self = with(standing ?? Standing(of: range, in: lots))
+    }
+
+    private func with(_ standing: Standing) -> CanonicalJSON {
+        with(CanonicalJSON(standing.parts, as: Standing.fields).object ?? [:])
     }
 
     /// - Parameter network: the network's hash, which the names of claims cover.
     init(_ record: ProvenanceRecord, network: Digest) {
         let parts = record.range.parts(of: record.lots)
-        self = CanonicalJSON(holding: record.range, in: record.lots).with([
-            "truncated": .array(record.truncation.names.map { .string($0) }),
-            "statusKilowattHours": .object(CanonicalJSON.kilowattHoursByStatus(parts)),
-            "owners": .array(
-                parts.map { part, lot in
-                    ["account": .id(lot.owner), "range": .id(part), "status": .word(lot.status)]
-                }),
-            "sources": .array(record.sources.map { CanonicalJSON($0, network: network) }),
-            "steps": .array(record.steps.map { CanonicalJSON($0) }),
-            "redemptions": .array(record.redemptions.map { CanonicalJSON($0) }),
-        ])
+        self = CanonicalJSON(holding: record.range, in: record.lots, standing: record.standing)
+            .with([
+                "truncated": .array(record.truncation.names.map { .string($0) }),
+                "statusKilowattHours": .object(CanonicalJSON.kilowattHoursByStatus(parts)),
+                "owners": .array(
+                    parts.map { part, lot in
+                        [
+                            "account": .id(lot.owner), "range": .id(part),
+                            "status": .word(lot.status),
+                        ]
+                    }),
+                "sources": .array(record.sources.map { CanonicalJSON($0, network: network) }),
+                "steps": .array(record.steps.map { CanonicalJSON($0) }),
+                "redemptions": .array(record.redemptions.map { CanonicalJSON($0) }),
+            ])
         if let verified = record.verified {
             self = with(["verified": CanonicalJSON(verified)])
         }

@@ -55,6 +55,9 @@ enum ChainAnswers {
         SeriesRecord.statuses.of { (totals: (all: NetworkTotals, base: FinalHeader?)) in
             totals.all.byStatus
         }
+        EnergyTotals.fields.of { (totals: (all: NetworkTotals, base: FinalHeader?)) in
+            totals.all.energy
+        }
         Field("transactions", .number) { $0.all.transactions }
         Field("height", .block) { $0.all.height }
         Field("history", .optional(history)) { $0.base }

@@ -5,12 +5,28 @@ import Wire
 
 /// What is told of ranges of D-RECs, besides who holds them and their provenance.
 enum EnergyAnswers {
-    static let eac = Fields<
-        (range: DRECRange, records: [GranuleRecord], verified: VerifiedEnergy?)
-    >("EAC") {
+    /// Some EACs, which may be unfinished.
+    struct EACs {
+        /// The most granules of one answer.
+        static let limit = 1_000
+
+        let range: DRECRange
+        /// One more than the limit if there are more.
+        let records: [GranuleRecord]
+        let verified: VerifiedEnergy?
+        /// Of the D-RECs that are minted; empty if none is.
+        let parts: [Standing.Part]
+    }
+
+    static let eac = Fields<EACs>("EAC") {
         Field("range", .drecs) { ProtoRange($0.range) }
-        Field("records", .list(.record(GranuleRecord.fields))) { $0.records }
+        Field("records", .list(.record(GranuleRecord.fields))) {
+            Array($0.records.prefix(EACs.limit))
+        }
+        Field("truncated", .flag) { $0.records.count > EACs.limit }
         Field("verified", .optional(.record(VerifiedEnergy.fields))) { $0.verified }
+        Field("standing", .optional(.verdict)) { $0.parts.isEmpty ? nil : $0.parts.worst }
+        Field("standingParts", .list(.record(Standing.Part.fields))) { $0.parts }
     }
 
     static let matching = Fields<[DRECRange]>("Matching") {

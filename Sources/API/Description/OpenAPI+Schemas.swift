@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Primitives
 import Wire
 
 /// The records of the interface.
@@ -98,7 +99,7 @@ extension OpenAPI {
         ]).with(optional: ["verified": .ref("VerifiedEnergy")]),
     ]
 
-    private static let holding = Shape.object([
+    private static let holding = Shape(Standing.fields.type).with([
         "range": .range, "kilowattHours": .number,
         "lots": .list(Shape(LotRecord.fields.type).with(["part": .range])),
     ])

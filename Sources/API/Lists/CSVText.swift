@@ -10,11 +10,19 @@ package enum CSVText {
         "periodStart", "periodEnd",
     ]
 
+    /// Columns that were added after release 0.6.0, in the order of their addition. They come last,
+    /// so that the earlier ones keep their positions.
+    private static let trailing = [
+        "standing", "standingParts", "registryRetirement", "certifiedWattHours",
+        "frozenKilowattHours", "withdrawnKilowattHours", "correctedRows",
+    ]
+
     /// The members of a record, which are the columns.
     static func columns(of schema: String) -> [String] {
         guard case .object(let members, _)? = OpenAPI.schemas[schema] else { return [] }
         let first = leading.filter { members[$0] != nil }
-        return first + members.keys.filter { !first.contains($0) }.sorted()
+        let last = trailing.filter { members[$0] != nil }
+        return first + members.keys.filter { !(first + last).contains($0) }.sorted() + last
     }
 
     static func line(_ cells: [String]) -> String {

@@ -9,12 +9,32 @@ package struct LotRecord: Sendable {
     package let status: ProtoLotStatus
     /// The entry by which the owner got the lot; for a spent one the entry that spent it.
     package let entry: LogIndex
+    /// The facts that the rest of the state adds to its status, such as frozen energy.
+    package var findings: [Standing.Fact] = []
 
     package init(range: DRECRange, owner: AccountID, status: ProtoLotStatus, entry: LogIndex) {
         self.range = range
         self.owner = owner
         self.status = status
         self.entry = entry
+    }
+
+    package var facts: [Standing.Fact] {
+        switch status {
+        case .listed: [.verdict(.offered, range)] + findings
+        case .redeemed: [.verdict(.redeemed, range)] + findings
+        case .retired: [.verdict(.retired, range)] + findings
+        case .active, .registryLocked, .unspecified, .UNRECOGNIZED: findings
+        }
+    }
+
+    package var standing: Standing { Standing(of: range, facts: facts) }
+}
+
+extension Standing {
+    /// The standing of a range that these lots hold.
+    package init(of range: DRECRange, in lots: [LotRecord]) {
+        self.init(of: range, facts: lots.flatMap(\.facts))
     }
 }
 
@@ -59,6 +79,11 @@ extension LotRecord: Listed {
         Field("owner", "Owner", .account) { $0.owner.rawValue }
         Field("status", "Status", .choice) { $0.status }
         Field("entry", "Made by", .entry) { $0.entry.rawValue }
+        Field("standing", "Standing", .verdict) { $0.standing.worst }
+        // Lists have many lots, and for most of them one word says everything.
+        Field("standingParts", "Parts", .list(.record(Standing.Part.fields))) {
+            $0.findings.isEmpty ? [] : $0.standing.parts
+        }
     }
 
     package static let list = ListDescription<LotRecord>(

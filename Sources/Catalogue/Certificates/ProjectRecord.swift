@@ -20,6 +20,7 @@ package struct ProjectRecord: Sendable {
 package struct SeriesRecord: Sendable {
     package let id: SeriesID
     package let value: ProtoSeriesValue
+    package var faults = FaultTotals()
 
     package init(id: SeriesID, value: ProtoSeriesValue) {
         self.id = id
@@ -28,6 +29,27 @@ package struct SeriesRecord: Sendable {
 
     /// Wh that have not completed a D-REC yet.
     package var openWattHours: UInt64 { value.issuedWattHours % WattHours.perDREC }
+
+    /// All of its D-RECs; nil before the first is complete.
+    package var minted: DRECRange? {
+        DRECRange(
+            series: id, first: DRECSerial(1),
+            last: DRECSerial(value.issuedWattHours / WattHours.perDREC))
+    }
+
+    package var energy: EnergyTotals {
+        EnergyTotals(issuedWattHours: value.issuedWattHours, byStatus: value, faults: faults)
+    }
+
+    /// The ledger's own books: kWh by the status of lots, and whether they add up to the energy
+    /// that was issued.
+    package var conservation: (terms: [(name: String, kilowattHours: UInt64)], holds: Bool) {
+        let terms = ProtoLotStatus.counted.map {
+            (name: $0 == .registryLocked ? "locked" : $0.name, kilowattHours: value[$0])
+        }
+        let sum = (value.unspent &+ value.spent) &* WattHours.perDREC &+ openWattHours
+        return (terms, sum == value.issuedWattHours)
+    }
 }
 
 extension ProjectRecord: NumberedItem {
@@ -83,6 +105,7 @@ extension SeriesRecord: Described {
         Field("issuedWattHours", "Issued", .wattHours) { $0.value.issuedWattHours }
         statuses.of { (series: Self) in series.value }
         Field("openWattHours", "Open", .wattHours) { $0.openWattHours }
+        EnergyTotals.fields.of { (series: Self) in series.energy }
     }
 
     /// A field for the kWh in each status.

@@ -17,6 +17,8 @@ package struct ProvenanceRecord: Sendable {
     package let truncation: Truncation
     /// Nil for energy that neither attestors nor registries have to do with.
     package let verified: VerifiedEnergy?
+    /// Notes that only the history tells: estimated, restored, corrected and replaced energy.
+    package var history: [Standing.Fact] = []
 
     /// Lists that a limit cut off.
     package struct Truncation: OptionSet, Hashable, Sendable {
@@ -158,5 +160,7 @@ package struct ProvenanceStep: Sendable {
 }
 
 extension ProvenanceRecord {
+    package var standing: Standing { Standing(of: range, facts: lots.flatMap(\.facts) + history) }
+
     package var hasDerivedEnergy: Bool { sources.contains(where: \.isDerived) }
 }

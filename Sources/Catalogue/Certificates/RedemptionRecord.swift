@@ -8,6 +8,8 @@ package struct RedemptionRecord: Sendable {
     /// Nil where the node does not hold the entry itself.
     package let transaction: Digest?
     package let value: ProtoRedemptionValue
+    /// The facts that the state adds to the redemption, such as energy that was frozen since.
+    package var findings: [DRECRange: [Standing.Fact]] = [:]
 
     package init(entry: LogIndex, transaction: Digest?, value: ProtoRedemptionValue) {
         self.entry = entry
@@ -17,6 +19,15 @@ package struct RedemptionRecord: Sendable {
 
     /// kWh redeemed.
     package var count: UInt64 { value.ranges.kilowattHours }
+
+    package var ranges: [DRECRange] { value.ranges.compactMap { DRECRange($0) } }
+
+    /// The standing of one of its ranges.
+    package func standing(of range: DRECRange, adding notes: [Standing.Fact] = []) -> Standing {
+        Standing(of: range, facts: [.verdict(.redeemed, range)] + (findings[range] ?? []) + notes)
+    }
+
+    package var parts: [Standing.Part] { ranges.flatMap { standing(of: $0).parts } }
 }
 
 extension RedemptionRecord: NumberedItem {
@@ -32,6 +43,7 @@ extension RedemptionRecord: NumberedItem {
         Field("periodStart", "Period from", .time) { $0.value.periodStart }
         Field("periodEnd", "Period until", .time) { $0.value.periodEnd }
         Field("time", "Time", .time) { $0.value.time }
+        Standing.fields.of { (record: Self) in record.parts }
     }
 
     package static let list = ListDescription<RedemptionRecord>(
@@ -65,9 +77,15 @@ extension RedemptionRecord: NumberedItem {
         _ number: UInt64, from records: some RecordReader
     ) throws -> RedemptionRecord? {
         let entry = LogIndex(number)
-        return try records.message(ProtoRedemptionValue.self, for: .redemption(entry)).map {
-            RedemptionRecord(
-                entry: entry, transaction: try records.transactionID(at: entry), value: $0)
+        guard let value = try records.message(ProtoRedemptionValue.self, for: .redemption(entry))
+        else { return nil }
+        var record = RedemptionRecord(
+            entry: entry, transaction: try records.transactionID(at: entry), value: value)
+        for range in record.ranges {
+            record.findings[range] = try records.findings(
+                about: LotRecord(
+                    range: range, owner: AccountID(value.account), status: .redeemed, entry: entry))
         }
+        return record
     }
 }

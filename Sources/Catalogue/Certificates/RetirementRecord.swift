@@ -8,6 +8,10 @@ package struct RetirementRecord: Sendable {
     /// Nil where the node does not hold the entry itself.
     package let transaction: Digest?
     package let value: ProtoRetirementValue
+    /// The registry's id of the retirement, if the registry retired them and not their holder.
+    package var registryID: String?
+    /// The facts that the state adds to the retirement.
+    package var findings: [DRECRange: [Standing.Fact]] = [:]
 
     package init(entry: LogIndex, transaction: Digest?, value: ProtoRetirementValue) {
         self.entry = entry
@@ -17,6 +21,14 @@ package struct RetirementRecord: Sendable {
 
     /// kWh retired.
     package var count: UInt64 { value.ranges.kilowattHours }
+
+    package var parts: [Standing.Part] {
+        let verdict: Standing.Verdict = value.reason == .correction ? .withdrawn : .retired
+        return value.ranges.compactMap { DRECRange($0) }.flatMap { range in
+            let facts: [Standing.Fact] = [.verdict(.retired, range), .verdict(verdict, range)]
+            return Standing(of: range, facts: facts + (findings[range] ?? [])).parts
+        }
+    }
 }
 
 extension RetirementRecord: NumberedItem {
@@ -28,6 +40,8 @@ extension RetirementRecord: NumberedItem {
         Field("kilowattHours", "kWh", .kilowattHours) { $0.count }
         Field("reason", "Reason", .choice) { $0.value.reason }
         Field("time", "Time", .time) { $0.value.time }
+        Field("registryRetirement", "Registry’s retirement", .optional(.text)) { $0.registryID }
+        Standing.fields.of { (record: Self) in record.parts }
     }
 
     package static let list = ListDescription<RetirementRecord>(
@@ -56,9 +70,16 @@ extension RetirementRecord: NumberedItem {
         _ number: UInt64, from records: some RecordReader
     ) throws -> RetirementRecord? {
         let entry = LogIndex(number)
-        return try records.message(ProtoRetirementValue.self, for: .retirement(entry)).map {
+        let own = try records.message(ProtoRetirementValue.self, for: .retirement(entry)).map {
             RetirementRecord(
                 entry: entry, transaction: try records.transactionID(at: entry), value: $0)
         }
+        guard var record = try own ?? records.registryRetirement(at: entry) else { return nil }
+        let holder = AccountID(record.value.account)
+        for range in record.value.ranges.compactMap({ DRECRange($0) }) {
+            record.findings[range] = try records.findings(
+                about: LotRecord(range: range, owner: holder, status: .retired, entry: entry))
+        }
+        return record
     }
 }

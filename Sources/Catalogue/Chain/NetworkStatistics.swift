@@ -37,6 +37,8 @@ package struct NetworkStatistics: Sendable {
         /// kWh.
         package var redeemed: UInt64 = 0
         package var retired: UInt64 = 0
+        /// The part of `retired` that was retired as a correction.
+        package var withdrawn: UInt64 = 0
 
         package init(_ month: CivilMonth) { self.month = month }
     }
@@ -46,8 +48,13 @@ package struct NetworkStatistics: Sendable {
         package let country: CountryCode
         package var issued = WattHours.zero
         package var byStatus = ProtoSeriesValue()
+        package var faults = FaultTotals()
 
         package init(_ country: CountryCode) { self.country = country }
+
+        package var energy: EnergyTotals {
+            EnergyTotals(issuedWattHours: issued.rawValue, byStatus: byStatus, faults: faults)
+        }
     }
 }
 
@@ -57,6 +64,7 @@ extension NetworkStatistics.Month: Described {
         Field("issuedWattHours", "Issued", .wattHours) { $0.issued.rawValue }
         Field("redeemedKilowattHours", "Redeemed", .kilowattHours) { $0.redeemed }
         Field("retiredKilowattHours", "Retired", .kilowattHours) { $0.retired }
+        Field("withdrawnKilowattHours", "Withdrawn", .kilowattHours) { $0.withdrawn }
     }
 }
 
@@ -65,5 +73,6 @@ extension NetworkStatistics.Country: Described {
         Field("country", "Country", .country) { $0.country.description }
         Field("issuedWattHours", "Issued", .wattHours) { $0.issued.rawValue }
         SeriesRecord.statuses.of { (country: Self) in country.byStatus }
+        EnergyTotals.fields.of { (country: Self) in country.energy }
     }
 }

@@ -10,8 +10,13 @@ package struct NetworkTotals: Sendable, Equatable {
     package var issuedWattHours: UInt64 = 0
     /// kWh by status, of all series together.
     package var byStatus = ProtoSeriesValue()
+    package var faults = FaultTotals()
     package var transactions: UInt64 = 0
     package var height: UInt64 = 0
 
     package init() {}
+
+    package var energy: EnergyTotals {
+        EnergyTotals(issuedWattHours: issuedWattHours, byStatus: byStatus, faults: faults)
+    }
 }

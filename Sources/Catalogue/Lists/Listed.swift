@@ -134,6 +134,10 @@ package protocol RecordReader {
     /// A device as it is now.
     func device(_ id: DeviceID) throws -> DeviceRecord?
     func project(_ id: ProjectID) throws -> ProjectRecord?
+    /// The facts about a lot beyond its status.
+    func findings(about lot: LotRecord) throws -> [Standing.Fact]
+    /// The D-RECs that an entry retired because their registry had; nil if there are none.
+    func registryRetirement(at entry: LogIndex) throws -> RetirementRecord?
 
     func page<Item: NumberedItem>(
         _ query: ListQuery<Item>, behind number: UInt64?, limit: Int

@@ -2,22 +2,23 @@ import Ledger
 package import Primitives
 package import Wire
 
-/// EACs that were requested from a registry together, and what it answered.
+/// EACs that were requested from a registry together, and what it answered. The registry's
+/// retirement of some of them splits the run.
 package struct CertificateRecord: Sendable {
     package let series: SeriesID
     /// The first EAC.
     package let first: UInt64
+    /// With the last EAC and the first number of this part of the run.
     package let value: ProtoCertificateValue
-    /// The registry's latest retirement among them.
+    /// The registry's retirement of all of them.
     package let retired: ProtoRegistryRetirementValue?
-    /// The first EAC of that retirement.
-    package let retiredFirst: UInt64
+    /// The facts about their D-RECs.
+    package var facts: [Standing.Fact] = []
 
     package init(
         series: SeriesID, first: UInt64, value: ProtoCertificateValue,
-        retired: ProtoRegistryRetirementValue?, from retiredFirst: UInt64 = 0
+        retired: ProtoRegistryRetirementValue?
     ) {
-        self.retiredFirst = retiredFirst
         self.series = series
         self.first = first
         self.value = value
@@ -26,6 +27,21 @@ package struct CertificateRecord: Sendable {
 
     package var range: ProtoRange {
         ProtoRange(eacs: series.project.rawValue, series.vintage, first, value.last)
+    }
+
+    package var parts: [Standing.Part] {
+        DRECRange(range).map { Standing(of: $0, facts: facts).parts } ?? []
+    }
+
+    /// The registry's serial numbers of the EACs that a range touches; nil if it touches none of
+    /// them, or the registry has not answered.
+    package func numbers(within range: DRECRange) -> ClosedRange<UInt64>? {
+        let own = first...value.last
+        guard value.issued > 0, range.series == series, own.overlaps(range.touchedEACs)
+        else { return nil }
+        let shared = own.clamped(to: range.touchedEACs)
+        return value.number + (shared.lowerBound - first)...value.number
+            + (shared.upperBound - first)
     }
 }
 
@@ -45,6 +61,7 @@ extension CertificateRecord: Listed {
         Field("document", "Registry’s document", .hashOrNone) { $0.value.document }
         Field("entry", "By entry", .entry) { $0.value.entry }
         Field("retirement", "Registry’s retirement", .optional(.text)) { $0.retired?.id }
+        Standing.fields.of { (record: Self) in record.parts }
     }
 
     private var eacs: String { series.name(of: first...value.last) }

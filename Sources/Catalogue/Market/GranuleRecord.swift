@@ -1,3 +1,4 @@
+package import Ledger
 package import Primitives
 
 /// Energy of one reading within one EAC: a granular certificate.
@@ -13,6 +14,8 @@ package struct GranuleRecord: Sendable {
     package let wattHours: UInt64
     /// When it was placed.
     package let time: Timestamp
+    /// The reading that backs it now; nil if none does, or several do after a correction.
+    package var reading: ReadWindow?
 
     /// What a placement is in each EAC that it touches.
     package static func granules(
@@ -44,6 +47,16 @@ package struct GranuleRecord: Sendable {
             + padded(wattHours, 7)
     }
 
+    /// The EAC that an id names; nil if the text is not a granule's id.
+    package static func eac(named id: String) -> DRECRange? {
+        let parts = id.split(separator: "-", omittingEmptySubsequences: false)
+        guard parts.count == 4, parts[0].hasPrefix("GC"), parts[2].count >= 8,
+            let series = SeriesID("\(parts[0].dropFirst(2))-\(parts[2].prefix(4))"),
+            let eac = UInt64(parts[2].dropFirst(4))
+        else { return nil }
+        return DRECRange(series: series, eacs: eac...eac)
+    }
+
     /// How it lies in its EAC.
     package var kind: String {
         if wattHours == WattHours.perDREC * WattHours.drecsPerEAC { return "whole" }
@@ -57,5 +70,8 @@ extension GranuleRecord: Described {
         Field("kind", "Kind", .word(["whole", "remainder", "filler"])) { $0.kind }
         Field("wattHours", "Energy", .wattHours) { $0.wattHours }
         Field("time", "Placed", .time) { $0.time.rawValue }
+        Field("device", "Device", .optional(.device)) { $0.reading?.device.rawValue }
+        Field("start", "Generated from", .optional(.time)) { $0.reading?.start.rawValue }
+        Field("end", "Generated until", .optional(.time)) { $0.reading?.end.rawValue }
     }
 }

@@ -6,10 +6,17 @@ package import Wire
 package struct OfferRecord: Sendable {
     package let entry: LogIndex
     package let value: ProtoOfferValue
+    /// The facts that the state adds to the offer, such as frozen energy.
+    package var findings: [Standing.Fact] = []
 
     package init(entry: LogIndex, value: ProtoOfferValue) {
         self.entry = entry
         self.value = value
+    }
+
+    package var parts: [Standing.Part] {
+        guard let range = DRECRange(value.terms.range) else { return [] }
+        return Standing(of: range, facts: [.verdict(.offered, range)] + findings).parts
     }
 }
 
@@ -20,6 +27,7 @@ extension OfferRecord: NumberedItem {
         Field("unit", "Unit", .word(["EAC", "DREC"])) { $0.value.whole ? "EAC" : "DREC" }
         Field("units", "Units left", .number) { $0.value.units }
         MarketActions.offer.fields.of { $0.value.terms }
+        Standing.fields.of { (offer: Self) in offer.parts }
     }
 
     package static let list = ListDescription<OfferRecord>(
@@ -44,8 +52,13 @@ extension OfferRecord: NumberedItem {
         _ number: UInt64, from records: some RecordReader
     ) throws -> OfferRecord? {
         let entry = LogIndex(number)
-        return try records.message(ProtoOfferValue.self, for: .offer(entry)).map {
-            OfferRecord(entry: entry, value: $0)
-        }
+        guard let value = try records.message(ProtoOfferValue.self, for: .offer(entry)),
+            let range = DRECRange(value.terms.range)
+        else { return nil }
+        var offer = OfferRecord(entry: entry, value: value)
+        offer.findings = try records.findings(
+            about: LotRecord(
+                range: range, owner: AccountID(value.seller), status: .listed, entry: entry))
+        return offer
     }
 }

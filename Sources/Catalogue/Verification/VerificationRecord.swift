@@ -32,7 +32,7 @@ package enum VerificationStatus: String, CaseIterable, Sendable {
     case corrected
 
     /// As lists are searched by; frozen.
-    var number: UInt64 {
+    package var number: UInt64 {
         switch self {
         case .open: 1
         case .issued: 2

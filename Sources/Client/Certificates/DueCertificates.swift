@@ -59,24 +59,26 @@ package struct DueCertificates {
         }
     }
 
-    /// Active D-RECs, joined where one account's touch.
+    /// Available D-RECs, joined where one account's touch.
     private static func held(
         by owner: AccountID?, _ client: NodeClient
     ) async throws -> [(range: DRECRange, owner: AccountID)] {
         var held: [(range: DRECRange, owner: AccountID)] = []
         let path = "/v1/lots?status=active" + (owner.map { "&owner=\($0)" } ?? "")
         try await client.forEach(path) { lot in
-            guard let range = DRECRange(lot.text("range")),
-                let owner = AccountID(argument: lot.text("owner"))
-            else { return true }
-            if let before = held.last, before.owner == owner, before.range.series == range.series,
-                before.range.last.rawValue + 1 == range.first.rawValue,
-                let both = DRECRange(
-                    series: range.series, first: before.range.first, last: range.last)
-            {
-                held[held.count - 1].range = both
-            } else {
-                held.append((range, owner))
+            guard let owner = AccountID(argument: lot.text("owner")) else { return true }
+            for part in lot.standingParts where part.verdict == .available {
+                let range = part.range
+                if let before = held.last, before.owner == owner,
+                    before.range.series == range.series,
+                    before.range.last.rawValue + 1 == range.first.rawValue,
+                    let both = DRECRange(
+                        series: range.series, first: before.range.first, last: range.last)
+                {
+                    held[held.count - 1].range = both
+                } else {
+                    held.append((range, owner))
+                }
             }
             return true
         }

@@ -75,7 +75,7 @@ extension EnergyShares.Share {
 }
 
 extension DRECRange {
-    fileprivate var halves: [DRECRange] {
+    var halves: [DRECRange] {
         let middle = first.rawValue + count / 2
         return [
             DRECRange(series: series, first: first, last: DRECSerial(middle - 1)),

@@ -5,8 +5,10 @@ import Wire
 
 /// What an account holds and can pass on or use.
 package struct Holdings {
-    /// Active runs of D-RECs, the oldest vintage first, and of a vintage the largest first.
+    /// Available runs of D-RECs, the oldest vintage first, and of a vintage the largest first.
     package let ranges: [DRECRange]
+    /// The parts of its lots that are frozen or doubted, which no amount takes.
+    package let withheld: [Standing.Part]
     private let vintage: UInt32?
     private let country: CountryCode?
 
@@ -16,12 +18,13 @@ package struct Holdings {
     ) async throws {
         self.vintage = vintage
         self.country = country
-        var path = "/v1/lots?owner=\(account)&status=active"
-        if let vintage { path += "&vintage=\(vintage)" }
-        if let country { path += "&country=\(country)" }
-        ranges = try await client.all(path)
-            .compactMap { DRECRange($0.text("range")) }
-            .sorted { ($0.series.vintage, $1.count) < ($1.series.vintage, $0.count) }
+        let parts = try await client.parts(of: account, .plain, vintage: vintage, country: country)
+        withheld = parts.faults
+        ranges = Holdings.ordered(parts.filter { $0.verdict == .available }.map(\.range))
+    }
+
+    private static func ordered(_ ranges: [DRECRange]) -> [DRECRange] {
+        ranges.sorted { ($0.series.vintage, $1.count) < ($1.series.vintage, $0.count) }
     }
 
     /// So many D-RECs that are wholly of some origin, the oldest first.
@@ -78,23 +81,19 @@ package struct Holdings {
     ///
     /// - Throws: where the account holds less, or in too many pieces for one transaction.
     package func take(_ count: UInt64) throws -> [DRECRange] {
-        var missing = count
-        var taken: [DRECRange] = []
-        for range in ranges where missing > 0 {
-            let length = min(range.count, missing)
-            guard
-                let part = DRECRange(
-                    series: range.series, first: range.first,
-                    last: DRECSerial(range.first.rawValue + length - 1))
-            else { continue }
-            taken.append(part)
-            missing -= length
-        }
-        guard missing == 0 else {
+        let held = ranges.reduce(0) { $0 + $1.count }
+        guard held >= count else {
             let place = country.flatMap { Country.named("\($0)") }.map { " from \($0.name)" } ?? ""
             let year = vintage.map { " generated in \($0)" } ?? ""
+            let faults = withheld.amounts.map { "; \($1) kWh more are \($0.rawValue)" }
             throw ClientFailure.refused(
-                "the account holds \(count - missing) kWh\(place)\(year), not \(count)")
+                "the account holds \(held) kWh\(place)\(year), not \(count)" + faults.joined())
+        }
+        // The largest lots consume the fewest lots; the longest runs of neighbours need the fewest
+        // ranges. A transaction limits both.
+        var taken = Holdings.take(count, from: ranges)
+        if taken.count > LedgerLimits.rangesPerAction {
+            taken = Holdings.take(count, from: Holdings.ordered(ranges.merged))
         }
         guard taken.count <= LedgerLimits.rangesPerAction else {
             throw ClientFailure.refused(
@@ -103,6 +102,20 @@ package struct Holdings {
                     \(LedgerLimits.rangesPerAction) at most can be moved at once: request fewer
                     """)
         }
-        return taken.sorted()
+        return taken
+    }
+
+    private static func take(_ count: UInt64, from ranges: [DRECRange]) -> [DRECRange] {
+        var missing = count
+        var taken: [DRECRange] = []
+        for range in ranges where missing > 0 {
+            let length = min(range.count, missing)
+            let last = DRECSerial(range.first.rawValue + length - 1)
+            guard let part = DRECRange(series: range.series, first: range.first, last: last)
+            else { continue }
+            taken.append(part)
+            missing -= length
+        }
+        return taken.merged
     }
 }

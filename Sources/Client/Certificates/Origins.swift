@@ -10,8 +10,10 @@ package final class Origins: Sendable {
 
     package func country(of project: ProjectID) async throws -> Country? {
         if let country = known.withLock({ $0[project] }) { return country }
-        let text = try await client.json("/v1/projects/\(project)").text("country")
-        guard let country = Country.named(text) else { return nil }
+        let path = "/v1/projects/\(project)"
+        guard let bytes = try await client.find(path),
+            let country = Country.named(try NodeClient.json(bytes, path).text("country"))
+        else { return nil }
         known.withLock { $0[project] = country }
         return country
     }

@@ -8,6 +8,7 @@ package struct RegistryWork {
         package let range: DRECRange
         /// The programme's title.
         package let programme: String
+        package let parts: [Standing.Part]
     }
 
     /// EACs that the registry does not know to be spent.
@@ -48,7 +49,7 @@ package struct RegistryWork {
             if item["issued"] != .null {
                 issued[range.series, default: []].append((eacs, item.number("number") ?? 0))
             } else if asked.count < RegistryWork.limit {
-                asked.append(Asked(range: range, programme: programme))
+                asked.append(Asked(range: range, programme: programme, parts: item.standingParts))
             }
             return true
         }

@@ -92,10 +92,6 @@ package struct NodeClient: Sendable {
         return try NodeClient.json(answer.bytes, "/v1/operation")
     }
 
-    package func object(_ path: String) async throws -> [String: Any] {
-        Answer(status: 200, bytes: try await get(path)).object
-    }
-
     /// The network's hash, which every transaction names.
     package func network() async throws -> Digest {
         let genesis = try await get("/v1/genesis")

@@ -97,11 +97,14 @@ struct AccountCommand: AsyncParsableCommand {
         func run() async throws {
             try await ShowCommand.show("\(id)", node)
             guard !node.json else { return }
-            let balance = try await Holdings(of: id, node.client).balance
+            let holdings = try await Holdings(of: id, node.client)
+            let balance = holdings.balance
             let sum = balance.reduce(0) { $0 + $1.kilowattHours }
             let years = balance.map { "\($0.kilowattHours) of \($0.vintage)" }
+            let faults = holdings.withheld.amounts.map { "; \($1) kWh more are \($0.rawValue)" }
             Output.line(
                 "holds \(sum) kWh" + (years.isEmpty ? "" : ": \(years.joined(separator: ", "))")
+                    + faults.joined()
             )
         }
     }

@@ -48,6 +48,18 @@ struct CertificateArguments: ParsableArguments {
             origin, of: try signing.account(), count, signing.client)
     }
 
+    /// The same for a transfer or a redemption, which must not take frozen or doubted D-RECs.
+    func usableRanges(
+        _ signing: SigningOptions, vintage: UInt32? = nil
+    ) async throws -> [DRECRange] {
+        let ranges = try await ranges(signing, vintage: vintage)
+        // An amount takes only available D-RECs.
+        if try CertificateArguments.count(drecs) == nil {
+            try await signing.client.requireUsable(ranges)
+        }
+        return ranges
+    }
+
     /// `120kWh`, `120 kWh`, `1.5MWh`; nil for ids.
     private static func count(_ words: [String]) throws -> UInt64? {
         let text = words.joined().lowercased()

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Ledger
 import Primitives
@@ -17,7 +18,7 @@ struct TradeCommand: AsyncParsableCommand {
 
     func run() async throws {
         var action = ProtoTrade()
-        let ranges = try await certificates.ranges(signing)
+        let ranges = try await certificates.usableRanges(signing)
         action.ranges = ranges.map { ProtoRange($0) }
         action.to = to.rawValue
         let count = action.ranges.kilowattHours
@@ -38,9 +39,10 @@ struct RedeemCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "redeem", abstract: "Redeem D-RECs, publicly and permanently.",
         discussion: """
-            On a terminal it first shows what will be public and asks for confirmation.
+            On a terminal it first shows what will be public and asks for confirmation. It warns if \
+            the energy was generated outside the market or the period of its use.
 
-            Example: drec redeem 120kWh --beneficiary "Acme GmbH" --location DEU \
+            Example: drec redeem 120kWh --beneficiary "Acme Kenya Ltd" --location KEN \
             --purpose "Scope 2 report 2025" --year 2025 --key buyer.key --account A3
             """)
     @OptionGroup var signing: SigningOptions
@@ -54,7 +56,7 @@ struct RedeemCommand: AsyncParsableCommand {
     func run() async throws {
         let period = try period.moments()
         var action = ProtoRedeem()
-        let ranges = try await certificates.ranges(signing, vintage: self.period.year?.value)
+        let ranges = try await certificates.usableRanges(signing, vintage: self.period.year?.value)
         action.ranges = ranges.map { ProtoRange($0) }
         action.beneficiary = beneficiary
         action.location = location
@@ -62,7 +64,12 @@ struct RedeemCommand: AsyncParsableCommand {
         action.periodStart = period.start.rawValue
         action.periodEnd = period.end.rawValue
         let count = action.ranges.kilowattHours
-        let years = Set(ranges.map(\.series.vintage)).sorted().map { "\($0)" }
+        let countries = try await Origins(signing.client).countries(of: ranges)
+        let scope = ClaimScope(
+            of: ranges, generatedIn: countries.map(\.code.description), usedIn: location,
+            from: period.start, to: period.end)
+        if let warning = scope.warning { Output.note("warning: \(warning)") }
+        let years = scope.years.map { "\($0)" }
         try question.ask(
             "\(count) kWh generated in \(years.joined(separator: ", ")) are used for "
                 + "\(beneficiary) in \(location), \(purpose), \(ClaimedPeriod.words(period)). "

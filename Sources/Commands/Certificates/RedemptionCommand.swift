@@ -27,8 +27,8 @@ struct RedemptionCommand: AsyncParsableCommand {
             commandName: "list",
             abstract: "List redemptions, newest first.",
             discussion: """
-                Example: drec redemption list --account A3 --beneficiary "Acme GmbH" \
-                --location DEU --vintage 2021 --year 2022
+                Example: drec redemption list --account A3 --beneficiary "Acme Kenya Ltd" \
+                --location KEN --vintage 2021 --year 2022
                 """)
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
@@ -36,7 +36,7 @@ struct RedemptionCommand: AsyncParsableCommand {
         func line(_ item: CanonicalJSON) -> String {
             "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
                 + "\(item.text("kilowattHours")) kWh  \(item.text("ranges"))  "
-                + "for \(item.text("beneficiary"))"
+                + "for \(item.text("beneficiary"))" + item.standingRemark
         }
     }
 }

@@ -21,9 +21,11 @@ struct RetirementCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func line(_ item: CanonicalJSON) -> String {
-            "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
+            let registry = item.text("registryRetirement")
+            return "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
                 + "\(item.text("kilowattHours")) kWh  \(item.text("ranges"))  "
-                + item.text("reason")
+                + (registry.isEmpty ? item.text("reason") : "by the registry, as \(registry)")
+                + item.standingRemark
         }
     }
 }

@@ -23,7 +23,7 @@ struct LotCommand: AsyncParsableCommand {
         func line(_ item: CanonicalJSON) -> String {
             "\(item.text("range"))  \(item.text("kilowattHours")) kWh  "
                 + "\(item.text("owner"))  \(item.text("status"))  "
-                + "(entry #\(item.text("entry")))"
+                + "(entry #\(item.text("entry")))" + item.standingRemark
         }
     }
 }
@@ -57,7 +57,12 @@ struct ProjectCommand: AsyncParsableCommand {
         func line(_ item: CanonicalJSON) -> String {
             let series = (item["series"]?.array ?? []).map { series in
                 let issued = series.number("issuedWattHours") ?? 0
+                let faults = ["frozen", "withdrawn"].compactMap { word in
+                    let count = series.number(word + "KilowattHours") ?? 0
+                    return count > 0 ? "\(count) of them \(word), " : nil
+                }
                 return "\(series.text("vintage")): \(issued / WattHours.perDREC) D-RECs, "
+                    + faults.joined()
                     + "\(series.text("openWattHours")) Wh open"
             }
             return "\(item.text("id"))  \(item.text("owner"))  \(item.text("country"))  "

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Primitives
 
@@ -8,8 +9,9 @@ struct ShowCommand: AsyncParsableCommand {
         discussion: """
             Accounts A17, devices D2045 and their DIDs, projects P101, D-RECs DREC101-2021-42 and \
             ranges of them, log entries #1234 (with the statement, where it is a redemption), \
-            blocks by number, and by their 64 hexadecimal digits transactions, blocks, keys and \
-            the hashes of devices' external ids.
+            blocks by number, granular certificates GC102-…, and by their 64 hexadecimal digits \
+            transactions, blocks, keys, claim ids of attested readings and the hashes \
+            of devices' external ids.
 
             Example: drec show D5
             """)
@@ -23,6 +25,10 @@ struct ShowCommand: AsyncParsableCommand {
     static func show(_ text: String, _ node: NodeOptions) async throws {
         if text.lowercased().hasPrefix("did:") {
             return try await show(did: text, node)
+        }
+        if GranuleRecord.eac(named: text.uppercased()) != nil {
+            let path = try await node.client.json(NodeClient.address("/v1/search", [("q", text)]))
+            return node.display(try await node.client.json(path.text("path")))
         }
         guard let id = Identifier(text) else {
             throw ValidationError("“\(text.prefix(80))” is not an id; see drec help show")

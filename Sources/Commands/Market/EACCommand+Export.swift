@@ -66,10 +66,13 @@ extension EACCommand {
 
         /// What a registry must not issue certificates for.
         private func check(_ client: NodeClient) async throws {
+            try await client.requireUsable([eacs.range])
             let held = try await client.json("/v1/drecs/\(eacs.range)")
             let lots = held["lots"]?.array ?? []
-            for lot in lots where !["active", "registryLocked"].contains(lot.text("status")) {
-                throw ClientFailure.refused("\(lot.text("part")) is \(lot.text("status")) already")
+            let parts = held.standingParts
+            if let part = parts.first(where: { ![.available, .requested].contains($0.verdict) }) {
+                let word = part.verdict == .offered ? "listed" : part.verdict.rawValue
+                throw ClientFailure.refused("\(part.range) is \(word) already")
             }
             guard Set(lots.map { $0.text("owner") }).count == 1 else {
                 throw ClientFailure.refused("\(eacs.text) belong to several accounts")
@@ -81,7 +84,7 @@ extension EACCommand {
                     "\(issued.text("eacs")): the registry has issued them, from number "
                         + "\(issued.text("number")) on")
             }
-            if lots.contains(where: { $0.text("status") == "active" }) {
+            if held["standing"] != nil, parts.contains(where: { $0.verdict == .available }) {
                 Output.note(
                     "not all of them are requested: drec eac request locks them, so that nobody "
                         + "sells them meanwhile")

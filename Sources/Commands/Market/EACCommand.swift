@@ -30,7 +30,7 @@ struct EACCommand: AsyncParsableCommand {
             "\(item.text("eacs"))  "
                 + (item["issued"] == .null
                     ? "requested" : "issued as number \(item.text("number")) on")
-                + "  \(item.text("retirement"))"
+                + "  \(item.text("retirement"))" + item.standingRemark
         }
     }
 
@@ -48,7 +48,17 @@ struct EACCommand: AsyncParsableCommand {
             for record in answer["records"]?.array ?? [] {
                 Output.line(
                     "\(record.text("id"))  \(record.text("kind"))  "
-                        + "\(record.text("wattHours")) Wh")
+                        + "\(record.text("wattHours")) Wh"
+                        + (record.text("device").isEmpty
+                            ? ""
+                            : "  \(record.text("device"))  \(record.text("start")) to "
+                                + record.text("end")))
+            }
+            if answer["truncated"] == .boolean(true) {
+                Output.line("There are more granules than fit in one response.")
+            }
+            if answer["standing"]?.string != nil {
+                for line in answer.standingLines { Output.line(line) }
             }
         }
     }
@@ -70,6 +80,7 @@ struct EACCommand: AsyncParsableCommand {
             (action.project, action.vintage) = (eacs.project, eacs.vintage)
             (action.first, action.last) = (eacs.first, eacs.last)
             action.programme = programme
+            try await signing.client.requireUsable([eacs.range])
             try await signing.submit(.requestCertificates(action), saying: "\(eacs.text) requested")
         }
     }

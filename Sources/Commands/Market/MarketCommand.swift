@@ -26,7 +26,7 @@ struct MarketCommand: AsyncParsableCommand {
         func line(_ item: CanonicalJSON) -> String {
             "#\(item.text("entry"))  \(item.text("units")) \(item.text("unit"))  "
                 + "\(item.text("price")) EDM each  \(item.text("range"))  "
-                + "by \(item.text("seller"))"
+                + "by \(item.text("seller"))" + item.standingRemark
         }
     }
 

@@ -85,6 +85,12 @@ enum NodeRunner {
             address: configuration.publicAddress,
             members: try configuration.publicMembers.map { try MembersFile.load($0) } ?? [:])
         site.portal = configuration.portal?.link
+        // Whoever reaches the portal directly reaches the public port too, if it listens there.
+        if let portal = configuration.portal,
+            [portal.host, "0.0.0.0", "::"].contains(configuration.publicHost)
+        {
+            site.publicPorts[portal.port] = configuration.publicPort
+        }
         return site
     }
 

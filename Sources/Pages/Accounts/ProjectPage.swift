@@ -18,9 +18,9 @@ struct ProjectPage: Sendable {
         }
         var names = AccountNames(gateway)
         let owner = try await names.link(AccountID(record.value.owner))
-        let issued = record.series.reduce(UInt64(0)) { $0 &+ $1.value.issuedWattHours }
-        let used = record.series.reduce(UInt64(0)) { $0 &+ $1.value.redeemed }
-        let left = record.series.reduce(UInt64(0)) { $0 &+ $1.value.unspent }
+        let issued = record.series.reduce(UInt64(0)) { $0 &+ $1.energy.certifiedWattHours }
+        let used = record.series.reduce(UInt64(0)) { $0 &+ $1.energy.redeemed }
+        let left = record.series.reduce(UInt64(0)) { $0 &+ $1.energy.unused }
         return Page(
             title: "Project \(id)", heading: "Project \(id.description)",
             body: """
@@ -48,21 +48,19 @@ struct ProjectPage: Sendable {
 
     /// Columns without a number in any year are left out.
     private func seriesTable(_ record: ProjectRecord) -> HTML {
-        let totals: [(name: HTML, count: (ProtoSeriesValue) -> UInt64)] = [
-            ("Not used", { $0.unspent }), ("Of which for sale", { $0.listed }),
+        let totals: [(name: HTML, count: (EnergyTotals) -> UInt64)] = [
+            ("Not used", { $0.unused }), ("Of which for sale", { $0.offered }),
             ("Used", { $0.redeemed }), ("Retired", { $0.retired }),
+            ("Frozen", { $0.frozen }), ("Withdrawn", { $0.withdrawn }),
         ]
-        let shown = totals.filter { total in record.series.contains { total.count($0.value) > 0 } }
+        let shown = totals.filter { total in record.series.contains { total.count($0.energy) > 0 } }
         return HTML.table(
             "Certificates by year of generation, in kWh",
             [.text("Year")] + shown.map { .number($0.name) } + [.text("Numbers")],
             record.series.map { series in
-                let minted = series.value.issuedWattHours / WattHours.perDREC
-                let all = DRECRange(
-                    series: series.id, first: DRECSerial(1), last: DRECSerial(minted))
-                return [HTML(String(series.id.vintage))]
-                    + shown.map { HTML(Digits.grouped($0.count(series.value))) }
-                    + [all.map { HTML.link($0) } ?? "None yet"]
+                [HTML(String(series.id.vintage))]
+                    + shown.map { HTML(Digits.grouped($0.count(series.energy))) }
+                    + [series.minted.map { HTML.link($0) } ?? "None yet"]
             })
     }
 
@@ -86,12 +84,9 @@ struct ProjectPage: Sendable {
     private func conservation(_ record: ProjectRecord) -> HTML {
         let lines = record.series.map { series -> HTML in
             let value = series.value
-            let parts = ProtoLotStatus.counted.map { status -> HTML in
-                "\(grouped: value[status]) \(status == .registryLocked ? "locked" : status.name)"
-            }
-            let sum = (value.unspent &+ value.spent) &* WattHours.perDREC &+ series.openWattHours
-            let verdict: HTML =
-                sum == value.issuedWattHours ? .badge("Holds", .good) : .badge("Broken", .bad)
+            let (terms, holds) = series.conservation
+            let parts = terms.map { "\(grouped: $0.kilowattHours) \($0.name)" as HTML }
+            let verdict: HTML = holds ? .badge("Holds", .good) : .badge("Broken", .bad)
             return """
                 <li>\(series.id.description): issued \(grouped: value.issuedWattHours) Wh = \
                 1000 × (\(parts.joined(by: " + "))) + \(grouped: series.openWattHours) Wh open \

@@ -67,8 +67,11 @@ struct DRECPage: Sendable {
     ) async throws -> HTML {
         let range = record.range
         let devices = Set(record.sources.map(\.device)).sorted()
-        var device = HTML(Digits.count(UInt64(devices.count), "device", "devices"))
-        if let only = devices.first, devices.count == 1, let known = try await gateway.device(only)
+        let isCut = !record.truncation.isDisjoint(with: [.sources, .history])
+        var device = HTML(
+            (isCut ? "at least " : "") + Digits.count(UInt64(devices.count), "device", "devices"))
+        if let only = devices.first, devices.count == 1, !isCut,
+            let known = try await gateway.device(only)
         {
             let details = known.value.details
             device = """
@@ -80,7 +83,7 @@ struct DRECPage: Sendable {
         let isOfficial = record.verified?.certificates.isEmpty == false
         let programmes = isOfficial ? try await gateway.programmes() : []
         let registry = programmes.first { $0.number == project?.value.programme }?.value.registry
-        let numbers = DRECPage.registry(record.verified, of: range)
+        let numbers = DRECPage.registry(record.verified?.certificates ?? [], of: range)
         let pairs: [(name: HTML, value: HTML)] = [
             ("Energy", "\(Words.energy(range.count * WattHours.perDREC)), solar"),
             (
@@ -90,7 +93,8 @@ struct DRECPage: Sendable {
             ("Year", HTML(String(range.series.vintage))),
             ("Device", devices.isEmpty ? .empty : device),
             ("Project", HTML.link(range.series.project)), ("Owner", owner),
-            ("Evidence", try await DRECPage.evidence(record.verified, &names)),
+            ("Evidence", try await DRECPage.evidence(record, &names)),
+            ("Notes", HTML.lines(HTML.notes(record.standing.parts))),
             ("Official name", isOfficial ? DRECPage.officialName(of: range) : .empty),
             ("Registry", isOfficial ? "\(user: registry ?? "") \(numbers)" : .empty),
         ]
@@ -102,22 +106,26 @@ struct DRECPage: Sendable {
 
     /// Who vouches for it, where somebody must.
     static func evidence(
-        _ verified: VerifiedEnergy?, _ names: inout AccountNames
+        _ record: ProvenanceRecord, _ names: inout AccountNames
     ) async throws -> HTML {
-        guard let verified, verified.isAttested else { return .empty }
-        guard verified.frozenWattHours == 0 else {
-            return """
-                \(HTML.badge("Frozen", .bad)) An attestation was revoked, or the readings were \
-                corrected. It cannot be sold or used until there is evidence again.
-                """
+        guard let verified = record.verified, verified.isAttested else { return .empty }
+        let parts = record.standing.parts
+        switch parts.worst {
+        case .withdrawn: return HTML.badge(parts)
+        case .frozen:
+            return
+                "\(HTML.badge(parts)) An attestation was revoked, or the readings were corrected."
+        case .doubted: return "\(HTML.badge(parts)) An attestor was banned."
+        case .redeemed, .retired, .requested, .offered, .available: break
         }
-        var parts: [HTML] = []
-        for verification in verified.verifications.prefix(5) {
-            for attestation in verification.value.attestations where attestation.revokedAt == 0 {
-                parts.append(try await names.link(AccountID(attestation.account)))
-            }
+        let attestors = verified.verifications.flatMap(\.value.attestations)
+            .filter { $0.revokedAt == 0 }.map(\.account)
+        var links: [HTML] = []
+        for account in Set(attestors).sorted() {
+            links.append(try await names.link(AccountID(account)))
         }
-        return "\(HTML.badge("Verified", .good)) by \(parts.joined(by: ", "))"
+        let by: HTML = links.isEmpty ? .empty : " by \(links.joined(by: ", "))"
+        return HTML.badge("Verified", .good) + by
     }
 
     /// Of whole official certificates their own, of less what it is a part of.
@@ -127,24 +135,14 @@ struct DRECPage: Sendable {
     }
 
     /// What an official registry said of it.
-    static func registry(_ verified: VerifiedEnergy?, of range: DRECRange) -> HTML {
-        let parts = (verified?.certificates ?? []).prefix(5).map { certificate -> HTML in
-            let value = certificate.value
-            guard value.issued > 0 else { return "requested" }
-            let first = max(certificate.first, range.touchedEACs.lowerBound)
-            let last = min(value.last, range.touchedEACs.upperBound)
-            let number = value.number + (first - certificate.first)
-            let retired: HTML =
-                certificate.retired.map { retirement in
-                    let isWhole = certificate.retiredFirst <= first && retirement.last >= last
-                    return
-                        ", \(isWhole ? "" : "some of them ")retired there as \(user: retirement.id)"
-                } ?? .empty
-            return first == last
-                ? "number \(number)\(retired)"
-                : "numbers \(number) to \(number + (last - first))\(retired)"
+    static func registry(_ certificates: [CertificateRecord], of range: DRECRange) -> HTML {
+        let runs = certificates.map { certificate -> HTML in
+            guard let numbers = certificate.numbers(within: range) else { return "requested" }
+            let retired = certificate.retired.map { ", retired there as \(user: $0.id)" as HTML }
+            return "\(Words.serials(numbers))\(retired ?? .empty)"
         }
-        return Array(parts).joined(by: "; ")
+        let rest: HTML = certificates.count < VerifiedEnergy.limit ? .empty : "; and perhaps more"
+        return runs.joined(by: "; ") + rest
     }
 
     private func facts(
@@ -155,7 +153,7 @@ struct DRECPage: Sendable {
         for lot in record.lots.prefix(20) {
             held.append(
                 """
-                \(HTML.link(lot.range)) \(HTML.badge(lot.status)) \
+                \(HTML.link(lot.range)) \(HTML.badge(lot.standing.parts)) \
                 \(try await names.link(lot.owner))
                 """)
         }

@@ -26,14 +26,19 @@ struct OfferPage: Sendable {
             : "\(grouped: offer.value.units) kWh for \(price) a kWh"
         let country = try await gateway.project(range.series.project)?.value.country ?? ""
         let portal = site.isInPortal ? "" : site.portal
+        let parts = offer.parts
+        let obstacles = HTML.notes(parts).map { "<p class=\"notice bad\">\($0).</p>\n" as HTML }
         let buy: HTML =
-            portal.map {
+            (parts.faults.isEmpty && obstacles.isEmpty ? portal : nil).map {
                 """
                 <p><a class="button" href="\($0)/my/market/\(number)">Buy in your account</a></p>
 
                 """
             } ?? .empty
-        let what = try await self.goods(range, &names)
+        let known = try await gateway.provenance(of: range)
+        let what = try await self.goods(range, known, &names)
+        let claims = ClaimTable(
+            readings: known?.sources.map(\.read) ?? [], network: gateway.network.hash)
         let all = try await HTML.facts(of: offer, names: &names)
         return Page(
             title: "Offer \(number)",
@@ -43,7 +48,9 @@ struct OfferPage: Sendable {
             body: """
                 <p class="lead">\(try await names.link(AccountID(offer.value.seller))) sells \
                 \(goods), until \(HTML.date(Timestamp(terms.until))).</p>
+                \(HTML.warning(parts))\(obstacles)\
                 \(buy)\(HTML.section("What is sold", HTML.facts(what)))
+                \(claims.html(all: "/v1/drecs/\(range)/provenance"))\
                 \(HTML.folded("The offer in the ledger", all))
                 """,
             json: "/v1\(path)", path: path,
@@ -68,21 +75,25 @@ struct OfferPage: Sendable {
 
     /// What a buyer asks of the energy before he pays.
     private func goods(
-        _ range: DRECRange, _ names: inout AccountNames
+        _ range: DRECRange, _ known: ProvenanceRecord?, _ names: inout AccountNames
     ) async throws -> [(name: HTML, value: HTML)] {
         let project = try await gateway.project(range.series.project)
         let programme = try await gateway.programmes().first {
             $0.number == project?.value.programme
         }
-        // Its first certificate tells of its plant; the range may be wider than an answer.
-        let first = DRECRange(series: range.series, first: range.first, last: range.first)
-        let known = try await gateway.provenance(of: first ?? range)
-        var plant: HTML = .empty
-        if let source = known?.sources.first,
-            let device = try await gateway.device(source.device)?.value.details
+        let generation = try await gateway.generation(of: [range])
+        var plant = HTML(Digits.count(UInt64(generation.devices.count), "device", "devices"))
+        if let only = generation.devices.first, generation.devices.count == 1,
+            let device = try await gateway.device(only)?.value.details
         {
             plant = "\(Words.power(device.capacityWatts)) \(device.kind.label.lowercased())"
         }
+        let method: HTML =
+            generation.isEstimated
+            ? "Includes solar energy derived from payments"
+            : generation.isComplete && generation.period != nil ? "Metered solar energy" : .empty
+        var evidence = HTML.empty
+        if let known { evidence = try await DRECPage.evidence(known, &names) }
         let readings = (known?.verified?.verifications ?? []).map { verification in
             HTML.link(
                 "/verifications/\(verification.entry.rawValue)",
@@ -91,11 +102,13 @@ struct OfferPage: Sendable {
         return [
             ("Programme", HTML(user: programme?.value.title ?? "")),
             ("Its registry", HTML(user: programme?.value.registry ?? "")),
-            ("Method", "Metered solar energy"), ("Year", HTML(String(range.series.vintage))),
-            ("Region", HTML(user: project?.value.region ?? "")), ("Plant", plant),
-            ("Evidence", try await DRECPage.evidence(known?.verified, &names)),
+            ("Method", method), ("Year", HTML(String(range.series.vintage))),
+            ("Region", HTML(user: project?.value.region ?? "")),
+            ("Plant", generation.devices.isEmpty ? .empty : plant),
+            ("Evidence", evidence),
+            ("Notes", HTML.lines(HTML.notes(Standing(of: range, facts: generation.history).parts))),
             ("Readings, with their hash", readings.joined(by: ", ")),
-            ("Issued there", DRECPage.registry(known?.verified, of: range)),
+            ("Issued there", DRECPage.registry(known?.verified?.certificates ?? [], of: range)),
         ]
     }
 }

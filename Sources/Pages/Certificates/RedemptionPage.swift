@@ -9,14 +9,14 @@ import Wire
 
 /// A redemption statement, to show and to print on one sheet.
 struct RedemptionPage: Sendable {
-    /// Ranges whose sources the statement looks up; beyond, it leaves the devices out.
+    /// Ranges whose history is drawn below the statement; beyond, their own pages have it.
     private static let maximumRanges = 16
 
-    /// Reads that one page looks through for energy that is derived from payments.
-    static let reads = 200_000
-
     /// Devices that are described one by one.
-    private static let shownDevices = 3
+    static let shownDevices = 3
+
+    /// Runs of further devices that fit on the sheet; beyond, they are listed below it.
+    static let shownRuns = 24
 
     /// A row of the ranges takes as much of a sheet as a line of text.
     private static let lettersOfLine = 60
@@ -32,39 +32,40 @@ struct RedemptionPage: Sendable {
                 hint: "<p>All of them are <a href=\"/redemptions\">listed here</a>.</p>\n")
         }
         var names = AccountNames(gateway)
-        let ranges = record.value.ranges.compactMap { DRECRange($0) }
-        let origins = try await origins(of: ranges)
+        let ranges = record.ranges
+        let generation = try await gateway.generation(of: ranges)
         let countries = try await gateway.countries(of: ranges)
         let proof = await proof(entry)
         let path = "/redemptions/\(entry.rawValue)"
         let address = site.address(askedAt: asked.host)
         let derived =
-            switch try await gateway.hasDerivedEnergy(in: ranges, limit: RedemptionPage.reads) {
-            case .some(true): " They include energy derived from payments."
-            case .some(false): ""
-            case .none: " This page could not check whether all of their energy was measured."
-            }
+            generation.isEstimated
+            ? " They include energy derived from payments."
+            : generation.isComplete
+                ? "" : " This page could not check whether all of their energy was measured."
         return Page(
             title: "Statement of use \(entry)", heading: "Statement of use \(entry.description)",
             body: """
-                <article class="statement\(try await density(record, ranges, &names))">
-                \(RedemptionPage.permalink(
+                <article class="statement\(try await density(record, generation, &names))">
+                \(HTML.warning(record.parts))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, countries)))\
-                \(try await facts(record, origins, countries, &names))\(rangeTable(ranges))
+                \(try await facts(record, generation, countries, &names))\
+                \(rangeTable(record, generation))
                 <p class="note">These certificates are permanently used: nobody can sell or claim \
                 them
                 again.\(derived)\
                 \(address == nil ? "" : " Anybody can check that, at the address above.")</p>
                 \(proof)</article>
-                \(downloads(entry, ranges))
-                \(try await history(of: origins, entry, &names))
+                \(downloads(record))\(allDevices(generation))
+                \(try await history(of: ranges, entry, &names))
                 """,
             json: "/v1\(path)", path: path,
             commands: [
                 "drec provenance '\(entry)' --proof statement.proof.json",
                 "drec verify statement.proof.json --genesis genesis.json",
             ],
-            // The proof is as of the node's last block.
+            // The proof is as of the node's last block. Without one the page is revalidated each
+            // time, since its energy may be frozen later.
             lifetime: proof.isEmpty ? .numbered : .live)
     }
 
@@ -84,24 +85,16 @@ struct RedemptionPage: Sendable {
             """
     }
 
-    /// Where the ranges came from; nothing for more of them than can be had at a fair price.
-    private func origins(of ranges: [DRECRange]) async throws -> [ProvenanceRecord] {
-        guard ranges.count <= RedemptionPage.maximumRanges else { return [] }
-        var origins: [ProvenanceRecord] = []
-        for range in ranges {
-            guard let record = try await gateway.provenance(of: range) else { continue }
-            origins.append(record)
-        }
-        return origins
-    }
-
     // MARK: Parts
 
     /// On paper, how small a statement is: one with long texts or many ranges is on one sheet too.
     private func density(
-        _ record: RedemptionRecord, _ ranges: [DRECRange], _ names: inout AccountNames
+        _ record: RedemptionRecord, _ generation: GenerationSummary, _ names: inout AccountNames
     ) async throws -> HTML {
-        let value = record.value
+        let (value, ranges) = (record.value, record.ranges)
+        let extraLines =
+            3 * record.parts.faults.amounts.count + generation.certificates.count
+            + min(DeviceRanges(generation.devices).runs.count, RedemptionPage.shownRuns) / 6
         let name = try await names.name(AccountID(value.account))
         // What stands in the sentence as well counts twice.
         let texts =
@@ -109,7 +102,7 @@ struct RedemptionPage: Sendable {
             + (value.beneficiary == name ? [] : [value.beneficiary])
         let letters =
             texts.reduce(0) { $0 + TextWidth.of($1) } / TextWidth.letter
-            + RedemptionPage.lettersOfLine * (ranges.count - 1)
+            + RedemptionPage.lettersOfLine * (ranges.count - 1 + extraLines)
         switch letters {
         case ...450: return .empty
         case ...1_100: return " dense"
@@ -120,11 +113,24 @@ struct RedemptionPage: Sendable {
     /// Who used how much of what, as the largest words of the sheet.
     private func whom(_ record: RedemptionRecord, _ countries: [String]) -> HTML {
         let places = Words.list(countries.map { CountryNames.name(of: $0) })
+        let amount: HTML =
+            "<strong>\(Words.energy(record.count &* WattHours.perDREC)) of solar energy</strong>"
+        let scope = record.scope(generatedIn: countries)
+        let years = Words.list(scope.years.map { String($0) })
+        let origin = places.isEmpty ? "" : " in \(places)"
+        let sentence: HTML =
+            scope.remark == nil && record.parts.faults.isEmpty
+            ? """
+            has used \(amount)\(places.isEmpty ? "" : " from \(places)") for its electricity \
+            \(record.during)
+            """
+            : """
+            has redeemed \(amount) generated\(origin) in \(years)\
+            \(scope.remark.map { ", " + $0 } ?? "")
+            """
         return """
             <p class="whom">\(user: record.value.beneficiary)</p>
-            <p class="lead">has used <strong>\(Words.energy(record.count &* WattHours.perDREC)) of \
-            solar energy</strong>\(places.isEmpty ? "" : " from \(places)") for its electricity \
-            \(record.during).</p>
+            <p class="lead">\(sentence).</p>
 
             """
     }
@@ -139,13 +145,17 @@ struct RedemptionPage: Sendable {
             """
     }
 
-    private func downloads(_ entry: LogIndex, _ ranges: [DRECRange]) -> HTML {
-        let number = entry.rawValue
+    private func downloads(_ record: RedemptionRecord) -> HTML {
+        let number = record.entry.rawValue
         let log = LogEntryPath(index: number, part: .proof).path
         let file = CSVFile(
-            name: "redemption-\(number)", columns: ["drecs", "kilowattHours", "vintage"],
-            rows: ranges.map { range in
-                [range.description, String(range.count), String(range.series.vintage)]
+            name: "redemption-\(number)",
+            columns: ["drecs", "kilowattHours", "vintage", "standing"],
+            rows: record.ranges.map { range in
+                [
+                    range.description, String(range.count), String(range.series.vintage),
+                    record.standing(of: range).worst.rawValue,
+                ]
             })
         return """
             <p class="screen downloads">Download:
@@ -160,8 +170,15 @@ struct RedemptionPage: Sendable {
     }
 
     private func history(
-        of origins: [ProvenanceRecord], _ entry: LogIndex, _ names: inout AccountNames
+        of ranges: [DRECRange], _ entry: LogIndex, _ names: inout AccountNames
     ) async throws -> HTML {
+        guard ranges.count <= RedemptionPage.maximumRanges else {
+            return "<p class=\"note screen\">Each range above links to its history.</p>\n"
+        }
+        var origins: [ProvenanceRecord] = []
+        for range in ranges {
+            if let record = try await gateway.provenance(of: range) { origins.append(record) }
+        }
         let timeline = try await Timeline(origins).list(names: &names)
         guard !timeline.isEmpty else { return .empty }
         let picture = try await LineageDiagram.figure(
@@ -174,73 +191,13 @@ struct RedemptionPage: Sendable {
 
             """
     }
+}
 
-    /// What generated the energy, in the words of an auditor's form.
-    private func devices(_ origins: [ProvenanceRecord]) async throws -> [HTML] {
-        let all = Set(origins.flatMap(\.sources).map(\.device)).sorted()
-        var lines: [HTML] = []
-        for id in all.prefix(RedemptionPage.shownDevices) {
-            guard let details = try await gateway.device(id)?.value.details else { continue }
-            let user = details.offTaker.label.lowercased()
-            lines.append(
-                """
-                \(details.kind.label) of \(Words.power(details.capacityWatts))\
-                \(user.isEmpty ? "" : " (\(user))"), commissioned \
-                \(Words.day(CivilDay(Timestamp(details.commissioned)))) (\(HTML.link(id)))
-                """)
-        }
-        if all.count > lines.count {
-            lines.append("and \(Digits.count(UInt64(all.count - lines.count), "more", "more"))")
-        }
-        return lines
-    }
-
-    private func facts(
-        _ record: RedemptionRecord, _ origins: [ProvenanceRecord], _ countries: [String],
-        _ names: inout AccountNames
-    ) async throws -> HTML {
-        let value = record.value
-        let sources = origins.flatMap(\.sources)
-        let isWhole = origins.allSatisfy { !$0.truncation.contains(.history) }
-        var generated = HTML.empty
-        if isWhole, let start = sources.map(\.read.start).min(),
-            let end = sources.map(\.read.end).max()
-        {
-            generated = HTML(Words.days(from: start, to: end))
-        }
-        return HTML.facts([
-            ("Technology", "Solar photovoltaic"),
-            ("Generated by", HTML.lines(try await devices(origins))),
-            ("Generated in", HTML(Words.list(countries.map { CountryNames.label(of: $0) }))),
-            ("Generated", generated),
-            ("Used in", HTML(CountryNames.label(of: value.location))),
-            ("Period of use", HTML(record.days)),
-            ("Purpose", HTML(user: value.purpose)),
-            ("Redeemed by", try await names.link(AccountID(value.account))),
-            ("Redeemed on", HTML.time(seconds: value.time)),
-            (
-                "Ledger",
-                "\(user: gateway.network.name), \(HTML.link(entry: record.entry))"
-            ),
-            ("Its founding document", HTML.code(gateway.network.hash.hex)),
-            (
-                "Proof",
-                HTML.proof(
-                    of: record.entry.description,
-                    at: "/v1/redemptions/\(record.entry.rawValue)/proof")
-            ),
-        ])
-    }
-
-    private func rangeTable(_ ranges: [DRECRange]) -> HTML {
-        HTML.table(
-            "D-RECs redeemed", [.text("D-RECs"), .number("kWh"), .number("Vintage")],
-            ranges.map { range in
-                [
-                    HTML.link(range), HTML(Digits.grouped(range.count)),
-                    HTML(String(range.series.vintage)),
-                ]
-            })
+extension RedemptionRecord {
+    func scope(generatedIn countries: [String]) -> ClaimScope {
+        ClaimScope(
+            of: ranges, generatedIn: countries, usedIn: value.location,
+            from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))
     }
 }
 

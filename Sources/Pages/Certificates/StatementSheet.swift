@@ -38,14 +38,16 @@ struct StatementSheet: Sendable {
         let sum = records.reduce(0) { $0 + $1.count }
         let words: HTML = """
             <p class="whom">\(Words.energy(sum &* WattHours.perDREC)) of solar energy</p>
-            <p class="lead">have been permanently used. Beneficiaries and purposes are listed \
-            below.</p>
+            <p class="lead">(\(Words.megawattHours(sum))) have been redeemed on the network \
+            \(user: gateway.network.name) by \(try await redeemers(records)), on behalf of the \
+            beneficiaries below.</p>
 
             """
         return Page(
             title: "Statements of use", heading: "Statements of use",
             body: """
                 <article class="statement\(records.count > 12 ? " densest" : " dense")">
+                \(HTML.warning(records.flatMap(\.parts)))\
                 \(RedemptionPage.permalink(address, words))\(try await table(records))
                 <p class="note">These certificates are permanently used: nobody can sell or claim \
                 them
@@ -57,13 +59,21 @@ struct StatementSheet: Sendable {
                 """, path: path, lifetime: .numbered)
     }
 
+    private func redeemers(_ records: [RedemptionRecord]) async throws -> HTML {
+        var names = AccountNames(gateway)
+        var links: [HTML] = []
+        for account in Set(records.map(\.value.account)).sorted() {
+            links.append(try await names.link(AccountID(account)))
+        }
+        return links.joined(by: ", ")
+    }
+
     /// Which of them have energy that was not measured.
     private func derived(_ records: [RedemptionRecord]) async throws -> String {
         var entries: [Bool?: [String]] = [:]
         for record in records {
-            let found = try await gateway.hasDerivedEnergy(
-                in: record.value.ranges.compactMap { DRECRange($0) },
-                limit: RedemptionPage.reads / records.count)
+            let generation = try await gateway.generation(of: record.ranges)
+            let found: Bool? = generation.isEstimated ? true : generation.isComplete ? false : nil
             entries[found, default: []].append(record.entry.description)
         }
         let derived = entries[true].map { " Energy derived from payments is in \(Words.list($0))." }
@@ -76,9 +86,9 @@ struct StatementSheet: Sendable {
     private func table(_ records: [RedemptionRecord]) async throws -> HTML {
         var origins: [HTML] = []
         for record in records {
-            let countries = try await gateway.countries(
-                of: record.value.ranges.compactMap { DRECRange($0) })
-            origins.append(HTML(Words.list(countries.map { CountryNames.label(of: $0) })))
+            let countries = try await gateway.countries(of: record.ranges)
+            let remark = record.scope(generatedIn: countries).remark.map { ", " + $0 } ?? ""
+            origins.append(HTML(Words.list(countries.map { CountryNames.label(of: $0) }) + remark))
         }
         return HTML.table(
             "Beneficiary and purpose",
@@ -89,7 +99,8 @@ struct StatementSheet: Sendable {
             zip(records, origins).map { record, origin in
                 let value = record.value
                 return [
-                    HTML(user: value.beneficiary), HTML(Digits.grouped(record.count)), origin,
+                    "\(user: value.beneficiary) \(HTML.faultBadge(record.parts))",
+                    HTML(Digits.grouped(record.count)), origin,
                     HTML(CountryNames.label(of: value.location)),
                     HTML(record.days),
                     HTML(user: value.purpose),

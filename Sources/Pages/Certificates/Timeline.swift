@@ -60,7 +60,9 @@ struct Timeline {
     /// When the energy was generated.
     private var generation: HTML {
         let sources = records.flatMap(\.sources)
-        guard let start = sources.map(\.read.start).min(), let end = sources.map(\.read.end).max()
+        // Dates of some of the readings would pass for those of all.
+        guard records.allSatisfy({ $0.truncation.isDisjoint(with: [.sources, .history]) }),
+            let start = sources.map(\.read.start).min(), let end = sources.map(\.read.end).max()
         else { return .empty }
         let energy = sources.reduce(UInt64(0)) { $0 + $1.share.rawValue }
         let devices = Set(sources.map(\.device))

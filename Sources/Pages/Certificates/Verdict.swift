@@ -13,45 +13,57 @@ struct Verdict {
 
     init(_ record: ProvenanceRecord, names: inout AccountNames) async throws {
         let isOne = record.range.count == 1
-        let holdings = Story.holdings(in: record)
-        guard let only = holdings.first, holdings.count == 1 else {
-            let free = holdings.filter { !$0.status.isSpent }.reduce(0) { $0 + $1.count }
-            (icon, tone) = (.clock, "waiting")
-            answer =
-                free == 0
-                ? "None of them can be sold or claimed again."
-                : free == record.range.count
-                    ? "Valid, and not used yet."
-                    : "\(grouped: free) of \(grouped: record.range.count) are not used yet."
-            more = Story.parts(of: record)
+        let parts = record.standing.parts
+        let worst = parts.worst
+        (icon, tone) = Verdict.look(of: worst)
+        guard parts.amounts.count == 1 else {
+            let count = record.standing.count(of: worst)
+            answer = """
+                \(grouped: count) of \(grouped: record.range.count) kWh \
+                \(count == 1 ? "is" : "are") \(worst.label.lowercased()).
+                """
+            let reasons = parts.amounts.compactMap(\.verdict.explanation)
+            more = HTML((reasons + ["In all: \(Words.amounts(of: parts))."]).joined(separator: " "))
             return
         }
         let owner = try await names.owner(of: record.lots)
         let it: HTML = isOne ? "It" : "They"
         let belongs: HTML = "\(it) \(isOne ? "belongs" : "belong") to \(owner)"
-        switch only.status {
+        switch worst {
+        case .withdrawn, .frozen, .doubted:
+            answer = "\(worst.label)."
+            let used = parts.filter { $0.use == .redeemed }.kilowattHours
+            let before: HTML = used == 0 ? .empty : " \(grouped: used) kWh of it had been redeemed."
+            more = "\(worst.explanation ?? "")\(before)"
         case .redeemed:
-            (icon, tone) = (.check, "spent")
             answer = "Used. \(it) cannot be sold or claimed again."
             more = Verdict.uses(record, owner)
-        case .active, .listed:
-            (icon, tone) = (.check, "good")
-            answer =
-                only.status == .listed
-                ? "Valid, and offered for sale." : "Valid, and not used yet."
-            more = belongs + "."
         case .retired:
-            (icon, tone) = (.cross, "waiting")
             answer = "Taken out of circulation. Nobody can use \(isOne ? "it" : "them")."
-            more = "Retired by \(owner)."
-        case .registryLocked:
-            (icon, tone) = (.check, "good")
-            answer = "Valid, and not used yet."
-            more = belongs + ", as a part of an official registry’s certificates."
-        case .unspecified, .UNRECOGNIZED:
-            (icon, tone) = (.clock, "waiting")
-            answer = "\(HTML(only.status.label))."
+            more = "Last held by \(owner)."
+        case .requested:
+            answer = "Valid, and requested from a registry."
+            more = belongs + ", and cannot move until the registry has answered."
+        case .offered:
+            let isExpired = parts.allSatisfy { $0.notes.contains(.offerExpired) }
+            answer =
+                isExpired ? "Valid, but the offer has expired." : "Valid, and offered for sale."
             more = belongs + "."
+        case .available:
+            let isOfficial = parts.allSatisfy { $0.notes.contains(.registryNumber) }
+            answer = "Valid, and not used yet."
+            more =
+                belongs + (isOfficial ? ", as a part of an official registry’s certificates." : ".")
+        }
+    }
+
+    private static func look(of verdict: Standing.Verdict) -> (icon: Icon, tone: HTML) {
+        switch verdict {
+        case .withdrawn, .frozen, .doubted: (.cross, "bad")
+        case .redeemed: (.check, "spent")
+        case .retired: (.cross, "waiting")
+        case .requested: (.clock, "waiting")
+        case .offered, .available: (.check, "good")
         }
     }
 

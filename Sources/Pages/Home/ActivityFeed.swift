@@ -33,11 +33,13 @@ struct ActivityFeed {
     func use(_ record: RedemptionRecord) async throws -> HTML {
         let value = record.value
         let number = record.entry.rawValue
+        let fault = HTML.faultBadge(record.parts)
         return ActivityFeed.item(
-            .document, "spent",
+            .document, fault.isEmpty ? "spent" : "bad",
             HTML.link(
                 "/redemptions/\(number)",
-                "\(user: value.beneficiary) used \(grouped: record.count) kWh"),
+                "\(user: value.beneficiary) used \(grouped: record.count) kWh")
+                + (fault.isEmpty ? .empty : " \(fault)"),
             """
             from \(try await origin(of: value.ranges)) · for \(record.days) · statement \(number)
             """, value.time)

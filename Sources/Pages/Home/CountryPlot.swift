@@ -4,7 +4,7 @@ import Markup
 import Primitives
 import Wire
 
-/// What was issued in each country and what has become of it, as bars with a table.
+/// What is certified in each country and what has become of it, as bars with a table.
 struct CountryPlot {
     /// Countries that are shown, those with the most energy.
     static let shown = 8
@@ -23,11 +23,12 @@ struct CountryPlot {
     init?(_ statistics: NetworkStatistics) {
         guard !statistics.countries.isEmpty else { return nil }
         let sorted = statistics.countries.sorted { left, right in
-            (right.issued, left.country) < (left.issued, right.country)
+            (right.energy.certifiedWattHours, left.country)
+                < (left.energy.certifiedWattHours, right.country)
         }
         countries = Array(sorted.prefix(CountryPlot.shown))
         all = statistics.countries
-        most = max(1, countries.first?.issued.rawValue ?? 1)
+        most = max(1, countries.first?.energy.certifiedWattHours ?? 1)
     }
 
     var html: HTML {
@@ -36,7 +37,7 @@ struct CountryPlot {
             <figure>
             <svg class="small" viewBox="0 0 360 \(height)" role="img" \
             aria-labelledby="countries-title countries-desc">
-            <title id="countries-title">Issued by country</title>
+            <title id="countries-title">Certified by country</title>
             <desc id="countries-desc">A bar for each country, split into unused, redeemed \
             and retired; the table below has the numbers.</desc>
             \(bars)</svg>
@@ -56,8 +57,8 @@ struct CountryPlot {
             result += "<text x=\"2\" y=\"\(y + 14)\">\(country.country.description)</text>\n"
             var x = CountryPlot.left
             for (style, amount) in [
-                ("owned", country.unused), ("used", country.byStatus.redeemed),
-                ("left", country.byStatus.retired),
+                ("owned", country.energy.unused), ("used", country.energy.redeemed),
+                ("left", country.energy.retired),
             ] where amount > 0 {
                 let scaled =
                     UInt128(amount) * UInt128(WattHours.perDREC) * UInt128(CountryPlot.width)
@@ -77,17 +78,17 @@ struct CountryPlot {
         HTML.table(
             "By the country of the project, in kWh",
             [
-                .text("Country"), .number("Issued"), .number("Not used"),
+                .text("Country"), .number("Certified"), .number("Not used"),
                 .number("Redeemed"), .number("Retired"),
             ],
             countries.map { country in
                 let code = country.country.description
                 return [
                     HTML.link("/lots?country=\(code)", HTML(CountryNames.label(of: code))),
-                    HTML(Words.kilowattHours(country.issued.rawValue)),
-                    HTML(Digits.grouped(country.unused)),
-                    HTML(Digits.grouped(country.byStatus.redeemed)),
-                    HTML(Digits.grouped(country.byStatus.retired)),
+                    HTML(Words.kilowattHours(country.energy.certifiedWattHours)),
+                    HTML(Digits.grouped(country.energy.unused)),
+                    HTML(Digits.grouped(country.energy.redeemed)),
+                    HTML(Digits.grouped(country.energy.retired)),
                 ]
             })
     }
@@ -99,13 +100,5 @@ struct CountryPlot {
             <p class="note">\(count) in <a href="/v1/statistics">the numbers as JSON</a>.</p>
 
             """
-    }
-}
-
-extension NetworkStatistics.Country {
-    /// In kWh, whether its D-RECs are for sale, locked for a registry's certificates, or neither.
-    fileprivate var unused: UInt64 {
-        let issued = issued.rawValue / WattHours.perDREC
-        return issued - min(issued, byStatus.spent)
     }
 }

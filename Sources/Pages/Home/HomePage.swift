@@ -74,10 +74,10 @@ struct HomePage: Sendable {
         return """
             <div class="grid up">
             \(HTML.number(
-                "\(grouped: totals.issuedWattHours / WattHours.perDREC) <small>kWh</small>",
+                "\(grouped: totals.energy.certifiedKilowattHours) <small>kWh</small>",
                 "certified solar energy"))\
             \(HTML.number(
-                "\(grouped: totals.byStatus.redeemed) <small>kWh</small>", "used by buyers"))\
+                "\(grouped: totals.energy.redeemed) <small>kWh</small>", "used by buyers"))\
             \(HTML.number(
                 "\(grouped: totals.devices)",
                 "solar \(totals.devices == 1 ? "device" : "devices")\(places)"))</div>
@@ -100,7 +100,9 @@ struct HomePage: Sendable {
     /// Countries with devices, those with the most energy first.
     private func places(_ statistics: NetworkStatistics) -> HTML {
         let issued = Dictionary(
-            uniqueKeysWithValues: statistics.countries.map { ($0.country, $0.issued.rawValue) })
+            uniqueKeysWithValues: statistics.countries.map {
+                ($0.country, $0.energy.certifiedWattHours)
+            })
         let sorted = statistics.devicesByCountry.sorted { left, right in
             (issued[right.country] ?? 0, left.country) < (issued[left.country] ?? 0, right.country)
         }

@@ -100,12 +100,14 @@ struct MonthPlot {
             "By the month (UTC) of the block, in kWh",
             [
                 .text("Month"), .number("Issued"), .number("Redeemed"), .number("Retired"),
+                .number("Of which withdrawn"),
             ],
             months.reversed().map { month in
                 [
                     HTML(month.month.words),
                     HTML(Words.kilowattHours(month.issued.rawValue)),
                     HTML(Digits.grouped(month.redeemed)), HTML(Digits.grouped(month.retired)),
+                    HTML(Digits.grouped(month.withdrawn)),
                 ]
             })
     }

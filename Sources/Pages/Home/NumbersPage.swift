@@ -13,12 +13,15 @@ struct NumbersPage: Sendable {
         let status = try await gateway.status()
         let totals = try await gateway.totals()
         let statistics = try await gateway.statistics()
+        let energy = totals.energy
         let tiles: [(name: HTML, value: HTML)] = [
-            ("Solar energy issued", "\(grouped: totals.issuedWattHours / WattHours.perDREC) kWh"),
-            ("kWh not used", HTML(Digits.grouped(totals.byStatus.unspent))),
-            ("kWh of these for sale", HTML(Digits.grouped(totals.byStatus.listed))),
-            ("kWh used", HTML(Digits.grouped(totals.byStatus.redeemed))),
-            ("kWh retired", HTML(Digits.grouped(totals.byStatus.retired))),
+            ("Solar energy certified", "\(grouped: energy.certifiedKilowattHours) kWh"),
+            ("kWh not used", HTML(Digits.grouped(energy.unused))),
+            ("kWh of these for sale", HTML(Digits.grouped(energy.offered))),
+            ("kWh used", HTML(Digits.grouped(energy.redeemed))),
+            ("kWh retired", HTML(Digits.grouped(energy.retired))),
+            ("kWh frozen, not certified", HTML(Digits.grouped(energy.frozen))),
+            ("kWh withdrawn, not certified", HTML(Digits.grouped(energy.withdrawn))),
             ("Devices", HTML(Digits.grouped(totals.devices))),
             ("Accounts", HTML(Digits.grouped(totals.accounts))),
             (

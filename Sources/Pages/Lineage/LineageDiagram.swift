@@ -216,6 +216,7 @@ struct LineageDiagram {
         case .trade, .furtherTrades, .now(.held, _, _): "owned"
         case .now(.redeemed, _, _): "redeemed"
         case .now(.retired, _, _): "retired"
+        case .now(.faulty, _, _): "faulty"
         }
     }
 }

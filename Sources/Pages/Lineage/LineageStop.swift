@@ -13,11 +13,13 @@ package enum LineageStop: Hashable, Sendable {
     /// Trades between the first and the last one of a way that has too many.
     case furtherTrades
     /// Where it is now: status, owner, and for spent D-RECs the entry that spent them.
-    case now(LotStatus, AccountID, LogIndex?)
+    case now(Outcome, AccountID, LogIndex?)
 
     /// What became of a D-REC, as far as a picture tells it.
-    package enum LotStatus: Hashable, Sendable {
+    package enum Outcome: Hashable, Sendable {
         case held, redeemed, retired
+        /// Withdrawn, frozen or doubted.
+        case faulty(Standing.Verdict)
     }
 
     /// The account that has the energy here.

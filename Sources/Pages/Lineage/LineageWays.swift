@@ -34,7 +34,8 @@ struct LineageWays {
         let length = axis.upperBound - axis.lowerBound
         let ends = sourceEnds(of: record, length)
         let places = record.steps.map { place($0.range, in: record) }
-        let lots = record.lots.map { place($0.range, in: record) }
+        let parts = record.lots.flatMap { lot in lot.standing.parts.map { (lot, $0) } }
+        let lots = parts.map { place($0.1.range, in: record) }
         var cuts: Set<UInt64> = [0, length]
         cuts.formUnion(ends)
         for place in places + lots { cuts.formUnion([place.lowerBound, place.upperBound]) }
@@ -67,7 +68,7 @@ struct LineageWays {
             }
             let origin: LineageStop =
                 source < ends.count ? .device(record.sources[source].device) : .untoldDevice
-            note([origin] + steps + [now(lot < lots.count ? record.lots[lot] : nil)], start..<end)
+            note([origin] + steps + [now(lot < lots.count ? parts[lot] : nil)], start..<end)
         }
         for (index, step) in record.steps.enumerated() where isFurther[index] {
             furtherTrades.insert(.trade(step.entry, to: step.to))
@@ -128,13 +129,13 @@ struct LineageWays {
         return [mint, trade(first), .furtherTrades, trade(last)]
     }
 
-    private func now(_ lot: LotRecord?) -> LineageStop {
-        guard let lot else { return .now(.held, AccountID(0), nil) }
-        return switch lot.status {
+    private func now(_ held: (lot: LotRecord, part: Standing.Part)?) -> LineageStop {
+        guard let (lot, part) = held else { return .now(.held, AccountID(0), nil) }
+        return switch part.verdict {
+        case .withdrawn, .frozen, .doubted: .now(.faulty(part.verdict), lot.owner, nil)
         case .redeemed: .now(.redeemed, lot.owner, lot.entry)
         case .retired: .now(.retired, lot.owner, lot.entry)
-        case .active, .listed, .registryLocked, .unspecified, .UNRECOGNIZED:
-            .now(.held, lot.owner, nil)
+        case .requested, .offered, .available: .now(.held, lot.owner, nil)
         }
     }
 }

@@ -1,3 +1,4 @@
+import Catalogue
 import Ledger
 import Markup
 import Primitives
@@ -54,6 +55,7 @@ struct LineageWords {
         case .trade(let entry, let owner): "Trade \(HTML.link(entry: entry)) to \(link(owner))"
         case .furtherTrades, nil: HTML(further(node))
         case .now(.held, let owner, _): "Held by \(link(owner))"
+        case .now(.faulty(let verdict), let owner, _): "\(verdict.label), with \(link(owner))"
         case .now(.redeemed, let owner, let entry):
             "Redeemed by \(link(owner))\(spent(entry, isStatement: true))"
         case .now(.retired, let owner, let entry):
@@ -79,9 +81,10 @@ struct LineageWords {
         }
     }
 
-    private func word(_ status: LineageStop.LotStatus) -> String {
+    private func word(_ status: LineageStop.Outcome) -> String {
         switch status {
         case .held: "Held"
+        case .faulty(let verdict): verdict.label
         case .redeemed: "Redeemed"
         case .retired: "Retired"
         }

@@ -6,20 +6,29 @@ import Wire
 
 extension LotRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
-        HTML.item(
-            status == .retired ? .cross : status.isSpent ? .document : .sun,
-            tone: status == .retired ? "waiting" : status.isSpent ? "spent" : .empty,
+        let parts = standing.parts
+        let (icon, tone): (Icon, HTML) =
+            switch parts.worst {
+            case .withdrawn, .frozen, .doubted: (.cross, "bad")
+            case .retired: (.cross, "waiting")
+            case .redeemed: (.document, "spent")
+            case .requested, .offered, .available: (.sun, .empty)
+            }
+        let notes = parts.noted.map { HTML($0.note.label) }
+        return HTML.item(
+            icon, tone: tone,
             HTML.link(
                 "/drecs/\(range)",
                 "\(grouped: range.count) kWh \(try await renderer.origin(of: range.series))"),
-            [try await renderer.other(owner.rawValue), HTML(range.description)],
-            HTML.badge(status))
+            [try await renderer.other(owner.rawValue), HTML(range.description)] + notes,
+            HTML.badge(parts))
     }
 }
 
 extension ProjectRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
-        let issued = series.reduce(UInt64(0)) { $0 &+ $1.value.issuedWattHours }
+        let issued = series.reduce(UInt64(0)) { $0 &+ $1.energy.certifiedWattHours }
+        let frozen = series.reduce(UInt64(0)) { $0 &+ $1.energy.frozen }
         let years = series.map { String($0.id.vintage) }
         return HTML.item(
             .sun,
@@ -33,7 +42,8 @@ extension ProjectRecord: ListItem {
                     years.count > 3
                         ? "\(years[0]) to \(years[years.count - 1])" : Words.list(years)),
                 HTML(id.description),
-            ], issued == 0 ? "Nothing yet" : HTML(Words.about(issued)))
+                frozen == 0 ? .empty : HTML.badge("\(Digits.grouped(frozen)) kWh frozen", .bad),
+            ], series.isEmpty ? "Nothing yet" : HTML(Words.about(issued)))
     }
 }
 
@@ -55,7 +65,8 @@ extension OfferRecord: ListItem {
             [
                 try await renderer.other(value.seller),
                 value.whole ? HTML(Digits.count(value.units, unit.one, unit.many)) : .empty,
-            ],
+                HTML.faultBadge(parts),
+            ] + HTML.notes(parts),
             """
             \(value.terms.price.millionth) EDM <small>for \(value.whole ? "1000" : "1") kWh</small>
             """
@@ -70,9 +81,13 @@ extension CertificateRecord: ListItem {
             count == 1
             ? "number \(value.number)" : "numbers \(value.number) to \(value.number + (count - 1))"
         let isRetired = retired != nil
-        let isWhole = retiredFirst <= first && retired?.last ?? 0 >= value.last
+        let parts = parts
+        let state =
+            isRetired
+            ? HTML.badge("Retired there", .spent)
+            : value.issued > 0 ? HTML.badge("Issued", .good) : HTML.badge("Requested", .waiting)
         return HTML.item(
-            .document, tone: isRetired ? "spent" : .empty,
+            .document, tone: parts.worst.isFault ? "bad" : isRetired ? "spent" : .empty,
             HTML.link(
                 DRECRange(range).map { "/drecs/\($0)" } ?? "/eacs",
                 """
@@ -84,10 +99,7 @@ extension CertificateRecord: ListItem {
                 value.issued > 0 ? HTML(numbers) : .empty,
                 HTML(series.name(of: first...value.last)),
             ],
-            isRetired
-                ? HTML.badge(isWhole ? "Retired there" : "Partly retired there", .spent)
-                : value.issued > 0 ? HTML.badge("Issued", .good) : HTML.badge("Requested", .waiting)
-        )
+            parts.worst.isFault ? HTML.badge(parts) : state)
     }
 }
 
@@ -118,14 +130,18 @@ extension RedemptionRecord: ListItem {
 
 extension RetirementRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
-        let ranges = value.ranges.prefix(3).map { HTML.link($0) }
+        var ranges = value.ranges.prefix(3).map { HTML.link($0) }
+        if value.ranges.count > 3 { ranges.append("and \(value.ranges.count - 3) more") }
+        let holder = try await renderer.name(value.account)
+        let sentence: HTML =
+            registryID == nil
+            ? "\(holder) retired \(grouped: count) kWh"
+            : "The registry retired \(grouped: count) kWh of \(holder)"
+        let reason = registryID.map { HTML(user: $0) } ?? HTML(value.reason.label)
         return HTML.event(
-            .cross, "spent",
+            .cross, "spent", "<strong>\(sentence)</strong> \(HTML.faultBadge(parts))",
             """
-            <strong>\(try await renderer.name(value.account)) retired \(grouped: count) kWh</strong>
-            """,
-            """
-            \(value.reason.label) · \(Array(ranges).joined(by: ", ")) · \
+            \(reason) · \(ranges.joined(by: ", ")) · \
             \(HTML.link("/entries/\(entry.rawValue)", "entry \(entry.rawValue)"))
             """, HTML.ago(Timestamp(value.time)))
     }

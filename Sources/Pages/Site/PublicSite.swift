@@ -8,6 +8,8 @@ package struct PublicSite: Equatable, Sendable {
     package var portal: String?
     /// Whether the portal itself shows the pages, mostly to people who have logged in.
     package var isInPortal = false
+    /// The public port by the portal's, so that permanent links do not lead to the portal.
+    package var publicPorts: [Int: Int] = [:]
 
     package init(address: WebAddress? = nil, members: [String: WebAddress] = [:]) {
         self.address = address
@@ -18,7 +20,11 @@ package struct PublicSite: Equatable, Sendable {
     ///
     /// - Parameter host: what he asked, which may be anything that he cares to write.
     func address(askedAt host: String?) -> WebAddress? {
-        address ?? host.flatMap { WebAddress("http://" + $0) }
+        guard address == nil, var host else { return address }
+        for (portal, port) in publicPorts where host.hasSuffix(":\(portal)") {
+            host = host.dropLast(String(portal).count) + String(port)
+        }
+        return WebAddress("http://" + host)
     }
 
     /// Members by name, without this node itself.

@@ -11,6 +11,9 @@ struct Search: Sendable {
 
     func answer(_ asked: PageRequest) async throws -> Answer {
         guard let asked = asked.parameter("q") else { return .page(Notices.search) }
+        if GranuleRecord.eac(named: asked.uppercased()) != nil {
+            return try await granule(asked)
+        }
         let text = Search.certificates(asked) ?? asked
         if let entry = Search.statement(text), try await gateway.redemption(entry) != nil {
             return .redirect("/redemptions/\(entry.rawValue)")
@@ -24,6 +27,16 @@ struct Search: Sendable {
             return .page(Notices.notFound(text, hint: hint(for: id)))
         }
         return .redirect(path)
+    }
+
+    /// Leads to the D-RECs of its EAC, as far as they are minted.
+    private func granule(_ id: String) async throws -> Answer {
+        guard let eac = try await gateway.eac(withGranule: id) else {
+            return .page(Notices.notFound(id))
+        }
+        let project = try await gateway.project(eac.series.project)
+        let minted = project?.series.first { $0.id == eac.series }?.minted?.intersection(eac)
+        return .redirect(minted.map { "/drecs/\($0)" } ?? "/projects/\(eac.series.project)")
     }
 
     /// Certificates as people write them down, `drec 101 2025 1 – 300`, as ids have them.
@@ -103,7 +116,7 @@ struct Search: Sendable {
         }
     }
 
-    /// 64 digits may be a transaction, a block, a key, or the hash of a device's own id.
+    /// 64 digits may be a transaction, a block, a key, a claim id, or the hash of a device's own id.
     private func path(of digest: Digest) async throws -> String? {
         if try await gateway.transaction(digest) != nil { return "/transactions/\(digest)" }
         if let block = try await gateway.block(hash: digest) {
@@ -115,6 +128,9 @@ struct Search: Sendable {
         if let device = try await gateway.device(externalID: digest) {
             return "/devices/\(device.id)"
         }
+        if let reading = try await gateway.reading(claim: digest) {
+            return "/verifications/\(reading.entry.rawValue)"
+        }
         return await gateway.isPending(digest) ? "/transactions/\(digest)" : nil
     }
 
@@ -122,7 +138,11 @@ struct Search: Sendable {
         switch id {
         case .drecs: "<p>A part of the range, or all of it, was never minted.</p>\n"
         case .digest:
-            "<p>A transaction that was sent just now may not have reached this node.</p>\n"
+            """
+            <p>A transaction that was sent just now may not have reached this node. Claim ids are
+            found only for readings that were submitted to attestors.</p>
+
+            """
         default: .empty
         }
     }

@@ -18,6 +18,11 @@ struct EvidencePage: Sendable {
         let plant = try await gateway.project(ProjectID(value.project))?.value.facility ?? ""
         let path = "/verifications/\(number)"
         let all = try await HTML.facts(of: record, names: &names)
+        let claims = ClaimTable(
+            readings: try await gateway.reads(
+                by: record.entry, from: 0, limit: ClaimTable.limit + 1)?
+                .map(\.window) ?? [], network: gateway.network.hash)
+        let doubted = try await doubted(of: value)
         return Page(
             title: "Readings \(number)",
             heading: "\(HTML(Words.energy(value.wattHours))) of solar energy \(record.badge)",
@@ -26,11 +31,31 @@ struct EvidencePage: Sendable {
                 \(count: UInt64(value.count), "reading", "readings")\
                 \(plant.isEmpty ? .empty : " of \(user: plant)") on \
                 \(HTML.date(Timestamp(value.time))).\
-                \(EvidencePage.meaning(of: record))</p>
+                \(doubted.isEmpty ? EvidencePage.meaning(of: record) : .empty)</p>
+                \(HTML.warning(doubted))\
                 \(HTML.section("Who vouches for them", try await attestors(value, &names)))
+                \(claims.html(all: "/v1/entries/\(number)/reads"))\
                 \(HTML.folded("Hashes and entries", all))
                 """,
             json: "/v1\(path)", path: path)
+    }
+
+    /// The doubted D-RECs that lie wholly in its energy. Doubt applies to all of them or to none,
+    /// so one of each place is enough to ask for.
+    private func doubted(of value: ProtoVerificationValue) async throws -> [Standing.Part] {
+        var parts: [Standing.Part] = []
+        for place in value.standing {
+            let first = DRECSerial((place.offset + WattHours.perDREC - 1) / WattHours.perDREC + 1)
+            let last = DRECSerial((place.offset + place.length) / WattHours.perDREC)
+            let series = SeriesID(project: ProjectID(value.project), vintage: place.vintage)
+            guard let range = DRECRange(series: series, first: first, last: last),
+                let one = DRECRange(series: series, first: first, last: first),
+                let lots = try await gateway.lots(holding: one),
+                Standing(of: one, in: lots).worst == .doubted
+            else { continue }
+            parts += Standing(of: range, facts: [.verdict(.doubted, range)]).parts
+        }
+        return parts
     }
 
     private static func meaning(of record: VerificationRecord) -> HTML {

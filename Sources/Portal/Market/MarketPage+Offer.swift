@@ -22,6 +22,11 @@ extension MarketPage {
         let quote = try await routes.client.json("/v1/offers/\(entry)/quote?units=\(units)")
         let isOwn = offer.text("seller") == "\(visitor.account)"
         let isOver = MarketPage.isOver(offer)
+        let parts = offer.standingParts
+        let isSuspended = parts.contains { $0.notes.contains(.holderSuspended) }
+        let suspension: HTML =
+            isSuspended ? "<p class=\"notice bad\">The seller is suspended.</p>\n" : .empty
+        let isOpen = !isOver && !isSuspended && parts.faults.isEmpty
         let seller = try await routes.client.name(of: offer.text("seller"))
         return .page(
             PortalPage(
@@ -32,9 +37,9 @@ extension MarketPage {
                     \(try await origin(of: offer)), for \(decimal: offer.text("price")) EDM
                     each. The offer \(isOver ? "ran out" : "ends") on \
                     \(HTML.date(MarketPage.end(of: offer))).</p>
-                    <p>\(HTML.link(
+                    \(HTML.warning(parts))\(suspension)<p>\(HTML.link(
                         "/offers/\(entry)", "Its plant, and who vouches for it"))</p>
-                    \(!isOwn && isTrader && !isOver
+                    \(!isOwn && isTrader && isOpen
                         ? try await purchase(entry, units, left, quote) : .empty)\
                     </section>
                     \(isOwn ? sellersForms(entry, values, problems) : .empty)
@@ -134,6 +139,8 @@ extension MarketPage {
                 try await signed(.withdrawOffer(.with { $0.offer = entry }))
                 return "The offer has ended."
             }
+            let offer = try await routes.client.record("/v1/offers/\(entry)")
+            try await routes.client.requireUsable(offer?.standingParts.map(\.range) ?? [])
             let receipt = try await signed(
                 .buy(
                     .with {

@@ -9,6 +9,8 @@ import Wire
 /// What is for sale, what the account sells, and readings that must be attested first.
 struct MarketPage: VisitorPage {
     static let place = "/my/market"
+    /// Ranges that the form suggests; any other can be typed.
+    private static let suggestions = 400
 
     let routes: PortalRoutes
     let visitor: Visitor
@@ -50,7 +52,8 @@ struct MarketPage: VisitorPage {
         for offer in offers {
             let id = offer.text("entry")
             rows.append([
-                HTML.link("\(MarketPage.place)/\(id)", HTML(MarketPage.name(of: offer))),
+                HTML.link("\(MarketPage.place)/\(id)", HTML(MarketPage.name(of: offer)))
+                    + HTML.faults(offer.standingParts),
                 HTML(try await origin(of: offer)),
                 "\(decimal: offer.text("units")) × \(MarketPage.energy(offer))",
                 "\(decimal: offer.text("price")) EDM",
@@ -128,11 +131,9 @@ struct MarketPage: VisitorPage {
         var found: [String] = []
         // Many lots are of few projects.
         var isAttested: [ProjectID: Bool] = [:]
-        for status in ["registryLocked", "active"] {
-            for lot in try await routes.client.all(
-                "/v1/lots?owner=\(visitor.account)&status=\(status)", limit: 200)
-            {
-                guard let range = DRECRange(lot.text("range")) else { continue }
+        for kind in [HoldingKind.official, .plain] {
+            let parts = try await routes.client.parts(of: visitor.account, kind)
+            for range in parts.filter({ $0.verdict == .available }).map(\.range).merged {
                 let project = range.series.project
                 if isAttested[project] == nil {
                     let kind = try await routes.client.json("/v1/projects/\(project)").text("kind")
@@ -141,7 +142,7 @@ struct MarketPage: VisitorPage {
                 if isAttested[project] == true { found.append(range.shortName) }
             }
         }
-        return found
+        return Array(found.prefix(MarketPage.suggestions))
     }
 
     private func form(
@@ -213,6 +214,11 @@ struct MarketPage: VisitorPage {
         guard problems.isEmpty, let range = DRECRange(offer.range) else {
             return try await page(values, problems: problems)
         }
+        do {
+            try await routes.client.requireUsable([range])
+        } catch ClientFailure.refused(let reason) {
+            return try await page(values, problems: ["range": reason])
+        }
         guard LastLook.isTaken(values) else {
             return LastLook.page(
                 try await total(of: range, offer.price, Timestamp(offer.until)), values,
@@ -230,11 +236,8 @@ struct MarketPage: VisitorPage {
     private func total(
         of range: DRECRange, _ price: UInt64, _ until: Timestamp
     ) async throws -> HTML {
-        let official = try await routes.client.all(
-            "/v1/lots?owner=\(visitor.account)&status=registryLocked")
-        let isOfficial = official.compactMap { DRECRange($0.text("range")) }.contains {
-            $0.series == range.series && $0.first <= range.last && range.first <= $0.last
-        }
+        let isOfficial = try await routes.client.parts(of: visitor.account, .official)
+            .contains { $0.range.intersection(range) != nil }
         let units = isOfficial ? range.count / WattHours.perDREC : range.count
         let (sum, isTooMuch) = units.multipliedReportingOverflow(by: price)
         let all: HTML = isTooMuch ? "more than there is" : "\(decimal: sum.millionth) EDM"

@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Ledger
 import Markup
@@ -21,7 +22,7 @@ struct OfficialPage: VisitorPage {
     ) async throws -> PortalAnswer {
         let held = try await held()
         let due = try await due()
-        let issued = held.filter { $0.number != nil }.map(\.name)
+        let issued = held.filter(\.isUsable).map(\.name)
         return .page(
             title: "Official certificates", place: "/my/market", problems: problems,
             body: """
@@ -44,32 +45,37 @@ struct OfficialPage: VisitorPage {
     /// Certificates of one owner that a registry was asked for together.
     private struct Held {
         let range: DRECRange
+        let parts: [Standing.Part]
         /// The registry's number of the first; nil where it has not answered.
         let number: UInt64?
 
         var name: String { range.shortName }
+        var isUsable: Bool { number != nil && parts.faults.isEmpty }
     }
 
     private func held() async throws -> [Held] {
         var held: [Held] = []
-        let lots = try await routes.client.all(
-            "/v1/lots?owner=\(visitor.account)&status=registryLocked", limit: 200)
-        // What was asked for in a series, once for all its lots.
-        var asked: [SeriesID: [CanonicalJSON]] = [:]
-        for lot in lots.compactMap({ DRECRange($0.text("range")) }) {
-            if asked[lot.series] == nil {
-                asked[lot.series] = try await routes.client.all(
-                    "/v1/eacs?series=\(lot.series)", limit: 1_000)
+        let parts = try await routes.client.parts(of: visitor.account, .official)
+        let bySeries = Dictionary(grouping: parts, by: \.range.series).sorted { $0.key < $1.key }
+        for (series, parts) in bySeries {
+            // Certificates move whole, so one frozen D-REC holds back its whole EAC.
+            let (own, faults) = (parts.map(\.range).merged, parts.faults)
+            let blocked = faults.compactMap {
+                DRECRange(series: series, eacs: $0.range.touchedEACs)
             }
-            for record in asked[lot.series] ?? [] {
-                guard let whole = DRECRange(record.text("range")),
-                    let range = DRECRange(
-                        series: lot.series, first: max(lot.first, whole.first),
-                        last: min(lot.last, whole.last)),
-                    let first = whole.eacs?.lowerBound, let own = range.eacs?.lowerBound
-                else { continue }
+            for record in try await routes.client.all("/v1/eacs?series=\(series)") {
+                guard let run = DRECRange(record.text("range")) else { continue }
                 let number = record["issued"] == .null ? nil : record.number("number")
-                held.append(Held(range: range, number: number.map { $0 + (own - first) }))
+                for whole in own.compactMap({ $0.intersection(run) }) {
+                    let pieces = Standing(of: whole, facts: blocked.map { .verdict(.frozen, $0) })
+                    held += pieces.parts.map(\.range).map { range in
+                        let facts = faults.map { Standing.Fact.verdict($0.verdict, $0.range) }
+                        let skipped = range.touchedEACs.lowerBound - run.touchedEACs.lowerBound
+                        return Held(
+                            range: range, parts: Standing(of: range, facts: facts).parts,
+                            number: number.map { $0 + skipped })
+                    }
+                }
             }
         }
         return held
@@ -80,10 +86,11 @@ struct OfficialPage: VisitorPage {
         for part in held {
             let country = try await routes.origins.country(of: part.range.series.project)
             let sell: HTML =
-                isTrader && part.number != nil
+                isTrader && part.isUsable
                 ? HTML.link("/my/market?range=\(part.name)", "Sell") : .empty
             rows.append([
-                HTML.link("/drecs/\(part.range.description)", HTML(part.name)),
+                HTML.link("/drecs/\(part.range.description)", HTML(part.name))
+                    + HTML.faults(part.parts),
                 "\(country?.name ?? ""), \("\(part.range.series.vintage)")",
                 part.number.map { "its number \($0)" } ?? "requested, no answer yet", sell,
             ])
@@ -137,6 +144,7 @@ struct OfficialPage: VisitorPage {
             let programme = UInt64(decimal: values["programme"])
         else { return .redirect(OfficialPage.place) }
         do {
+            try await routes.client.requireUsable([range])
             try await signed(
                 .requestCertificates(
                     .with {

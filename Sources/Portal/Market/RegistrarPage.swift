@@ -64,7 +64,8 @@ struct RegistrarPage: VisitorPage {
             let project = try await routes.client.json(
                 "/v1/projects/\(request.range.series.project)")
             rows.append([
-                link(to: request.range), "\(grouped: UInt64(request.range.eacs?.count ?? 0))",
+                link(to: request.range) + HTML.faults(request.parts),
+                "\(grouped: UInt64(request.range.eacs?.count ?? 0))",
                 HTML(user: project.text("facility")),
                 HTML(user: try await routes.client.name(of: project.text("owner"))),
                 HTML(user: request.programme),
@@ -96,11 +97,12 @@ struct RegistrarPage: VisitorPage {
         guard programmes[certificate.number("programme") ?? 0] != nil else {
             return RegistrarPage.stranger
         }
+        let parts = try await routes.client.record("/v1/drecs/\(range)")?.standingParts ?? []
         let forms = RegistryForms(range: range, values: values, problems: problems)
         return .page(
             title: range.shortName, place: RegistrarPage.place, problems: problems,
             body: """
-                \(notice)<section class="narrow">
+                \(notice)\(HTML.warning(parts))<section class="narrow">
                 <p>\(HTML.link("/drecs/\(range)", "Their owner and readings"))</p>
                 \(certificate["issued"] == .null ? forms.issue : forms.retirement)</section>
 

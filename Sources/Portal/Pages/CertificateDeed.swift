@@ -66,6 +66,12 @@ struct CertificateDeed {
             ranges = reviewed.compactMap { $0 }
             if reviewed.contains(nil) {
                 problems["drecs"] = "Certificates such as EAC104-2026-1..2, please."
+            } else if Kind(rawValue: values["deed"]) != .retire {
+                do {
+                    try await client.requireUsable(ranges)
+                } catch ClientFailure.refused(let reason) {
+                    problems["drecs"] = reason
+                }
             }
         } else if let amount = UInt64(decimal: values["amount"]), amount > 0 {
             let year = values.filled("year").map { UInt32($0) }
@@ -159,8 +165,9 @@ struct CertificateDeed {
             problems["period"] = "That year is in the future."
         }
         guard let start, let end, let country else { return }
-        let vintages = Set(ranges.map(\.series.vintage))
-        let isOther = !vintages.isEmpty && vintages != [UInt32(year)]
+        let scope = ClaimScope(
+            of: ranges, generatedIn: countries.map(\.code.description),
+            usedIn: country.code.description, from: start, to: end)
         let (parts, values) = (parts, values)
         action = .redeem(
             .with {
@@ -175,13 +182,7 @@ struct CertificateDeed {
             <strong>\(user: values["beneficiary"])</strong> uses \(energy), for its electricity of \
             \(year) in \(country.name): \(user: values["purpose"]). Everybody can read that.
             """
-        if isOther {
-            sentence += """
-                </p><p class="notice bad">The energy was not generated in \(year). Most reports \
-                require
-                both to be the same year: see “Generated in”.
-                """
-        }
+        if let warning = scope.warning { sentence += "</p><p class=\"notice bad\">\(warning)" }
     }
 
     private mutating func retire() {

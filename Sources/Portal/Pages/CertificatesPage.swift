@@ -17,7 +17,8 @@ struct CertificatesPage: VisitorPage {
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:]
     ) async throws -> PortalAnswer {
-        let held = try await held()
+        let holdings = try await Holdings(of: visitor.account, routes.client)
+        let held = try await held(holdings)
         let rows = held.map { part -> [HTML] in
             [
                 HTML("\(part.vintage)"), HTML(part.country.name),
@@ -40,7 +41,7 @@ struct CertificatesPage: VisitorPage {
 
             """
             : self.forms(values, problems, held, home: try await home())
-        let bound = try await TodayPage(routes, visitor).bound()
+        let bound = try await TodayPage(routes, visitor).bound(holdings)
         let more: HTML = """
             <p>More come from sellers on the <a href="/my/market">market</a> and from
             <a href="/my/reservations">reservations</a>.</p>
@@ -49,6 +50,7 @@ struct CertificatesPage: VisitorPage {
         return .page(
             title: "Certificates", place: "/my/certificates", problems: problems,
             body: """
+                \(problems["drecs"].map { PortalPage.refusal($0) } ?? .empty)\
                 \(bound.isEmpty ? .empty : "<div class=\"grid\">\(bound)</div>\n")\
                 \(rows.isEmpty ? .empty : HTML.section("What you hold", table + more))\
                 \(isTrader ? forms : CertificatesPage.readOnly)\
@@ -77,9 +79,9 @@ struct CertificatesPage: VisitorPage {
     }
 
     /// The latest first.
-    private func held() async throws -> [Held] {
+    private func held(_ holdings: Holdings) async throws -> [Held] {
         var held: [String: Held] = [:]
-        for range in try await Holdings(of: visitor.account, routes.client).ranges {
+        for range in holdings.ranges {
             guard let country = try await routes.origins.country(of: range.series.project) else {
                 continue
             }

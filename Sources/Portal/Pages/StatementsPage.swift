@@ -20,7 +20,8 @@ struct StatementsPage: VisitorPage {
             let entry = item.text("entry")
             let name = item.text("beneficiary")
             return [
-                "<a href=\"/redemptions/\(entry)\">\(user: name)</a>",
+                "<a href=\"/redemptions/\(entry)\">\(user: name)</a>"
+                    + HTML.faults(item.standingParts),
                 "\(grouped: item.number("kilowattHours") ?? 0)", HTML(user: item.text("purpose")),
                 HTML(item.day("periodStart")),
                 """

@@ -14,7 +14,8 @@ struct TodayPage: VisitorPage {
     func page() async throws -> PortalAnswer {
         let client = routes.client
         let account = try await client.json("/v1/accounts/\(visitor.account)")
-        let balance = try await Holdings(of: visitor.account, client).balance
+        let holdings = try await Holdings(of: visitor.account, client)
+        let balance = holdings.balance
         let devices = try await client.json("/v1/devices?owner=\(visitor.account)&limit=200")
         let count = devices.items.count
         let more = devices["next"]?.string != nil
@@ -28,7 +29,7 @@ struct TodayPage: VisitorPage {
                 \(try await waiting(account.text("status")))<div class="grid">
                 \(try await task())\(sum == 0 && visitor.judges ? .empty : HTML.number(
                     "\(grouped: sum) <small>kWh</small>", "certificates to pass on or use"))\
-                \(try await bound())\
+                \(try await bound(holdings))\
                 \(try await used())\(count == 0 && !visitor.generates ? .empty : HTML.number(
                     "\(count)\(more ? "+" : "")", "solar devices"))\
                 \(HTML.number(
@@ -48,7 +49,7 @@ struct TodayPage: VisitorPage {
         if visitor.isAttestor { return try await AttestationsPage(routes, visitor).numbers() }
         guard visitor.isInitiative else { return .empty }
         let totals = try await routes.client.json("/v1/totals")
-        let issued = (totals.number("issuedWattHours") ?? 0) / WattHours.perDREC
+        let issued = (totals.number("certifiedWattHours") ?? 0) / WattHours.perDREC
         return """
             \(HTML.number(
                 "\(grouped: issued) <small>kWh</small>", "certified on this network"))\
@@ -60,29 +61,39 @@ struct TodayPage: VisitorPage {
 
     /// What the account has used, where that is something.
     private func used() async throws -> HTML {
-        let statements = try await routes.client.all(
-            "/v1/redemptions?account=\(visitor.account)", limit: 1_000)
-        let sum = statements.reduce(UInt64(0)) { $0 + ($1.number("kilowattHours") ?? 0) }
-        guard sum > 0 else { return .empty }
-        return HTML.number(
-            "\(grouped: sum) <small>kWh</small>", "<a href=\"/my/statements\">used so far</a>")
+        var parts: [Standing.Part] = []
+        try await routes.client.forEach("/v1/redemptions?account=\(visitor.account)") {
+            parts += $0.standingParts
+            return true
+        }
+        return parts.amounts.reversed().map { verdict, count in
+            let words: HTML = verdict.isFault ? "redeemed, but \(verdict.rawValue)" : "used so far"
+            return TodayPage.tile(count, "/my/statements", words)
+        }.joined(by: .empty)
     }
 
-    /// What the account has besides: at a state's registry, and for sale.
-    func bound() async throws -> HTML {
+    /// The account's other D-RECs: at a state's registry, for sale, frozen or doubted.
+    func bound(_ holdings: Holdings) async throws -> HTML {
         var numbers = HTML.empty
-        for (status, page, words) in [
-            ("registryLocked", "/my/official", "official, or asked for"),
-            ("listed", "/my/market", "offered for sale"),
-        ] as [(String, HTML, HTML)] {
-            let lots = try await routes.client.all(
-                "/v1/lots?owner=\(visitor.account)&status=\(status)", limit: 1_000)
-            let sum = lots.reduce(0) { $0 + (DRECRange($1.text("range"))?.count ?? 0) }
-            guard sum > 0 else { continue }
-            numbers += HTML.number(
-                "\(grouped: sum) <small>kWh</small>", "<a href=\"\(page)\">\(words)</a>")
+        var faults = holdings.withheld
+        for (kind, page, words) in [
+            (.official, "/my/official", "official, or asked for"),
+            (.offered, "/my/market", "offered for sale"),
+        ] as [(HoldingKind, String, HTML)] {
+            let parts = try await routes.client.parts(of: visitor.account, kind)
+            faults += parts.faults
+            numbers += TodayPage.tile(parts.kilowattHours - parts.faults.kilowattHours, page, words)
+        }
+        for (verdict, count) in faults.amounts {
+            numbers += TodayPage.tile(
+                count, "/lots?owner=\(visitor.account)", "\(verdict.rawValue), and cannot be used")
         }
         return numbers
+    }
+
+    private static func tile(_ kilowattHours: UInt64, _ page: String, _ words: HTML) -> HTML {
+        guard kilowattHours > 0 else { return .empty }
+        return HTML.number("\(grouped: kilowattHours) <small>kWh</small>", HTML.link(page, words))
     }
 
     /// What nobody else does.

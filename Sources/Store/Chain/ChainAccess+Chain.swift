@@ -147,6 +147,7 @@ extension ChainAccess {
                 totals.byStatus[total.status] = value
             }
         }
+        for faults in try faultsByCountry().values { totals.faults.add(faults) }
         if let counters = try message(ProtoCountersValue.self, for: .counters) {
             totals.accounts = counters.nextAccount - 1
             totals.devices = counters.nextDevice - 1

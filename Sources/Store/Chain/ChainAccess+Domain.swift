@@ -93,9 +93,11 @@ extension ChainAccess {
         let series = try leaves(
             from: StateKey(.series, id.rawValue, 0), upTo: StateKey(.series, id.rawValue, .max),
             limit: 10_000
-        ).map {
-            SeriesRecord(
-                id: $0.key.series, value: try decode(ProtoSeriesValue.self, $0.value, $0.key))
+        ).map { leaf in
+            var record = SeriesRecord(
+                id: leaf.key.series, value: try decode(ProtoSeriesValue.self, leaf.value, leaf.key))
+            record.faults = try faults(of: record.id, record.value)
+            return record
         }
         return ProjectRecord(id: id, value: value, series: series)
     }

@@ -37,6 +37,7 @@ extension ChainAccess {
         // Before the state itself: totals compare a series with what it was.
         try updateReadModels(block)
         try write(block.changes)
+        try indexRetirements(in: block.changes)
         try write(block.tree.changedBuckets)
         if block.tree.hasGrown { try writeBucketCount(block.tree.bucketCount) }
         follower?.append(block.tree)

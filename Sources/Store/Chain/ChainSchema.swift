@@ -73,6 +73,25 @@ enum ChainSchema {
             try db.execute(sql: "DELETE FROM lot_owner; DELETE FROM lot_status")
             try ChainAccess(db).indexAllLots()
         }
+        migrator.registerMigration("corrections and registries' retirements") { db in
+            // The key of the state's leaf, by the entry that wrote it.
+            try db.execute(
+                sql: """
+                    CREATE TABLE registry_retirement (
+                        entry INTEGER PRIMARY KEY, key BLOB NOT NULL) STRICT
+                    """)
+            try ChainAccess(db).indexAllRetirements()
+        }
+        migrator.registerMigration("claim ids of attested readings") { db in
+            // The head is the first 8 bytes of the id.
+            try db.execute(
+                sql: """
+                    CREATE TABLE claim (
+                        head INTEGER NOT NULL, entry INTEGER NOT NULL,
+                        PRIMARY KEY (head, entry)) STRICT, WITHOUT ROWID
+                    """)
+            try ChainAccess(db).indexAllClaims()
+        }
     }
 
     private static func countDeliveries(_ db: Database) throws {
@@ -147,7 +166,7 @@ enum ChainSchema {
     static let readModels = [
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
-        "name", "standing",
+        "name", "standing", "registry_retirement", "claim",
     ]
 
     private static let tables = [

@@ -36,7 +36,30 @@ extension ChainAccess {
                 at: times[entry] ?? Timestamp(0))
         }
         let eacs = first / size + 1...max(first / size + 1, last / size)
-        return Array(found.filter { eacs.contains($0.eac) }.prefix(limit))
+        let table = try isAttested(range.series) ? "standing" : "placement"
+        return try found.filter { eacs.contains($0.eac) }.prefix(limit).map { granule in
+            var granule = granule
+            let start = (granule.eac - 1) * size + granule.offset
+            granule.reading = try reading(
+                covering: start..<start + granule.wattHours, of: range.series, in: table)
+            return granule
+        }
+    }
+
+    /// Nil unless one reading backs all of the energy.
+    private func reading(
+        covering energy: Range<UInt64>, of series: SeriesID, in table: String
+    ) throws -> ReadWindow? {
+        let statement = try db.cachedStatement(
+            sql: """
+                SELECT offset, length, device, start, entry \(ChainAccess.touching(table))
+                ORDER BY offset LIMIT 1
+                """)
+        statement.setUncheckedArguments(ChainAccess.arguments(series, energy))
+        guard let row = try Row.fetchOne(statement), let source = try source(row, within: energy),
+            source.share.rawValue == energy.count
+        else { return nil }
+        return source.read
     }
 
     /// What units of an offer cost by the policy in force.

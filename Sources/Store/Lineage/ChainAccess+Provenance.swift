@@ -12,9 +12,11 @@ extension ChainAccess {
     /// - Returns: nil where a part of the range was never minted. What a limit cuts off is marked.
     /// - Throws: ``Ledger/RangeTooWideError`` when it lies in too many lots.
     package func provenance(
-        of range: DRECRange, limits: ProvenanceLimits = ProvenanceLimits()
+        of range: DRECRange, limits: ProvenanceLimits = ProvenanceLimits(),
+        at time: Timestamp = Timestamp(0)
     ) throws -> ProvenanceRecord? {
-        guard let lots = try lots(holding: range, limit: limits.lots) else { return nil }
+        guard let held = try lots(holding: range, limit: limits.lots) else { return nil }
+        let lots = try StandingReader(self, at: time).assessed(held)
         var walk = Walk(range: range, limit: limits.steps)
         for lot in lots { walk.enter(lot.entry, lot.range) }
         var truncation: ProvenanceRecord.Truncation = []
@@ -28,8 +30,8 @@ extension ChainAccess {
             }
             for part in parts { step(back: transaction, part, &walk) }
         }
-        let verified = try verifiedEnergy(of: range)
-        let (sources, filled) = try sources(
+        let verified = try verifiedEnergy(of: range, at: time)
+        let (sources, filled, estimated) = try sources(
             of: range, limit: limits.sources, isAttested: verified?.isAttested ?? false)
         if walk.isCut { truncation.insert(.steps) }
         if sources.count > limits.sources {
@@ -41,12 +43,25 @@ extension ChainAccess {
             guard try base() != nil else { throw StoreError.damaged("energy without a placement") }
             truncation.insert(.history)
         }
+        let records = StoredRecords(access: self, time: time)
         let redeemed = Set(lots.filter { $0.status == .redeemed }.map(\.entry))
-        return ProvenanceRecord(
+        var record = ProvenanceRecord(
             range: range, sources: Array(sources.prefix(limits.sources)),
             steps: walk.steps.sorted { ($0.entry, $0.range) < ($1.entry, $1.range) }, lots: lots,
-            redemptions: try redeemed.sorted().compactMap { try redemption($0) },
-            truncation: truncation, verified: verified)
+            redemptions: try redeemed.sorted().compactMap {
+                try RedemptionRecord.read($0.rawValue, from: records)
+            }, truncation: truncation, verified: verified)
+        record.history = estimated.merged.map { .note(.estimated, $0) }
+        if verified?.isAttested == true { record.history += try evidenceHistory(of: range) }
+        return record
+    }
+
+    /// The lots that hold a range, with the facts about them at a moment; nil where a part of it
+    /// was never minted.
+    ///
+    /// - Throws: ``Ledger/RangeTooWideError``.
+    package func lots(holding range: DRECRange, at time: Timestamp) throws -> [LotRecord]? {
+        try lots(holding: range).map { try StandingReader(self, at: time).assessed($0) }
     }
 
     /// The lots that hold a range, or nil where a part of it was never minted.
@@ -102,19 +117,7 @@ extension ChainAccess {
                 return nil
             }
             visited += 1
-            let parts = pending.removeValue(forKey: entry) ?? []
-            var joined: [DRECRange] = []
-            for part in Set(parts).sorted() {
-                if let last = joined.last, part.first.rawValue <= last.last.rawValue + 1,
-                    let both = DRECRange(
-                        series: last.series, first: last.first, last: max(last.last, part.last))
-                {
-                    joined[joined.count - 1] = both
-                } else {
-                    joined.append(part)
-                }
-            }
-            return (entry, joined)
+            return (entry, (pending.removeValue(forKey: entry) ?? []).merged)
         }
     }
 
@@ -193,10 +196,11 @@ extension ChainAccess {
     /// The reads behind a range, with their shares, in the order of the axis; more than the limit
     /// where there are more.
     ///
-    /// - Returns: also the energy, Wh, that nobody generated and that only completes D-RECs.
+    /// - Returns: also the energy, Wh, that nobody generated and that only completes D-RECs, and
+    ///   the D-RECs with energy derived from payments.
     private func sources(
         of range: DRECRange, limit: Int, isAttested: Bool
-    ) throws -> (sources: [EnergySource], filled: UInt64) {
+    ) throws -> (sources: [EnergySource], filled: UInt64, estimated: [DRECRange]) {
         let table = isAttested ? "standing" : "placement"
         let energy = range.energy
         // The last placement that begins at or before the range may reach into it.
@@ -226,13 +230,20 @@ extension ChainAccess {
         let filled = rows.reduce(UInt64(0)) { sum, row in
             row[2] as Int64 == 0 ? sum + UInt64(share(row, of: energy).count) : sum
         }
-        var sources = try rows.compactMap { row in try source(row, within: energy) }
+        var sources: [EnergySource] = []
+        var estimated: [DRECRange] = []
         var derived = DerivedCheck(self)
-        for index in sources.indices.reversed() {
-            let source = sources[index]
-            sources[index].isDerived = try derived.has(source.device, at: source.read.start)
+        for row in rows {
+            guard var source = try source(row, within: energy) else { continue }
+            source.isDerived = try derived.has(source.device, at: source.read.start)
+            sources.append(source)
+            if source.isDerived,
+                let part = DRECRange(series: range.series, touching: share(row, of: energy))
+            {
+                estimated.append(part)
+            }
         }
-        return (sources, filled)
+        return (sources, filled, estimated)
     }
 
     /// What a placement has of some energy.
@@ -241,7 +252,8 @@ extension ChainAccess {
         return (offset..<offset + unsigned(row[1])).clamped(to: energy)
     }
 
-    private func source(_ row: Row, within energy: Range<UInt64>) throws -> EnergySource? {
+    /// - Parameter row: offset, length, device, start and entry of a placement.
+    func source(_ row: Row, within energy: Range<UInt64>) throws -> EnergySource? {
         let share = share(row, of: energy)
         let device: Int64 = row[2]
         guard !share.isEmpty, device != 0 else { return nil }
@@ -250,15 +262,7 @@ extension ChainAccess {
             return read.map { source($0, row, share) }
         }
         // A part of a window that crosses New Year begins later than its read.
-        let before = try db.cachedStatement(
-            sql: """
-                SELECT device, start, end, wh, kind, entry, row FROM read
-                WHERE device = ? AND start <= ? ORDER BY start DESC LIMIT 1
-                """)
-        before.setUncheckedArguments([row[2] as Int64, row[3] as Int64])
-        guard let record = try Row.fetchOne(before).map({ readRecord($0) }),
-            record.window.end.rawValue > unsigned(row[3])
-        else {
+        guard let record = try reading(of: DeviceID(unsigned(device)), at: unsigned(row[3])) else {
             // A read from before the snapshot that was minted after it.
             guard try base() != nil else { throw StoreError.damaged("placement without a read") }
             return nil

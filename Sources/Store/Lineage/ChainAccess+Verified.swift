@@ -45,11 +45,13 @@ extension ChainAccess {
     }
 
     /// Nil for energy that neither attestors nor registries have to do with.
-    package func verifiedEnergy(of range: DRECRange) throws -> VerifiedEnergy? {
-        let series = range.series
-        let project = try message(ProtoProjectValue.self, for: .project(series.project))
-        let isAttested = project?.kind == .attested
-        let certificates = try certificates(of: range)
+    package func verifiedEnergy(
+        of range: DRECRange, at time: Timestamp = Timestamp(0)
+    ) throws -> VerifiedEnergy? {
+        let isAttested = try isAttested(range.series)
+        let reader = StandingReader(self, at: time)
+        let certificates = try certificates(of: range, limit: VerifiedEnergy.limit)
+            .map { try reader.assessed($0) }
         guard isAttested || !certificates.isEmpty else { return nil }
         let rows = try db.cachedStatement(
             sql: """
@@ -79,30 +81,47 @@ extension ChainAccess {
         return UInt64(range.energy.count) - unsigned(stands)
     }
 
-    /// Evidence that touches a range; what lies on an axis does not overlap.
-    static let standing = """
-        FROM standing
+    /// Evidence that touches a range.
+    static let standing = touching("standing")
+
+    /// The rows of `placement` or `standing` that touch some energy; they do not overlap.
+    static func touching(_ table: String) -> String {
+        """
+        FROM \(table)
         WHERE project = ?1 AND vintage = ?2 AND offset + length > ?3 AND offset < ?4
-            AND offset >= ifnull((SELECT max(offset) FROM standing
+            AND offset >= ifnull((SELECT max(offset) FROM \(table)
                 WHERE project = ?1 AND vintage = ?2 AND offset <= ?3), 0)
         """
+    }
 
     static func arguments(_ range: DRECRange) -> StatementArguments {
+        arguments(range.series, range.energy)
+    }
+
+    static func arguments(_ series: SeriesID, _ energy: Range<UInt64>) -> StatementArguments {
         [
-            range.series.project.sql, Int64(range.series.vintage),
-            Int64(bitPattern: range.energy.lowerBound), Int64(bitPattern: range.energy.upperBound),
+            series.project.sql, Int64(series.vintage), Int64(bitPattern: energy.lowerBound),
+            Int64(bitPattern: energy.upperBound),
         ]
     }
 
-    /// Certificates that touch a range, ascending.
-    func certificates(of range: DRECRange) throws -> [CertificateRecord] {
+    /// The first runs of certificates that touch a range, ascending.
+    func certificates(of range: DRECRange, limit: Int) throws -> [CertificateRecord] {
         let asked = range.touchedEACs
-        return try certificateValues(of: range, limit: VerifiedEnergy.limit).map {
-            try certificate(range.series, first: $0.first, $0.value, among: asked)
+        var found: [CertificateRecord] = []
+        var eac = asked.lowerBound
+        while found.count < limit, eac <= asked.upperBound,
+            let run = try certificate(
+                from: .certificate(range.series, first: eac),
+                upTo: .certificate(range.series, first: asked.upperBound))
+        {
+            found.append(run)
+            eac = run.value.last + 1
         }
+        return found
     }
 
-    /// The same as the state has them, by their first EAC; the last ones where there are more.
+    /// Certificates that touch a range as the state has them, by their first EAC; the last ones where there are more.
     func certificateValues(
         of range: DRECRange, limit: Int
     ) throws -> [(first: UInt64, value: ProtoCertificateValue)] {
@@ -121,22 +140,39 @@ extension ChainAccess {
         return found.reversed()
     }
 
-    /// - Parameter asked: the EACs of which a retirement is told; nil for all.
-    func certificate(
-        _ series: SeriesID, first: UInt64, _ value: ProtoCertificateValue,
-        among asked: ClosedRange<UInt64>? = nil
-    ) throws -> CertificateRecord {
-        let part = (asked ?? first...value.last).clamped(to: first...value.last)
-        let retirement = try last(
-            atOrBefore: .registryRetirement(series, first: part.upperBound),
-            downTo: .registryRetirement(series, first: 0))
-        let retired = try retirement.map {
-            try decode(ProtoRegistryRetirementValue.self, $0.value, $0.key)
+    /// The run that holds an EAC, or else the next one; cut where a registry's retirement begins or
+    /// ends.
+    func certificate(from key: StateKey, upTo highest: StateKey) throws -> CertificateRecord? {
+        var leaf = try last(atOrBefore: key, downTo: .certificate(key.series, first: 0))
+        if try leaf.map({ try decode(ProtoCertificateValue.self, $0.value, $0.key).last }) ?? 0
+            < max(1, key.word2)
+        {
+            leaf = try first(atOrAfter: key, upTo: highest)
         }
-        return CertificateRecord(
-            series: series, first: first, value: value,
-            retired: retired.flatMap { $0.last >= part.lowerBound ? $0 : nil },
-            from: retirement?.key.word2 ?? 0)
+        guard let leaf else { return nil }
+        let series = leaf.key.series
+        let eac = max(key, leaf.key).word2
+        var value = try decode(ProtoCertificateValue.self, leaf.value, leaf.key)
+        var start = leaf.key.word2
+        var retired: ProtoRegistryRetirementValue?
+        if let before = try last(
+            atOrBefore: .registryRetirement(series, first: eac),
+            downTo: .registryRetirement(series, first: 0))
+        {
+            let retirement = try decode(ProtoRegistryRetirementValue.self, before.value, before.key)
+            if retirement.last >= eac { retired = retirement }
+            start = max(start, retired == nil ? retirement.last + 1 : before.key.word2)
+        }
+        if let retired {
+            value.last = min(value.last, retired.last)
+        } else if let next = try first(
+            atOrAfter: .registryRetirement(series, first: eac),
+            upTo: .registryRetirement(series, first: value.last))
+        {
+            value.last = next.key.word2 - 1
+        }
+        if value.issued > 0 { value.number += start - leaf.key.word2 }
+        return CertificateRecord(series: series, first: start, value: value, retired: retired)
     }
 }
 

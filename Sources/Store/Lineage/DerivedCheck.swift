@@ -2,8 +2,8 @@ import Ledger
 import Primitives
 import Wire
 
-/// Tells of many reads whether their energy was derived from payments. Asked for the latest first,
-/// one look at a device serves all reads since it last changed.
+/// Tells of many reads whether their energy was derived from payments. One look at a device
+/// serves all reads of the same revision.
 struct DerivedCheck {
     private let access: ChainAccess
     private var known: [DeviceID: (times: ClosedRange<UInt64>, isDerived: Bool)] = [:]
@@ -13,9 +13,12 @@ struct DerivedCheck {
     mutating func has(_ id: DeviceID, at start: Timestamp) throws -> Bool {
         if known[id]?.times.contains(start.rawValue) != true {
             known[id] = try access.device(id, at: start).map { effective, value in
-                (
-                    min(effective, start.rawValue)...start.rawValue,
-                    value.details.source == .paymentEvent
+                let next = try access.first(
+                    atOrAfter: .device(id, effective: max(effective, start.rawValue) + 1),
+                    upTo: .device(id, effective: .max))
+                let last = next.map { $0.key.word1 - 1 } ?? .max
+                return (
+                    min(effective, start.rawValue)...last, value.details.source == .paymentEvent
                 )
             }
         }

@@ -29,6 +29,7 @@ extension ChainAccess {
         try index.finish()
         for (key, value) in block.changes { try indexName(key, value) }
         try recordSources(of: block)
+        try indexClaims(of: block)
     }
 
     /// Makes all that lists, names and statistics are found by, where none of it is there.
@@ -36,6 +37,7 @@ extension ChainAccess {
         try indexLists()
         try indexAllNames()
         try countAllDays()
+        try indexAllRetirements()
     }
 
     /// Makes the index of lists anew from the state and the entries that are here.

@@ -129,10 +129,10 @@ extension ChainAccess {
 
     // MARK: D-RECs
 
-    /// Active D-RECs of an account that are wholly from devices of a kind, or for an off-taker: the
+    /// Available D-RECs of an account that are wholly from devices of a kind, or for an off-taker: the
     /// oldest first, so many at most, in as few runs as one transaction takes.
     package func matching(
-        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64
+        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, at time: Timestamp
     ) throws -> [DRECRange] {
         var filter = LotFilter(ListQuery<LotRecord>())
         (filter.owner, filter.status) = (owner, .active)
@@ -152,25 +152,25 @@ extension ChainAccess {
             ).map { UInt32(truncatingIfNeeded: $0) }
         var found: [DRECRange] = []
         var missing = count
+        let standing = StandingReader(self, at: time)
         for vintage in vintages {
             filter.vintage = vintage
             var position: LotPosition?
             repeat {
                 var search = LotSearch(self, filter, after: position, steps: .page)
                 let page = try search.page(limit: 100)
-                for lot in page.items {
-                    for part in try wholly(filter, in: lot.range) {
-                        guard missing > 0, found.count < LedgerLimits.rangesPerAction else {
-                            return found
-                        }
-                        let length = min(part.count, missing)
-                        let last = DRECSerial(part.first.rawValue + length - 1)
-                        if let range = DRECRange(series: part.series, first: part.first, last: last)
-                        {
-                            found.append(range)
-                            missing -= length
-                        }
-                    }
+                let available = try standing.assessed(page.items).flatMap(\.standing.parts)
+                    .filter { $0.verdict == .available }.map(\.range).merged
+                for part in try available.flatMap({ try wholly(filter, in: $0) }) {
+                    let length = min(part.count, missing)
+                    let last = DRECSerial(part.first.rawValue + length - 1)
+                    guard let range = DRECRange(series: part.series, first: part.first, last: last)
+                    else { return found }
+                    let runs = (Array(found.suffix(1)) + [range]).merged
+                    let longer = Array(found.dropLast()) + runs
+                    guard longer.count <= LedgerLimits.rangesPerAction else { return found }
+                    found = longer
+                    missing -= length
                 }
                 position = page.next
                 pages += 1

@@ -39,6 +39,10 @@ enum Tally: Int64, CaseIterable {
     case registryLockedByCountry = 14
     /// The part of `reservedByMonth` that came after the reservation's period.
     case lateByMonth = 15
+    // kWh that were retired as a correction.
+    case withdrawnBySeries = 16
+    case withdrawnByCountry = 17
+    case withdrawnByMonth = 18
 }
 
 /// Where a sum is kept.

@@ -9,7 +9,15 @@ import Wire
 package struct StoredRecords: RecordReader {
     let access: ChainAccess
     let time: Timestamp
-    var steps = ListSteps.page
+    let steps: ListSteps
+    private let standing: StandingReader
+
+    init(access: ChainAccess, time: Timestamp, steps: ListSteps = .page) {
+        self.access = access
+        self.time = time
+        self.steps = steps
+        standing = StandingReader(access, at: time)
+    }
 
     package func message<Value: Message>(
         _ type: Value.Type, for key: StateKey
@@ -29,11 +37,20 @@ package struct StoredRecords: RecordReader {
 
     package func project(_ id: ProjectID) throws -> ProjectRecord? { try access.project(id) }
 
+    package func findings(about lot: LotRecord) throws -> [Standing.Fact] {
+        try standing.findings(about: lot)
+    }
+
+    package func registryRetirement(at entry: LogIndex) throws -> RetirementRecord? {
+        try access.registryRetirement(at: entry)
+    }
+
     package func lots(
         _ query: ListQuery<LotRecord>, behind position: LotPosition?, limit: Int
     ) throws -> ListPage<LotRecord, LotPosition> {
         var search = LotSearch(access, LotFilter(query), after: position, steps: steps)
-        return try search.page(limit: limit)
+        let page = try search.page(limit: limit)
+        return ListPage(items: try standing.assessed(page.items), next: page.next)
     }
 
     package func certificates(
@@ -45,15 +62,17 @@ package struct StoredRecords: RecordReader {
             from = .certificate(series, first: 0)
             to = .certificate(series, first: .max)
         }
-        if let position, from < .certificate(position.series, first: position.serial.rawValue) {
-            from = .certificate(position.series, first: position.serial.rawValue + 1)
+        if let position {
+            from = max(from, .certificate(position.series, first: position.serial.rawValue))
         }
         var found: [CertificateRecord] = []
-        while found.count <= limit, let leaf = try access.first(atOrAfter: from, upTo: to) {
-            let value = try access.decode(ProtoCertificateValue.self, leaf.value, leaf.key)
-            found.append(
-                try access.certificate(leaf.key.series, first: leaf.key.word2, value))
-            from = .certificate(leaf.key.series, first: leaf.key.word2 + 1)
+        while found.count <= limit, from <= to,
+            let run = try access.certificate(from: from, upTo: to)
+        {
+            if position.map({ $0 < run.position }) ?? true {
+                found.append(try standing.assessed(run))
+            }
+            from = .certificate(run.series, first: run.value.last + 1)
         }
         return ListPage(found, limit: limit, position: \.position)
     }
@@ -106,6 +125,7 @@ package struct StoredRecords: RecordReader {
         case .projects:
             access.run(from: ProjectID.first.rawValue, to: try counters().nextProject)
         case .entries: try access.entryRun()
+        case .leaves(.retirement): try access.retirementRun()
         case .leaves(let kind): access.leafRun(kind)
         }
     }

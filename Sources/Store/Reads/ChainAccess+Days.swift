@@ -36,7 +36,7 @@ extension ChainAccess {
     func forEachLeaf(of kind: StateKind, _ body: (StateKey, Data) throws -> Void) throws {
         let rows = try Row.fetchCursor(
             db, sql: "SELECT key, value FROM state WHERE key BETWEEN ? AND ?",
-            arguments: [Data(StateKey(kind).bytes), Data(StateKey(kind, .max, .max).bytes)])
+            arguments: [Data(StateKey(kind).bytes), Data(StateKey(kind, .max, .max, .max).bytes)])
         while let row = try rows.next() {
             let bytes: Data = row[0]
             guard let key = StateKey(bytes: bytes) else { throw StoreError.damaged("state key") }

@@ -44,6 +44,7 @@ extension ChainAccess {
         try change(.issuedByMonth) { $0.issued = WattHours($1) }
         try change(.redeemedByMonth) { $0.redeemed = $1 }
         try change(.retiredByMonth) { $0.retired = $1 }
+        try change(.withdrawnByMonth) { $0.withdrawn = $1 }
         statistics.issuedBefore = months.removeValue(forKey: 0)?.issued ?? .zero
         statistics.months = months.values.sorted { $0.month < $1.month }
     }
@@ -62,10 +63,13 @@ extension ChainAccess {
         for total in StatusTotal.all {
             try change(total.byCountry) { $0.byStatus[total.status] = $1 }
         }
+        for (key, faults) in try faultsByCountry() {
+            if let country = CountryCode(word: key) { countries[country]?.faults = faults }
+        }
         statistics.countries = countries.values.sorted { $0.country < $1.country }
     }
 
-    private func sums(_ tally: Tally) throws -> [(key: UInt64, value: UInt64)] {
+    func sums(_ tally: Tally) throws -> [(key: UInt64, value: UInt64)] {
         var found: [(key: UInt64, value: UInt64)] = []
         let statement = try direct(.tallies)
         statement.bind(1, tally.rawValue)

@@ -69,6 +69,7 @@ class PaymentTests(PortalNetwork):
         self.submit("device,start,end,wh\nROOF,2023-06-01,2023-06-02,1000\n")
         drec = self.json("lot", "list", "--owner", self.account)["items"][0]["range"]
         self.assertEqual([source["derived"] for source in self.json("provenance", drec)["sources"]], [True, False])
+        self.assertEqual(self.json("provenance", drec)["standingParts"][0]["notes"], ["estimated"])
         self.assertIn("derived from payments", self.member("mixed", self.owner).ask("GET", f"/drecs/{drec}")[2])
 
     def test_a_spreadsheet_says_the_same(self):

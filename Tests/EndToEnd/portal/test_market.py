@@ -102,7 +102,7 @@ class PortalMarketTests(PortalNetwork):
         self.drec("verification", "revoke", evidence, "--reason", "clerical", "--yes", *auditor)
         self.assertIn("Frozen", client.ask("GET", f"/drecs/EAC{project}-2023-1")[2])
         self.assertEqual(self.json("eac", "due")["items"], [])
-        self.drec("eac", "export", f"EAC{project}-2023-5", self.path("again"), *codes, code=1, says="not 1000")
+        self.drec("eac", "export", f"EAC{project}-2023-5", self.path("again"), *codes, code=1, says="are frozen")
         self.drec("trade", f"EAC{project}-2023-1", "--to", owner, *acme, code=1, says="lacks valid evidence")
         right = self.write("right.csv", "device,start,end,wh\nROOF,2023-06-01,2023-07-01,11400000\n")
         tried = self.rows("reads", "submit", right, "--corrects", evidence, "--dry-run", *school)

@@ -1,6 +1,7 @@
 import Catalogue
 import GRDB
 import Ledger
+import Primitives
 import SampleNetworks
 import Store
 import Testing
@@ -54,6 +55,26 @@ struct RecordedFileTests {
             DELETE FROM grdb_migrations WHERE identifier = 'filters of offers and verifications'
             """)
         #expect(try store.differences(from: copy) == ["posting"])
+        try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
+        #expect(try store.differences(from: copy).isEmpty)
+    }
+
+    @Test("Corrections, registries' retirements and claim ids are indexed when a file is opened")
+    func indexedLater() throws {
+        // The registry retired one EAC then.
+        let june = CivilMonth(try #require(CivilDay(year: 2023, month: 6, day: 11)?.start))
+        try store.copy(to: copy)
+        try change(
+            """
+            DELETE FROM posting WHERE facet BETWEEN 40 AND 43
+                AND item IN (SELECT entry FROM registry_retirement);
+            DELETE FROM tally WHERE topic BETWEEN 16 AND 18;
+            UPDATE tally SET value = value - 1000 WHERE topic = 6 AND key = \(june.ordinal);
+            DROP TABLE registry_retirement;
+            DROP TABLE claim;
+            DELETE FROM grdb_migrations WHERE identifier IN (
+                'corrections and registries'' retirements', 'claim ids of attested readings')
+            """)
         try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
         #expect(try store.differences(from: copy).isEmpty)
     }

@@ -33,9 +33,7 @@ extension PublicRoutes {
             "/v1/eacs/{id}", "The readings behind 1 MWh.", as: EnergyAnswers.eac, called: "EAC",
             by: .drecs
         ) { range in
-            let records = try await gateway.granules(of: range, limit: 1_000)
-            guard !records.isEmpty else { return nil }
-            return (range, records, try await gateway.verifiedEnergy(of: range))
+            try await eacs(range)
         }
         table.read(
             "/v1/accounts/{id}/balance", "Its balance in units of account.",
@@ -44,5 +42,20 @@ extension PublicRoutes {
             let id = try await account(asked).id
             return try await gateway.item(id.rawValue) ?? BalanceRecord(id: id, micro: 0)
         }
+    }
+
+    private func eacs(_ range: DRECRange) async throws -> EnergyAnswers.EACs? {
+        let records = try await gateway.granules(of: range, limit: EnergyAnswers.EACs.limit + 1)
+        guard !records.isEmpty else { return nil }
+        let series = try await gateway.project(range.series.project)?.series
+        let minted = series?.first { $0.id == range.series }?.minted
+        var parts: [Standing.Part] = []
+        if let held = minted?.intersection(range), let lots = try await gateway.lots(holding: held)
+        {
+            parts = Standing(of: held, in: lots).parts
+        }
+        return EnergyAnswers.EACs(
+            range: range, records: records, verified: try await gateway.verifiedEnergy(of: range),
+            parts: parts)
     }
 }

@@ -12,6 +12,13 @@ extension PublicRoutes {
                 further: ["404": .problem])
         ) { asked in
             let text = asked.parameter("q") ?? ""
+            if GranuleRecord.eac(named: text.uppercased()) != nil {
+                guard let eac = try await gateway.eac(withGranule: text) else {
+                    throw await gateway.missing("granular certificate", text, at: .nowhere)
+                }
+                let found = ("granule", text.uppercased(), "/v1/eacs/\(eac.shortName)")
+                return Answer(CanonicalJSON(found, as: ChainAnswers.found), .head)
+            }
             guard let identifier = gateway.network.identifier(text) else {
                 throw Problem.badParameter("q", wanted: "an id: A17, DREC101-2021-42, a hash …")
             }
@@ -53,7 +60,7 @@ extension PublicRoutes {
         }
     }
 
-    /// 64 digits may be a transaction, a block, a key, or the hash of a device's external id.
+    /// 64 digits may be a transaction, a block, a key, a claim id, or the hash of a device's external id.
     private func find(_ digest: Digest) async throws -> ChainAnswers.Found? {
         let hex = digest.hex
         let isPending = await gateway.isPending(digest)
@@ -65,6 +72,9 @@ extension PublicRoutes {
         }
         if let key = PublicKey(hex: hex), try await gateway.key(key) != nil {
             return ("key", hex, "/v1/keys/\(hex)")
+        }
+        if let reading = try await gateway.reading(claim: digest) {
+            return ("claim", hex, "/v1/entries/\(reading.entry.rawValue)/reads")
         }
         return try await gateway.device(externalID: digest).map { device in
             ("device", "\(device.id)", "/v1/devices/\(device.id)")

@@ -1,0 +1,56 @@
+package import Primitives
+
+/// Whether redeemed energy was generated in the market and the period of its use.
+///
+/// The ledger accepts every redemption. Clients warn with this type before they sign, and
+/// statements word their sentence by it.
+package struct ClaimScope: Sendable {
+    /// Markets of several countries. Every other country is a market of its own.
+    private static let sharedMarkets: [Set<String>] = [
+        ["CAN", "USA"],
+        [
+            "AUT", "BEL", "CHE", "CZE", "DEU", "DNK", "ESP", "EST", "FIN", "FRA", "GRC", "HRV",
+            "HUN", "ITA", "LTU", "LUX", "LVA", "NLD", "NOR", "PRT", "SVK", "SVN", "SWE",
+        ],
+    ]
+
+    package let isOutsideMarket: Bool
+    package let isOutsidePeriod: Bool
+    /// The vintages, ascending.
+    package let years: [UInt32]
+
+    /// - Parameters:
+    ///   - countries: where the energy was generated, ISO 3166-1 alpha-3.
+    ///   - location: where it is used.
+    ///   - end: the first moment after the period of use. A vintage is inside the period if the
+    ///     period touches that year.
+    package init(
+        of ranges: [DRECRange], generatedIn countries: [String], usedIn location: String,
+        from start: Timestamp, to end: Timestamp
+    ) {
+        let market = ClaimScope.sharedMarkets.first { $0.contains(location) } ?? [location]
+        isOutsideMarket = !market.isSuperset(of: countries)
+        years = Set(ranges.map(\.series.vintage)).sorted()
+        let last = end > start ? Timestamp(end.rawValue - 1) : start
+        let period = CivilDay(start).year...CivilDay(last).year
+        isOutsidePeriod = years.contains { !period.contains(Int($0)) }
+    }
+
+    /// `outside the market and period of its use`; nil if the energy is inside both.
+    package var remark: String? {
+        switch (isOutsideMarket, isOutsidePeriod) {
+        case (true, true): "outside the market and period of its use"
+        case (true, false): "outside the market of its use"
+        case (false, true): "outside the period of its use"
+        case (false, false): nil
+        }
+    }
+
+    /// The warning before a signature; nil if none is needed.
+    package var warning: String? {
+        remark.map {
+            "Energy in this redemption was generated \($0). The public statement will say so, and "
+                + "most reporting standards will not count it."
+        }
+    }
+}

@@ -1,0 +1,44 @@
+import Testing
+
+/// A lot's status says nothing about frozen, doubted or withdrawn energy. Whatever people read
+/// must use `Standing`.
+@Suite struct LotStatusTests {
+    private static let targets: Set = ["Pages", "Portal", "Commands"]
+
+    /// Benchmarks move lots and show none.
+    private static let exempt = "Sources/Commands/Bench/"
+
+    private static let words = [
+        "ProtoLotStatus", "isSpent", "byStatus", "registryLocked", "lot.status",
+        "lot.text(\"status\")", "lot[\"status\"]", ".lotStatus", "\"statusKilowattHours\"",
+    ]
+
+    private func violations(in files: [SourceFile]) -> [Violation] {
+        files.filter { Self.targets.contains($0.target) && !$0.path.hasPrefix(Self.exempt) }
+            .flatMap { file in
+                zip(1..., file.lines).filter { _, line in
+                    Self.words.contains { line.contains($0) }
+                        || line.contains("/v1/") && line.contains("lots?")
+                            && line.contains("status=")
+                }.map { Violation(file.path, $0.0, "judge by Standing, not by a lot's status") }
+            }
+    }
+
+    @Test("Pages, the portal and commands do not judge by lot status")
+    func sourcesObey() {
+        expectNone(violations(in: Repository.sources))
+    }
+
+    @Test(
+        "a judgement by lot status is found where people read it, and only there",
+        arguments: [
+            "switch lot.status {", "let all = ProtoLotStatus.counted", "totals.byStatus.redeemed",
+            "client.all(\"/v1/lots?owner=A2&status=active\")", "lot.text(\"status\") == \"active\"",
+        ])
+    func findsSeeded(line: String) {
+        let found = ["Pages", "Portal", "Commands", "Store"].map { target in
+            violations(in: [SourceFile(path: "Sources/\(target)/Seeded.swift", text: line)]).count
+        }
+        #expect(found == [1, 1, 1, 0])
+    }
+}
