@@ -112,11 +112,10 @@ class Standing:
             "depth": self.depth,
             "projects": [{"id": f"P{number}", "country": leaf["country"], "attested": leaf["kind"] == 3}
                          for number, leaf in self.projects.items()],
-            "standing": worst and {
-                "verdict": worst,
-                "kilowattHours": sum(place[3] - place[2] + 1 for place, verdict, *_ in parts if verdict == worst),
-                "parts": [{"range": span("DREC", *place), "verdict": verdict, "use": use, "notes": notes}
-                          for place, verdict, use, notes in parts]},
+            "standing": worst,
+            "standingParts": [{"range": span("DREC", *place), "kilowattHours": place[3] - place[2] + 1,
+                               "standing": verdict, "use": use, "notes": notes}
+                              for place, verdict, use, notes in parts],
             "refills": [{"range": span("DREC", *place), "kind": kind, "entry": index}
                         for place, kind, index in self.refills()],
             "warnings": list(self.warnings()),
@@ -127,8 +126,8 @@ class Standing:
         summary = self.summary()
         for project in summary["projects"]:
             yield f"{project['id']} is in {shown(project['country'])}"
-        for part in summary["standing"]["parts"] if summary["standing"] else ():
-            yield f"{part['range']}: " + ", ".join([part["verdict"], *part["notes"]])
+        for part in summary["standingParts"]:
+            yield f"{part['range']}: " + ", ".join([part["standing"], *part["notes"]])
         for refill in summary["refills"]:
             yield f"{refill['range']}: was frozen, {refill['kind']} by entry {refill['entry']}"
         yield from summary["warnings"] + summary["limits"]

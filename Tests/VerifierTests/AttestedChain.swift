@@ -27,8 +27,8 @@ struct AttestedChain {
 
     var chain: ProofChain
 
-    init() throws {
-        chain = try ProofChain(authorities: 1) { $0.rules = GenesisDocument.newParameters.rules }
+    init(rules: UInt64 = GenesisDocument.newParameters.rules) throws {
+        chain = try ProofChain(authorities: 1) { $0.rules = rules }
         let people: [(String, ProtoAccountKind)] = [
             ("developer", .developer), ("buyer", .buyer), ("auditor", .auditor),
             ("metering", .meteringOperator), ("registrar", .registry),
@@ -93,12 +93,13 @@ struct AttestedChain {
 
     /// Sends readings, in the place of others where those were wrong.
     mutating func submit(
-        _ rows: [ReadRow], correcting old: Evidence? = nil
+        _ rows: [ReadRow], correcting old: Evidence? = nil, row: UInt32? = nil
     ) throws -> Evidence? {
         let action = ProtoSubmitEvidence.with {
             guard let old else { return }
             $0.corrects = old.entry
             $0.corrected = ProtoReadColumns(old.rows)
+            if let row { $0.rows = [.with { ($0.first, $0.count) = (row, 1) }] }
         }
         let entry = try attempt(
             .submitEvidence(action), as: AttestedChain.developer, by: "developer", reads: rows)

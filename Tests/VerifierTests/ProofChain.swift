@@ -94,9 +94,12 @@ struct ProofChain {
     }
 
     /// The proof of a subject, as a node answers it.
-    func proof(of subject: ProofSubject, goingOnFrom earlier: UInt64? = nil) throws -> ProofFile? {
+    func proof(
+        of subject: ProofSubject, goingOnFrom earlier: UInt64? = nil, form: ProofForm = ProofForm()
+    ) throws -> ProofFile? {
         try store.readNow {
-            try $0.proofFile(of: subject, network: network.genesis.hash, earlier: earlier)
+            try $0.proofFile(
+                of: subject, network: network.genesis.hash, earlier: earlier, form: form)
         }
     }
 

@@ -58,20 +58,21 @@ struct VerifiedProofTests {
         #expect(retired.holdings.map(\.status) == ["retired"])
 
         try school.revoke(evidence)
-        let frozen = try statement(of: 2_100, in: school)
+        let frozen = try statement(of: 2_100, in: school, version: .sixth)
         #expect(frozen.sources.isEmpty && frozen.verifications.isEmpty)
         #expect(frozen.frozen.map(\.range) == [try school.chain.range(2_100, 2_100)])
         try school.attest(evidence)
         try school.issue(evidence)
-        #expect(try statement(of: 2_100, in: school).frozen.isEmpty)
+        let restored = try statement(of: 2_100, in: school)
+        #expect(restored.frozen.isEmpty && restored.refills.map(\.kind) == [.restored])
         try school.chain.remove()
     }
 
     private func statement(
-        of serial: UInt64, in school: AttestedChain
+        of serial: UInt64, in school: AttestedChain, version: ProofFile.Version = .fourth
     ) throws -> ProofStatement {
         let file = try school.chain.proof(serial, serial)
-        #expect(file.version == .fourth)
+        #expect(file.version == version)
         let report = school.chain.report(file.bytes)
         #expect(report.holds, "\(serial): \(report.lines)")
         return try #require(report.statement)

@@ -30,9 +30,7 @@ struct ProvenanceCommand: AsyncParsableCommand {
         guard checkpoint == nil || proof != nil else {
             throw ValidationError("--after-checkpoint belongs to --proof")
         }
-        guard form.query.isEmpty || proof != nil else {
-            throw ValidationError("--depth and --country belong to --proof")
-        }
+        try form.validate(for: id, isProved: proof != nil)
     }
 
     func run() async throws {

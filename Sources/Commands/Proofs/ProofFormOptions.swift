@@ -1,4 +1,5 @@
 import ArgumentParser
+import Primitives
 import Verifier
 
 /// The options by which a user chooses the form of a proof of D-RECs.
@@ -22,6 +23,16 @@ struct ProofFormOptions: ParsableArguments {
             only for redemptions made under rules 7.
             """)
     var country: Bool?
+
+    func validate(for id: String, isProved: Bool) throws {
+        guard !query.isEmpty else { return }
+        guard isProved else { throw ValidationError("--depth and --country belong to --proof") }
+        switch Identifier(id) {
+        case .account, .device:
+            throw ValidationError("--depth and --country apply only to D-RECs and redemptions")
+        default: break
+        }
+    }
 
     /// The query parameters of the options that were given.
     var query: [(String, String?)] {

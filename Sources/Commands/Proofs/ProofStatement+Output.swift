@@ -56,7 +56,8 @@ extension ProofStatement {
         var members = history
         members["depth"] = .string(depth.rawValue)
         members["projects"] = .array(projects.map(\.json))
-        members["standing"] = standingJSON
+        members["standing"] = worst.map { .string($0.verdict.rawValue) } ?? .null
+        members["standingParts"] = .array(standingParts)
         members["refills"] = .array(refills.map(\.json))
         members["warnings"] = .array(warnings.map { .string($0) })
         members["limits"] = .array(limits.map { .string($0) })

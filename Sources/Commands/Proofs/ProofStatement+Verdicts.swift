@@ -28,19 +28,16 @@ extension ProofStatement {
         for warning in warnings { Output.line("  \(warning)") }
     }
 
-    var standingJSON: CanonicalJSON {
-        guard let worst else { return .null }
-        let parts = standing.flatMap(\.parts).map { part -> CanonicalJSON in
+    /// In the form of the node's `standingParts`.
+    var standingParts: [CanonicalJSON] {
+        standing.flatMap(\.parts).map { part in
             [
-                "range": .string(part.range.description), "verdict": .string(part.verdict.rawValue),
-                "use": .string(part.use.rawValue),
+                "range": .string(part.range.description),
+                "kilowattHours": .unsigned(part.range.count),
+                "standing": .string(part.verdict.rawValue), "use": .string(part.use.rawValue),
                 "notes": .array(part.notes.map { .string($0.rawValue) }),
             ]
         }
-        return [
-            "verdict": .string(worst.verdict.rawValue),
-            "kilowattHours": .unsigned(worst.kilowattHours), "parts": .array(parts),
-        ]
     }
 }
 

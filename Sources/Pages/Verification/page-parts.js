@@ -96,7 +96,7 @@ function originOfReads(sources) {
 
 /** What a valid proof says, in one sentence. */
 export function sentence({ subject, account, device, kilowattHours: total, sources, lots,
-  redemptions, projects, standing }) {
+  redemptions, projects, standingParts }) {
   if (account) {
     return [written(account.legalName || account.id), ` (${account.id}, ${account.country}) is `
       + `registered as ${account.kind} and is ${account.status}.`];
@@ -110,7 +110,7 @@ export function sentence({ subject, account, device, kilowattHours: total, sourc
   const countries = [...new Set(projects.map(({ country }) => country))].join(", ");
   const origin = `${Number(total).toLocaleString("en")} kWh ${originOfReads(sources)}`
     + (countries === "" ? "" : ` in ${countries}`);
-  const derived = standing.parts.some(({ notes }) => notes.includes("estimated"))
+  const derived = standingParts.some(({ notes }) => notes.includes("estimated"))
     ? " It includes energy derived from payments, not measured." : "";
   if (subject.kind === "redemption" || (lots.every((lot) => lot.status === "redeemed")
     && redemptions.length === 1)) {

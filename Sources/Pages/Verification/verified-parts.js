@@ -10,13 +10,14 @@ function line(word, tone, ...content) {
 }
 
 /** The headline and its tone, which is good only if the file shows no fault and can hide none. */
-export function verdictOf({ standing, kilowattHours, depth, projects }) {
-  if (FAULTS.includes(standing?.verdict)) {
-    const [some, all] = [standing.kilowattHours, kilowattHours].map(
-      (amount) => BigInt(amount).toLocaleString("en"));
+export function verdictOf(statement) {
+  const { standing, kilowattHours, depth, projects } = statement;
+  if (FAULTS.includes(standing)) {
+    const some = energyWhere(statement, (part) => part.standing === standing).toLocaleString("en");
+    const all = Number(kilowattHours).toLocaleString("en");
     const part = some === all ? "the energy is"
       : `${some} of ${all} kWh ${some === "1" ? "is" : "are"}`;
-    return ["state-faulty", `The proof holds, but ${part} ${standing.verdict}`];
+    return ["state-faulty", `The proof holds, but ${part} ${standing}`];
   }
   if (depth === "holdings" && projects.some(({ attested }) => attested)) {
     return ["state-open", "The proof holds, but does not show who attested the energy"];
@@ -24,8 +25,8 @@ export function verdictOf({ standing, kilowattHours, depth, projects }) {
   return ["state-good", "The proof holds"];
 }
 
-function energyWhere({ standing }, isMeant) {
-  return (standing?.parts ?? []).filter(isMeant).reduce((sum, one) => sum + energyOf(one.range), 0);
+function energyWhere({ standingParts }, isMeant) {
+  return standingParts.filter(isMeant).reduce((sum, part) => sum + Number(part.kilowattHours), 0);
 }
 
 /** A line for each verdict or note that some D-RECs have: its word, tone and explanation. */
@@ -39,7 +40,7 @@ const STANDING_LINES = {
 
 function standingLines(statement) {
   return Object.entries(STANDING_LINES).flatMap(([word, [title, tone, text]]) => {
-    const energy = energyWhere(statement, (one) => [one.verdict, ...one.notes].includes(word));
+    const energy = energyWhere(statement, (one) => [one.standing, ...one.notes].includes(word));
     return energy === 0 ? [] : [line(title, tone, `${energy.toLocaleString("en")} kWh, ${text}`)];
   });
 }
@@ -47,7 +48,7 @@ function standingLines(statement) {
 /** What a buyer wants to know first, in a line each. */
 export function evidenceLines(statement) {
   const { verifications, frozen, certificates, registryRetirements, lots, standing } = statement;
-  const tone = FAULTS.includes(standing?.verdict) ? "waiting" : "good";
+  const tone = FAULTS.includes(standing) ? "waiting" : "good";
   const isSpent = lots.length > 0 && lots.every(({ status }) => SPENT.includes(status));
   return [
     ...(frozen.length > 0 ? [frozenLine(statement, isSpent)] : []),
@@ -65,7 +66,7 @@ export function evidenceLines(statement) {
 
 function frozenLine(statement, isSpent) {
   const { frozen } = statement;
-  const energy = energyWhere(statement, ({ verdict }) => verdict === "frozen");
+  const energy = energyWhere(statement, ({ standing }) => standing === "frozen");
   const since = day(Math.min(...frozen.map((part) => Date.parse(part.since))));
   return line("Frozen", "bad", `since ${since}: nobody vouches for `
     + `${energy.toLocaleString("en")} kWh of it any more. `, isSpent
@@ -104,11 +105,11 @@ function numbersOfRun({ range, number }) {
 
 /** The standing and all that is proved of verified energy, in tables. */
 export function verifiedTables({
-  standing, refills, verifications, frozen, certificates, registryRetirements,
+  standingParts, refills, verifications, frozen, certificates, registryRetirements,
 }) {
   return [
     ["Standing", ["D-RECs", "Verdict", "Notes"],
-      (standing?.parts ?? []).map(({ range, verdict, notes }) => [range, verdict,
+      standingParts.map(({ range, standing, notes }) => [range, standing,
         notes.join(", ").replace("registryNumber", "registry number") || "–"])],
     ["Energy that was frozen earlier", ["D-RECs", "Now", "Entry"],
       refills.map((one) => [one.range, one.kind, `#${one.entry}`])],

@@ -61,14 +61,13 @@ export function standingOf(replay) {
     runs.flatMap((run) => refillsOf(replay, clamped(run, spanOf(range)))));
   const facts = [...factsOf(replay, runs), ...refills.map(({ kind, range }) => [kind, range])];
   const parts = replay.ranges.flatMap((range) => partsOf(range, facts));
-  const verdict = [...FAULTS, ...USES].find((word) => parts.some((one) => one.verdict === word));
-  const amount = parts.reduce(
-    (sum, part) => sum + (part.verdict === verdict ? count(part.range) : 0n), 0n);
-  const named = (one) => ({ ...one, range: rangeText(one.range) });
+  const worst = [...FAULTS, ...USES].find((word) => parts.some((one) => one.verdict === word));
   return {
-    standing: parts.length === 0 ? null
-      : { verdict, kilowattHours: told(amount), parts: parts.map(named) },
-    refills: refills.map(named),
+    standing: worst ?? null,
+    standingParts: parts.map(({ range, verdict, use, notes }) => ({
+      range: rangeText(range), kilowattHours: told(count(range)), standing: verdict, use, notes,
+    })),
+    refills: refills.map((one) => ({ ...one, range: rangeText(one.range) })),
     warnings: parts.filter((part) => part.verdict === "withdrawn")
       .flatMap((part) => replay.certificates.flatMap((run) => standingNumbers(part.range, run))),
   };

@@ -9,7 +9,7 @@ import sys
 import unittest
 
 import verify_proofs
-from harness import forged_disclosures, forged_histories, forged_proofs, forged_verified, processes
+from harness import forged_corrections, forged_disclosures, forged_histories, forged_proofs, forged_verified, processes
 from harness.forged_proofs import BASES, NAMED, Maker, both, by_chance, edit, failing
 from harness.forged_verified import ATTESTOR, leaf
 from harness.settings import DREC, SEED
@@ -74,6 +74,10 @@ class ForgedDisclosureTests(ForgedProofTests):
 class ForgedHistoryTests(ForgedProofTests):
     NAMED = forged_histories.NAMED
     test_both_agree_on_what_chance_forges = None
+
+
+class ForgedCorrectionTests(ForgedProofTests):
+    NAMED, BASES, COUNT = forged_corrections.NAMED, forged_corrections.HISTORIES, ForgedProofTests.COUNT // 3
 
 
 class ForgedVerifiedEnergyTests(ForgedProofTests):

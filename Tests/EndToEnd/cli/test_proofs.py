@@ -15,7 +15,7 @@ import unittest
 import proof_pieces
 import verify_proofs
 from harness.processes import PATIENCE, poll
-from harness.proof_network import OPENING, STATEMENT_TYPE, ProofNetwork
+from harness.proof_network import OPENING, STATEMENT_TYPE, ProofNetwork, honest_files
 from harness.running_network import FAILED, REFUSED, USAGE
 from harness.settings import DREC, SEED
 
@@ -136,6 +136,25 @@ class ProofFileTests(ProofNetwork):
         # What people wrote stands in the page as well, and is no part of the proof.
         self.assertIn("A school – Nairobi".encode(), page)
         self.agree(page.replace(b"Nairobi", b"London"), True)
+
+    def test_a_user_chooses_the_depth_and_the_country(self):
+        def proved(id, *more):
+            raw = self.raw(id, *more)
+            statement = self.agree(raw, True, more)["statement"]
+            countries = [project["country"] for project in statement["projects"]]
+            return json.loads(raw)["mediaType"][-6], statement["depth"], countries
+
+        redemption = f"#{self.redemption}"
+        self.assertEqual(proved(redemption), ("6", "readings", ["KEN"]))
+        self.assertEqual(proved(redemption, "--no-country"), ("1", "readings", []))
+        self.assertEqual(proved("DREC101-2022-1..7"), ("1", "readings", []))
+        self.assertEqual(proved("DREC101-2022-1..7", "--country"), ("6", "readings", ["KEN"]))
+        self.assertEqual(proved("DREC101-2022-1..11", "--depth", "issuance"), ("6", "issuance", ["KEN"]))
+        self.drec("verify", self.proof(redemption, "--depth", "holdings"), "--genesis", self.genesis, says=(
+            "P101 is in KEN", "2 kWh  redeemed", "shows only the present state", "no other range has the same energy"))
+        self.drec("provenance", "A1", "--proof", self.path("none.json"), "--country", code=2, says="only to D-RECs")
+        for query in ("depth=all", "withCountry=1"):
+            self.assertEqual(self.network.get(f"/v1/drecs/DREC101-2022-1/proof?{query}")[0], 400, query)
 
     def test_both_refuse_altered_statements(self):
         page = self.statement()
@@ -324,7 +343,7 @@ class ForgedFileTests(unittest.TestCase):
     @unittest.skipUnless(os.path.isdir(FOLDER), "DREC_PROOFS names no folder of forged files")
     def test_both_find_what_a_lying_quorum_could_sign(self):
         genesis = os.path.join(self.FOLDER, "genesis.json")
-        names = sorted(name for name in os.listdir(self.FOLDER) if name != "genesis.json")
+        names = sorted(name for name in os.listdir(self.FOLDER) if name not in ("genesis.json", "honest"))
         self.assertGreater(len(names), 50)
         for name in names:
             path = os.path.join(self.FOLDER, name)
@@ -338,3 +357,13 @@ class ForgedFileTests(unittest.TestCase):
             # "holds" is the name of files without a defect.
             self.assertEqual(steps.get(name.split(" ")[0], "holds"),
                              "holds" if name.startswith("holds ") else "fails", name)
+
+    @unittest.skipUnless(os.path.isdir(FOLDER), "DREC_PROOFS names no folder of forged files")
+    def test_both_report_the_same_standing_of_honest_files(self):
+        for path, genesis in honest_files(self.FOLDER):
+            proof = verify_proofs.Proof(path.read_bytes(), genesis.read_bytes()).run()
+            self.assertTrue(proof.holds, (path, proof.reasons))
+            result = subprocess.run(
+                [DREC, "verify", path, "--genesis", genesis, "--json"], capture_output=True, timeout=PATIENCE)
+            statement, summary = json.loads(result.stdout)["statement"], proof.summary()
+            self.assertEqual({member: statement[member] for member in summary}, summary, path)

@@ -3,6 +3,7 @@
 import base64
 import json
 import os
+import pathlib
 import subprocess
 import urllib.error
 import urllib.request
@@ -15,6 +16,13 @@ from harness.settings import DREC, ROOT
 #: The format of redemptions under rules 7, which has the country, and the start of such a proof in a page.
 STATEMENT_TYPE = verify_proofs.MEDIA_TYPES[5].encode()
 OPENING = b'<script type="' + STATEMENT_TYPE + b'">'
+
+
+def honest_files(folder):
+    """The proofs that the Swift tests made of real chains, each with its genesis document."""
+    paths = [path for path in sorted(pathlib.Path(folder).glob("honest/*/*.json")) if path.name != "genesis.json"]
+    assert len(paths) > 50, f"{folder} lacks the files of VerifierTests"
+    return [(path, path.with_name("genesis.json")) for path in paths]
 
 
 class ProofNetwork(RunningNetwork):

@@ -17,6 +17,7 @@ from axe_playwright_python.sync_playwright import Axe
 import proof_pieces
 import verify_proofs
 from harness import (
+    forged_corrections,
     forged_disclosures,
     forged_histories,
     forged_proofs,
@@ -376,7 +377,7 @@ class VerificationPageTests(RunningNetwork):
         genesis = os.path.join(FORGED, "genesis.json")
         with open(genesis, "rb") as file:
             self.choose(b"{}", file.read())
-        names = sorted(name for name in os.listdir(FORGED) if name != "genesis.json")
+        names = sorted(name for name in os.listdir(FORGED) if name not in ("genesis.json", "honest"))
         self.assertGreater(len(names), 50)
         for name in names:
             with open(os.path.join(FORGED, name), "rb") as file:
@@ -384,11 +385,30 @@ class VerificationPageTests(RunningNetwork):
             report = self.agree(self.choose(raw), self.told(raw, genesis=genesis), name)
             self.assertEqual(report["holds"], name.startswith("holds "), name)
 
+    @unittest.skipUnless(os.path.isdir(FORGED), "DREC_PROOFS names no folder of forged files")
+    def test_the_headline_is_green_only_for_energy_without_a_fault(self):
+        seen = set()
+        for path, genesis in proof_network.honest_files(FORGED):
+            self.forget()
+            self.drop(("genesis.json", genesis.read_bytes()), ("proof.json", path.read_bytes()))
+            statement = self.agree(self.outcome(), self.told(path.read_bytes(), genesis=genesis), path)["statement"]
+            headline, tone = self.page.inner_text("#state h2"), self.page.get_attribute("#state", "class")
+            if statement["standing"] in ("withdrawn", "frozen", "doubted"):
+                self.assertEqual((tone, headline.split()[-1]), ("state-faulty", statement["standing"]), path)
+                self.assertEqual(self.page.locator("#state .badge.good").count(), 0, path)
+            else:
+                hides_attestors = statement["depth"] == "holdings" and statement["projects"][0]["attested"]
+                self.assertEqual(tone, "state-open" if hides_attestors else "state-good", path)
+            seen.add(headline)
+        self.assertLessEqual({f"The proof holds{rest}" for rest in (
+            "", ", but 3 of 7 kWh are withdrawn", ", but 2 of 8 kWh are frozen", ", but the energy is doubted",
+            ", but does not show who attested the energy")}, seen)
+
     def test_forgeries_are_judged_as_elsewhere(self):
         """With founding documents of their own, which are dropped together with them."""
         made = [(name, step, forged_proofs.Maker(make()))
                 for step, name, make in forged_proofs.NAMED + forged_histories.NAMED + forged_verified.NAMED
-                + forged_disclosures.NAMED]
+                + forged_disclosures.NAMED + forged_corrections.NAMED]
         files = [(name, step, maker.file(), maker.genesis) for name, step, maker in made]
         for number in range(40):
             forged = forged_proofs.by_chance(
