@@ -9,7 +9,7 @@ import Verifier
 import Wire
 
 extension ProofChain {
-    /// Checks a range's proof at every depth, and that all give the same verdicts.
+    /// Checks a range's proof at every depth, and that all give the node's verdicts.
     ///
     /// - Parameter folder: a name under which the files are kept for the other verifiers.
     /// - Returns: the file with readings, and its statement.
@@ -28,7 +28,9 @@ extension ProofChain {
             found.append((file, statement))
         }
         let verdicts = found.map { ProofChain.verdicts(of: $0.statement.standing) }
-        #expect(verdicts[1] == verdicts[0], "\(range)")
+        let lots = try #require(try store.readNow { try $0.provenance(of: range) }).lots
+        let known = ProofChain.verdicts(of: [Standing(of: range, in: lots)])
+        #expect(verdicts[0] == known && verdicts[1] == known, "\(range)")
         // Without attestors, a file cannot show that one was banned.
         #expect(verdicts[2] == verdicts[0] || verdicts[0].contains(.doubted), "\(range)")
         return found[0]

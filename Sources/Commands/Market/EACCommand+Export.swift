@@ -104,10 +104,10 @@ extension EACCommand {
             return found
         }
 
-        /// Nil where the node has none, which is said.
+        /// Nil, with a note, if the node lacks the history or the range has too many lots.
         private func proof(_ client: NodeClient) async throws -> [UInt8]? {
             do {
-                return try await client.get("/v1/drecs/\(eacs.range)/proof")
+                return try await client.awaited("/v1/drecs/\(eacs.range)/proof").bytes
             } catch let failure as ClientFailure {
                 Output.note("without a proof file: \(failure)")
                 return nil
