@@ -45,7 +45,7 @@ struct DevicePage: Sendable {
                 <p class="lead">Device \(id.description) of \(owner) has generated \
                 \(Words.energy(record.energy.rawValue)), by \
                 \(Digits.count(record.readCount, "reading", "readings"))\(later).\
-                \(derived(details))</p>
+                \(derived(details))\(history(of: record.value))</p>
                 \(try await promises(id, &names))\
                 <div class="plots">\(HTML.section("Generation by month", monthly))
                 \(days(months, reads, of: id))</div>
@@ -105,6 +105,25 @@ struct DevicePage: Sendable {
         details.source == .paymentEvent
             ? " It is not metered: its energy is derived from payments, half of what is expected."
             : .empty
+    }
+
+    /// The sale that began or ended the device, and the time from which it counts.
+    private func history(of device: ProtoDeviceValue) -> HTML {
+        var text = HTML.empty
+        if device.predecessor > 0 {
+            text += " Before its sale the plant was \(HTML.link(DeviceID(device.predecessor)))."
+        }
+        if device.countsFrom > 0 {
+            text += " Its energy counts from \(HTML.date(Timestamp(device.countsFrom)))."
+        }
+        if device.successor > 0 {
+            text +=
+                " The plant was sold, and continues as \(HTML.link(DeviceID(device.successor)))."
+        } else if device.buyer > 0 {
+            text +=
+                " The plant was sold to \(HTML.link(AccountID(device.buyer), named: "\(AccountID(device.buyer))"))."
+        }
+        return text
     }
 
     private func about(_ details: ProtoDeviceDetails, owner: HTML) -> HTML {

@@ -91,7 +91,7 @@ class FleetTests(RunningNetwork):
         self.assertEqual([[row["line"] for row in rows[status]] for status in ("known", "refused", "acceptable")],
                          [[2], [3], [4]])
         rows = self.rows("reads", "submit", file, "--dry-run", "--corrects", str(entry), *self.owner)
-        self.assertEqual(len(rows["acceptable"]), 3)
+        self.assertEqual([[row["line"] for row in rows[status]] for status in ("known", "acceptable")], [[2], [3, 4]])
         self.assertEqual(len(self.json("verification", "list", "--account", self.owner[3])["items"]), 1)
 
     def test_evidence_that_stands_twice_is_recorded_once(self):

@@ -1,0 +1,165 @@
+"""Corrections of ordinary and attested readings, and the sale of a plant, by the commands that users run."""
+
+import datetime
+import os
+
+from harness.running_network import REFUSED, RunningNetwork
+from harness.settings import ROOT
+
+WINDOWS = "device,start,end,wh\n"
+COUNTERS = "device,timestamp,counter kWh\n"
+
+
+def days(name, first, count, watt_hours):
+    """Rows of consecutive days."""
+    day = datetime.date.fromisoformat(first)
+    return "".join(f"{name},{day + datetime.timedelta(n)},{day + datetime.timedelta(n + 1)},{watt_hours}\n"
+                   for n in range(count))
+
+
+def counters(*values):
+    """Counters of ROOF in kWh, a day apart from 1 June 2023 on."""
+    return COUNTERS + "".join(f"ROOF,2023-06-{n + 1:02}T00:00:00Z,{value}\n" for n, value in enumerate(values))
+
+
+class Corrections(RunningNetwork):
+    founding = ("--programmes", os.path.join(ROOT, "Genesis", "programmes.csv"))
+
+    def setUp(self):
+        self.account, self.owner = self.register("developer")
+        self.roof = self.rows(
+            "device", "register", "--external-id", "ROOF", "--capacity-kw", "100", "--country", "USA",
+            "--commissioned", "2020-01-01", "--latitude", "40", "--longitude", "-74", "--meter", f"SN-{self.account}",
+            *self.owner)["registered"][0]["device"]
+
+    def submit(self, text, *more, code=0):
+        kind = ["--kind", "aggregate"] if text.startswith(COUNTERS) else []
+        return self.rows("reads", "submit", self.write("reads.csv", text), *kind, *more, *self.owner, code=code)
+
+    def recorded(self):
+        """The Wh of the roof's readings, oldest first."""
+        return [read["wattHours"] for read in reversed(self.json("device", "reads", self.roof)["items"])]
+
+    def log_size(self):
+        return self.json("node", "status")["logSize"]
+
+
+class ReplacingTests(Corrections):
+    def test_a_refused_row_costs_no_recorded_reading(self):
+        self.submit(WINDOWS + days("ROOF", "2023-06-01", 2, 300_500))
+        halves = "ROOF,2023-06-01T00:00:00Z,2023-06-01T12:00:00Z,100000\nROOF,2023-06-01T12:00:00Z,2023-06-02,1300000\n"
+        file = WINDOWS + halves + days("ROOF", "2023-06-02", 1, 250_000)
+        size = self.log_size()
+        tried = self.submit(file, "--replace", "--dry-run", code=REFUSED)
+        self.assertEqual((len(tried["refused"]), len(tried["acceptable"]), self.log_size()), (2, 1, size))
+        rows = self.submit(file, "--replace", code=REFUSED)
+        self.assertIn("together with line 3", rows["refused"][0]["reason"])
+        self.assertEqual((self.recorded(), self.log_size()), ([300_500, 250_000], size + 1))
+        # The first day shares a D-REC with the second, which is withdrawn by now.
+        self.submit(file.replace("1300000", "130000"), "--replace")
+        self.assertEqual(self.recorded(), [100_000, 130_000, 250_000])
+        self.assertConserved()
+
+    def test_rows_whose_certificates_are_sold_hold_up_no_others(self):
+        minted = self.submit(WINDOWS + days("ROOF", "2023-06-01", 4, 300_000))["minted"][0]["range"]
+        self.drec("trade", minted.replace("1..1200", "301"), "--to", "A3", *self.owner)
+        rows = self.submit(WINDOWS + days("ROOF", "2023-06-01", 4, 290_000), "--replace", code=REFUSED)
+        self.assertEqual([row["line"] for row in rows["refused"]], [3])
+        self.assertIn("a buyer can send them back", rows["refused"][0]["reason"])
+        self.assertEqual(self.recorded(), [290_000, 300_000, 290_000, 290_000])
+        held = self.json("lot", "list", "--owner", self.account, "--status", "active")["items"]
+        self.assertEqual(sum(lot["kilowattHours"] for lot in held), 3 * 290 + 299)
+
+    def test_a_wrong_counter_changes_both_windows_and_the_file_is_known_afterwards(self):
+        self.submit(counters(1000, 1300, 1500, 1900))
+        for right, expected in (((1000, 1300, 1600, 1900), [300, 300, 300]), ((1000, 1300, 1650, 1850), [300, 350, 200])):
+            self.submit(counters(*right), "--replace")
+            self.assertEqual(self.recorded(), [1000 * energy for energy in expected])
+            self.assertEqual(len(self.submit(counters(*right))["known"]), 4)
+        self.submit(counters(1000, 1300, 1650, 1850, 2000))
+        self.assertEqual(self.recorded()[-1], 150_000)
+
+    def test_a_replacement_of_more_rows_than_a_transaction_takes_is_refused_whole(self):
+        self.submit(WINDOWS + "ROOF,2023-06-01,2023-07-01,9000000\n")
+        start, step = datetime.datetime(2023, 6, 1), datetime.timedelta(minutes=5)
+        rows = "".join(f"ROOF,{start + n * step:%FT%TZ},{start + (n + 1) * step:%FT%TZ},1000\n" for n in range(30 * 288))
+        size = self.log_size()
+        refused = self.submit(WINDOWS + rows, "--replace", "--quiet", code=REFUSED)["refused"]
+        self.assertIn("drec reads withdraw", refused[0]["reason"])
+        self.assertEqual((len(refused), self.recorded(), self.log_size()), (30 * 288, [9_000_000], size))
+
+    def test_readings_that_were_minted_later_are_replaced_too(self):
+        entry = self.submit(WINDOWS + days("ROOF", "2023-06-01", 1, 300_000), "--defer")["deferred"][0]["entry"]
+        right = WINDOWS + days("ROOF", "2023-06-01", 1, 200_000)
+        self.assertIn("minted first", self.submit(right, "--replace", code=REFUSED)["refused"][0]["reason"])
+        self.drec("mint", str(entry), *self.owner)
+        self.submit(right, "--replace")
+        self.assertEqual(self.recorded(), [200_000])
+
+    def test_the_buyer_of_a_plant_continues_where_the_seller_stopped(self):
+        buyer, options = self.register("developer")
+        self.drec("device", "take-over", self.roof, *options, code=REFUSED)
+        self.drec("device", "sell", self.roof, "--to", buyer, "--effective", "2023-06-03", *self.owner,
+                  says="without its reservations")
+        successor = self.drec("device", "take-over", self.roof, "--external-id", "ROOF", *options).stdout.split()[0]
+        file = WINDOWS + days("ROOF", "2023-06-01", 4, 300_000)
+        sellers = self.submit(file, code=REFUSED)
+        buyers = self.rows("reads", "submit", self.path("reads.csv"), *options, code=REFUSED)
+        self.assertEqual([[row["line"] for row in rows["accepted"]] for rows in (sellers, buyers)], [[2, 3], [4, 5]])
+        self.assertEqual({row["refusal"] for row in buyers["refused"]}, {420})
+        for one, other in ((self.roof, successor), (successor, self.roof)):
+            self.assertIn(f'href="/devices/{other}"'.encode(), self.network.get(f"/devices/{one}")[1])
+
+
+class AttestedCorrectionTests(Corrections):
+    def setUp(self):
+        super().setUp()
+        self.attestors = [self.register(kind) for kind in ("auditor", "metering-operator")]
+        for account, _ in self.attestors:
+            self.drec("attestor", "allow", account, *self.initiative)
+        project = self.drec("project", "open", "--programme", "3", "--region", "US-NJ", "--facility", self.account,
+                            *self.owner).stdout.split()[0]
+        self.series = f"DREC{project[1:]}-2023"
+        self.drec("project", "assign", project, "--devices", self.roof, "--from", "2023-01-01", *self.owner)
+
+    def issue(self, entry, attestors=None):
+        """Attests an entry from the last file, and issues it."""
+        for _, options in attestors or self.attestors:
+            self.drec("verification", "attest", str(entry), "--from", self.path("reads.csv"), *options)
+        self.drec("verification", "issue", str(entry), *self.owner)
+
+    def test_each_month_is_corrected_by_itself_and_the_other_rows_stay_attested(self):
+        text = WINDOWS + days("ROOF", "2023-06-28", 6, 300_000)
+        first = self.submit(text)["held"][0]["entry"]
+        self.issue(first)
+        text = text.replace("06-30,300000", "06-30,0").replace("07-03,300000", "07-03,310000")
+        rows = self.submit(text, "--corrects", str(first))
+        june, july = (row["entry"] for row in rows["held"])
+        self.assertEqual((july - june, len(rows["known"])), (1, 4))
+        self.assertEqual(len(self.submit(text, "--corrects", str(first))["known"]), 6)
+        self.drec("trade", f"{self.series}-1..300", "--to", "A3", *self.owner)
+        self.drec("trade", f"{self.series}-1201", "--to", "A3", *self.owner, code=REFUSED)
+        self.issue(june)
+        self.issue(july)
+        # July's surplus has filled the first 10 kWh of June's shortfall.
+        self.drec("trade", f"{self.series}-301..310", f"{self.series}-601..1800", "--to", "A3", *self.owner)
+        self.drec("trade", f"{self.series}-311", "--to", "A3", *self.owner, code=REFUSED)
+        # An attestor's file has the right values, which no longer differ from the first entry.
+        self.drec("verification", "revoke", str(first), "--reason", "clerical", "--yes", *self.attestors[0][1])
+        self.issue(first, self.attestors[:1])
+
+    def test_a_correction_that_is_not_issued_yet_keeps_its_other_rows(self):
+        first = self.submit(WINDOWS + days("ROOF", "2023-06-01", 2, 300_000))["held"][0]["entry"]
+        self.issue(first)
+        second = self.submit(WINDOWS + days("ROOF", "2023-06-01", 2, 200_000), "--corrects", str(first))["held"][0]
+        self.submit(WINDOWS + days("ROOF", "2023-06-02", 1, 250_000), "--corrects", str(second["entry"]))
+        self.assertEqual(self.recorded(), [200_000, 250_000])
+
+    def test_a_correction_that_leaves_out_time_or_names_no_evidence_changes_nothing(self):
+        first = self.submit(WINDOWS + "ROOF,2023-06-01,2023-07-01,9000000\n")["held"][0]["entry"]
+        size = self.log_size()
+        rows = self.submit(WINDOWS + days("ROOF", "2023-06-01", 29, 300_000), "--corrects", str(first), code=REFUSED)
+        self.assertIn("exactly the time", rows["refused"][0]["reason"])
+        self.drec("reads", "submit", self.path("reads.csv"), "--corrects", "1", *self.owner, code=REFUSED,
+                  says="--replace corrects other readings")
+        self.assertEqual(self.log_size(), size)
