@@ -129,18 +129,21 @@ def skies(device, first, days, chance):
 # --- the limits (ledger rule L4), integers only ---------------------------------------------------------------------
 
 BILLION = 10**9
-DEFAULT_YIELD = 2000  # kWh per kWp a year, where the network's table has none for the country
+WEATHER_PPM = 250_000  # added to a month's factor
 with open(FOLDER.parent.parent / "Genesis" / "yields.csv", newline="", encoding="utf-8") as file:
-    YIELDS = {row["country"]: int(row["kwh_per_kwp"]) for row in csv.DictReader(file)}
+    YIELDS = {row["country"]: row for row in csv.DictReader(file)}
 
 
 def most(device, start, end):
-    """kWhmax of a period, in watt-hours: capacity x (1 - 0.5 %)^(age - 1) x hours x yield / 8760 x 120 %."""
+    """kWhmax of a day or a month, in watt-hours: capacity x (1 - 0.5 %)^(age - 1) x hours x yield / 8760 x 120 %."""
     health = BILLION
     for _ in range(device.age(end) - 1):
         health = health * 995 // 1000
     seconds = int((end - start).total_seconds())
-    annual = YIELDS.get(device.country, DEFAULT_YIELD)
+    row = YIELDS[device.country]
+    factors = [int(value) for name, value in row.items() if name.endswith("_ppm")]
+    factor = max(factors) if end - start == DAY else factors[start.month - 1] + WEATHER_PPM
+    annual = int(row["kwh_per_kwp"]) * factor // 1_000_000
     return device.watts * health * seconds * annual * 120 // (BILLION * 3600 * 8760 * 100)
 
 

@@ -99,6 +99,10 @@ extension RefusalExamples {
         .aboveWindowLimit: submit(history("2022-01-01", "2022-01-01T01:00:00Z", 110_001)),
         .aboveDayLimit: submit(history("2022-05-01", "2022-05-02", 1_500_000)),
         .aboveMonthLimit: submit(history("2022-05-01", "2022-06-01", 25_000_000)),
+        .aboveYearLimit: { _ in
+            var ledger = try SeasonalCeilingTests.hamburg()
+            try ledger.submit(SeasonalCeilingTests.year(kilowattHoursPerKilowatt: 1_400))
+        },
         .windowStraddlesChange: {
             try $0.apply(
                 updating(time("2022-03-10").rawValue) { $0.capacityWatts = 50_000 }, as: 3,

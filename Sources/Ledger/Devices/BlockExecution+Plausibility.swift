@@ -26,6 +26,7 @@ extension BlockExecution {
             let added = try check(part, of: window, revision: revision, intake: &intake)
             try judge(part, adding: added, of: device, revision, intake: &intake)
         }
+        try checkYears(parts, of: device, revision, intake: &intake)
         return parts
     }
 
@@ -98,7 +99,7 @@ extension BlockExecution {
         guard month.covered.hasRoom(for: part.window, limit: most) else {
             throw Refusal(.tooManyIntervals, "start", "At most \(most).", limit: UInt64(most))
         }
-        try prepareLimits(of: month, revision: revision, intake: &intake)
+        try prepareLimits(of: month, for: window, revision: revision, intake: &intake)
         var added: UInt64 = 0
         for (offset, share) in part.shares.enumerated() {
             let day = part.firstDay + offset
@@ -128,20 +129,25 @@ extension BlockExecution {
 
     /// Computes the month's limits unless they are known for this capacity and commissioning.
     private mutating func prepareLimits(
-        of month: ReadIntake.Month, revision: ReadIntake.Revision, intake: inout ReadIntake
+        of month: ReadIntake.Month, for window: ReadWindow, revision: ReadIntake.Revision,
+        intake: inout ReadIntake
     ) throws {
+        let isSpread = window.end.rawValue - window.start.rawValue > 32 * Timestamp.secondsPerDay
         let capacity = revision.details.capacityWatts
         let commissioned = revision.details.commissioned
         if let known = month.limits, known.capacity == capacity,
-            known.commissioned == commissioned
+            known.commissioned == commissioned, known.isSpread == isSpread
         {
             return
         }
-        let yieldMilli = Ceiling.yieldMilli(
-            try countryYield(revision.details.country, intake: &intake),
-            month: month.month.month, parameters: context.parameters)
+        let yield = try countryYield(revision.details.country, isSpread: isSpread, intake: &intake)
+        let yieldMilli = Ceiling.monthYieldMilli(
+            yield, month: month.month.month, parameters: context.parameters)
         month.limits = ReadIntake.MonthLimits(
-            capacity: capacity, commissioned: commissioned, yieldMilli: yieldMilli,
+            capacity: capacity, commissioned: commissioned,
+            dayYieldMilli: Ceiling.dayYieldMilli(
+                yield, month: month.month.month, parameters: context.parameters),
+            isSpread: isSpread,
             month: ceilings.period(
                 capacity: Watts(capacity),
                 seconds: UInt64(month.month.dayCount) * Timestamp.secondsPerDay,
@@ -158,7 +164,7 @@ extension BlockExecution {
         let limit = ceilings.period(
             capacity: Watts(limits.capacity), seconds: Timestamp.secondsPerDay,
             years: Ceiling.completedYears(from: Timestamp(limits.commissioned), to: dayEnd),
-            yieldMilli: limits.yieldMilli, factorPpm: context.parameters.dayFactorPpm,
+            yieldMilli: limits.dayYieldMilli, factorPpm: context.parameters.dayFactorPpm,
             parameters: context.parameters)
         month.limits?.day = (day, limit)
         return limit
@@ -186,6 +192,19 @@ extension BlockExecution {
         let yield = try state.yield(of: code, at: context.time)
         intake.yields[country] = yield
         return yield
+    }
+
+    /// A long window is shared out evenly, so its winter months hold summer energy. None of its
+    /// months counts as darker than the year's mean.
+    func countryYield(
+        _ country: String, isSpread: Bool, intake: inout ReadIntake
+    ) throws -> ProtoYield? {
+        let yield = try countryYield(country, intake: &intake)
+        guard isSpread, var spread = Ceiling.seasonal(yield, context.parameters) else {
+            return yield
+        }
+        spread.monthFactorsPpm = spread.monthFactorsPpm.map { max($0, 1_000_000) }
+        return spread
     }
 
     /// Writes what the intake changed, in ascending order of keys.

@@ -78,6 +78,32 @@ package enum Ceiling {
         guard yield.monthFactorsPpm.count == 12 else { return yield.kwhPerKwp * 1_000 }
         return yield.kwhPerKwp * yield.monthFactorsPpm[month - 1] / 1_000
     }
+
+    /// Added to a month's factor, because a single month varies far more than a year does.
+    private static let weatherPpm: UInt64 = 250_000
+
+    /// The country's yield if its months shape the ceilings, as they do from rules 7 on.
+    static func seasonal(_ yield: ProtoYield?, _ parameters: ProtoParameters) -> ProtoYield? {
+        parameters.rules >= 7 && yield?.monthFactorsPpm.count == 12 ? yield : nil
+    }
+
+    /// The yield behind a month's ceiling, in the unit of ``yieldMilli(_:month:parameters:)``.
+    package static func monthYieldMilli(
+        _ yield: ProtoYield?, month: Int, parameters: ProtoParameters
+    ) -> UInt64 {
+        let weather = seasonal(yield, parameters).map { $0.kwhPerKwp * weatherPpm / 1_000 }
+        return yieldMilli(yield, month: month, parameters: parameters) + (weather ?? 0)
+    }
+
+    /// The yield behind a day's ceiling. Dark months have clear days too, so the best month counts.
+    package static func dayYieldMilli(
+        _ yield: ProtoYield?, month: Int, parameters: ProtoParameters
+    ) -> UInt64 {
+        guard let yield = seasonal(yield, parameters), let best = yield.monthFactorsPpm.max() else {
+            return yieldMilli(yield, month: month, parameters: parameters)
+        }
+        return yield.kwhPerKwp * best / 1_000
+    }
 }
 
 /// Ceilings of a block, by what they depend on: thousands of reads ask for the same few.

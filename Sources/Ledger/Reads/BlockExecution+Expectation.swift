@@ -25,9 +25,12 @@ extension BlockExecution {
         let count = UInt64(days.nonzeroBitCount)
         var line = month.limits?.lines.last { $0.days == count }?.line ?? 0
         if line == 0 {
+            let yield = try countryYield(
+                revision.details.country, isSpread: month.limits?.isSpread == true, intake: &intake)
             line = Expectation.line(
-                expected: try expected(
-                    month.month, seconds: count * Timestamp.secondsPerDay, revision, &intake),
+                expected: Expectation.energy(
+                    revision.details, month.month, seconds: count * Timestamp.secondsPerDay, yield,
+                    context.parameters),
                 own: month.own ?? .init(), latitude: revision.details.latitudeE2, days: count,
                 sigmasPpm: sigmas)
             if line > 0 { month.limits?.lines.append((count, line)) }

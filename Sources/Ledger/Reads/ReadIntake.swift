@@ -32,6 +32,8 @@ struct ReadIntake {
         var isBaselineChanged = false
         /// The time in which an attested project has it, as a row before has found it.
         var assignment: AttestedAssignment?
+        /// By year, only where a year has a ceiling of its own.
+        var years: [Int: Year] = [:]
         /// The months that its rows touched, in order of first touch; rows mostly ask for the last.
         fileprivate(set) var months: [Month] = []
 
@@ -117,7 +119,9 @@ struct ReadIntake {
     struct MonthLimits {
         let capacity: UInt64
         let commissioned: UInt64
-        let yieldMilli: UInt64
+        let dayYieldMilli: UInt64
+        /// Whether they are for a window longer than a month.
+        let isSpread: Bool
         let month: UInt64
         /// Of the day that a read asked for last: a device's rows mostly come in order.
         var day: (index: Int, limit: UInt64)?

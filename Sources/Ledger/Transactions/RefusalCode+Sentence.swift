@@ -101,6 +101,7 @@ extension RefusalCode {
         case .aboveWindowLimit: "The energy exceeds what the nameplate allows in the window."
         case .aboveDayLimit: "The energy exceeds the ceiling of a UTC day."
         case .aboveMonthLimit: "The energy exceeds the ceiling of a UTC month."
+        case .aboveYearLimit: "The energy exceeds the ceiling of a UTC year."
         case .windowStraddlesChange: "The window straddles a change of the device's capacity."
         case .readKindInvalid: "The kind of read must be history, delta or aggregate."
         case .meterSignatureInvalid: "The meter's signature does not match its key and the read."

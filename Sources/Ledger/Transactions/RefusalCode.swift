@@ -89,6 +89,7 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case deferredWindowOpen = 418
     case tooManyIntervals = 419
     case claimedElsewhere = 420
+    case aboveYearLimit = 421
     case correctionInvalid = 422
 
     // Certificates.
