@@ -1,7 +1,7 @@
 import Foundation
 import Ledger
 import Primitives
-import Wire
+package import Wire
 
 /// Transactions that do not depend on each other, many in one request: they share a block and its
 /// syncs, where one after the other would each wait for their own.
@@ -59,10 +59,22 @@ extension Signer {
         return results
     }
 
+    /// Submits independent actions, and stops after the request in which one fails.
+    package func submit(
+        all actions: [ProtoTransactionBody.OneOf_Action], channel: ProtoChannel
+    ) async throws {
+        for start in stride(from: 0, to: actions.count, by: Signer.atOnce) {
+            let part = actions[start...].prefix(Signer.atOnce).map { Submission(action: $0) }
+            for result in try await submit(firstOf: part, channel: channel, isMinimal: true) {
+                _ = try result.get()
+            }
+        }
+    }
+
     private func sign(
         firstOf submissions: [Submission], channel: ProtoChannel
     ) async throws -> [Data] {
-        var body = try await body(channel)
+        var body = try await body(for: Array(submissions.prefix(Signer.atOnce)), channel)
         var next: [Nonce] = []
         for key in keys { next.append(try await client.nextNonce(of: key.publicKey)) }
         return submissions.prefix(Signer.atOnce).map { one in

@@ -12,6 +12,8 @@ package struct Signer: Sendable {
     package let keys: [SigningKey]
     /// The path that files are kept beside which must outlast this process.
     package let path: String
+    /// Whether the user has accepted the doubts that ``ClaimGuard`` raises.
+    package var isConfirmed = false
 
     /// How often a transaction is signed anew because its nonce was used by another one.
     private static let tries = 12
@@ -31,7 +33,9 @@ package struct Signer: Sendable {
 
     /// The same with another key that signs too, as the ledger wants of new ones.
     package func joined(by key: SigningKey) -> Signer {
-        Signer(client: client, account: account, keys: keys + [key], path: path)
+        var joined = Signer(client: client, account: account, keys: keys + [key], path: path)
+        joined.isConfirmed = isConfirmed
+        return joined
     }
 
     /// Builds, signs and submits one action, and waits until it is final.
@@ -45,7 +49,7 @@ package struct Signer: Sendable {
         channel: ProtoChannel = .cli, itemsOf list: String? = nil,
         sending: (Data) throws -> Void = { _ in }
     ) async throws -> FinalReceipt {
-        var body = try await body(channel)
+        var body = try await body(for: [Submission(action: action, reads: reads)], channel)
         body.action = action
         var gap: UInt64 = 0
         var tries = 0
@@ -69,11 +73,16 @@ package struct Signer: Sendable {
         }
     }
 
-    /// All but the action and the signers; valid for an hour.
-    func body(_ channel: ProtoChannel) async throws -> ProtoTransactionBody {
+    /// All but the action and the signers; valid for an hour. Everything that is signed gets its
+    /// body here, so nothing bypasses the guard.
+    func body(
+        for submissions: [Submission], _ channel: ProtoChannel
+    ) async throws -> ProtoTransactionBody {
+        let genesis = try await client.genesis()
+        try await ClaimGuard(signer: self, genesis: genesis, channel: channel).check(submissions)
         var body = ProtoTransactionBody()
         body.account = account.rawValue
-        body.network = Data(try await client.network().bytes)
+        body.network = Data(genesis.hash.bytes)
         body.notAfter = SystemClock.now.rawValue + 3_600
         body.channel = channel
         return body

@@ -1,10 +1,13 @@
 /// A moment in UTC: `2026-01-31`, `2026-01-31T12:00:00Z`, or with an offset `+05:30`.
 package struct Moment: CustomStringConvertible, Sendable {
     package let timestamp: Timestamp
+    /// Whether it was written as a date without a time.
+    package let isDay: Bool
 
     package init?(argument text: String) {
         let parts = text.split(separator: "T", maxSplits: 1, omittingEmptySubsequences: false)
         guard let day = Moment.day(parts[0]) else { return nil }
+        isDay = parts.count == 1
         guard parts.count == 2 else {
             timestamp = day.start
             return

@@ -66,6 +66,20 @@ struct GenesisFileTests {
         #expect(yields.map(\.kwhPerKwp) == [1_500, 1_800] && yields[1].source == "a, b")
     }
 
+    @Test("Month factors follow the source: all twelve, or none")
+    func yieldsWithMonths() throws {
+        let header = "country,kwh_per_kwp,source,jan_ppm,dec_ppm\n"
+        let months = (1...12).map { ",\($0)" }.joined()
+        let rows = "DEU,1081,a, b\(months)\nKEN,1644,c" + String(repeating: ",", count: 12)
+        let yields = try GenesisFile.yields(in: try directory.file("months.csv", header + rows))
+        #expect(yields.map(\.monthFactorsPpm) == [Array(1...12), []])
+        #expect(yields.map(\.source) == ["a, b", "c"])
+        for wrong in ["IND,1,a\(months.dropLast(2))", "IND,1,a,1,2", "DEU,1,a\(months)"] {
+            let path = try directory.file("wrong.csv", header + rows + "\n" + wrong)
+            #expect(throws: (any Error).self) { try GenesisFile.yields(in: path) }
+        }
+    }
+
     @Test(
         "A yield that cannot be read is named by its line",
         arguments: [

@@ -81,6 +81,7 @@ extension ListedGateway {
             listedAccounts, listedDevices, listedProjects, listedLots, listedRedemptions,
             listedRetirements, listedReservations, listedReviews, listedTransactions,
             listedVerifications, listedOffers, listedCertificates, listedAttestors,
+            [PolicyRecord(effective: Timestamp(0), value: .initial)],
         ]
         return lists.joined().compactMap { $0 as? Item }
     }

@@ -25,6 +25,13 @@ extension OpenAPI {
         "month": "Reads that start in this month (UTC).",
         "offTaker": "Who takes the energy of the device.",
         "externalIdHash": "The hash of the id assigned by its owner.",
+        "meterHash": "Devices that have or had this meter.",
+        "likeness": """
+        Plants that have or had this position, size and first day: SHA-256 of \
+        `KEN,-128,3682,24500,18687` (hundredths of a degree, watts, days since 1970).
+        """,
+        "facilityHash":
+            "SHA-256 of the facility's name in capitals, without blanks or punctuation.",
         "after": "The size of an earlier log, which the current log is proved to extend.",
         "depth": "How far back the proof goes. By default, as far as fits 1 MB.",
         "withCountry": "Whether to prove the country even if only that needs format 6.",

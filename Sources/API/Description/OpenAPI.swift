@@ -217,6 +217,7 @@ enum OpenAPI {
         "depth": .words(ProofDepth.allCases.map(\.rawValue).sorted()),
         "withCountry": .words(["false", "true"]),
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
+        "meterHash": .hash, "likeness": .hash, "facilityHash": .hash,
         "buyer": .account, "after": .natural, "q": .text("An id of any kind, or a name."),
         "month": .form("^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$", example: "2021-11"),
     ]

@@ -14,6 +14,11 @@ package struct ProjectRecord: Sendable {
         self.value = value
         self.series = series
     }
+
+    /// The key by which all spellings of a facility's name are found.
+    package static func hash(ofFacility name: String) -> Digest {
+        Digest.sha256(Array(RegistryName.normalized(name).utf8))
+    }
 }
 
 /// Totals of one series.
@@ -106,6 +111,9 @@ extension SeriesRecord: Described {
         statuses.of { (series: Self) in series.value }
         Field("openWattHours", "Open", .wattHours) { $0.openWattHours }
         EnergyTotals.fields.of { (series: Self) in series.energy }
+        Field("holeWattHours", "In holes that evidence can fill", .wattHours) {
+            $0.value.frozenWattHours
+        }
     }
 
     /// A field for the kWh in each status.

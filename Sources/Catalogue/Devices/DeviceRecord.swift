@@ -12,11 +12,14 @@ package struct DeviceRecord: Sendable {
     package let energy: WattHours
     /// Number of accepted reads.
     package let readCount: UInt64
+    /// When another device released this one's first meter, if the ledger forgot it; else 0.
+    package let meterClaimedUntil: UInt64
 
     package init(
         id: DeviceID, effective: Timestamp, value: ProtoDeviceValue, energy: WattHours,
-        readCount: UInt64
+        readCount: UInt64, meterClaimedUntil: UInt64 = 0
     ) {
+        self.meterClaimedUntil = meterClaimedUntil
         self.id = id
         self.effective = effective
         self.value = value
@@ -45,6 +48,10 @@ extension DeviceRecord: NumberedItem {
         Field("predecessor", "Before its sale", Kind.device.later) { $0.value.predecessor }
         Field("buyer", "Sold to", Kind.account.later) { $0.value.buyer }
         Field("successor", "After its sale", Kind.device.later) { $0.value.successor }
+        Field(
+            "meterClaimedUntil", "Meter on another device until", .timeOrNone,
+            about: "Set only if rules below 7 forgot the meter. Clients refuse earlier readings."
+        ) { $0.meterClaimedUntil }
     }
 
     package static let list = ListDescription<DeviceRecord>(

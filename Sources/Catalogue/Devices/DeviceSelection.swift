@@ -61,6 +61,8 @@ package struct DeviceSelection: Sendable {
     package var capacity: UInt64 = 0
     /// Wh that they can generate in a year.
     package var yearWattHours: UInt64 = 0
+    /// Wh expected in the parts of the period that have readings already, which no buyer gets.
+    package var recordedWattHours: UInt64 = 0
     /// Devices that would fit and are promised to others.
     package var promised: UInt64 = 0
     /// The last number that was looked at, where there are more than go into one answer.
@@ -116,6 +118,10 @@ extension DeviceSelection: Described {
             $0.next ?? 0
         }
         Field("nearest", "With one filter removed", .list(.record(nearestFields))) { $0.nearest }
+        Field(
+            "expectedRecordedWattHours", "Expected in time that is already recorded", .wattHours,
+            about: "Between `freeFrom` and `freeUntil`; a reservation does not get it."
+        ) { $0.recordedWattHours }
     }
 
     private static let nearestFields = Fields<Nearest> {

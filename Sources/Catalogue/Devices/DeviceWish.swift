@@ -67,13 +67,16 @@ package struct DeviceWish {
         }
         self.problems = problems
     }
+}
 
-    /// The part of a year's energy that falls into the period; all of it without one.
-    package func expected(of yearly: UInt64) -> UInt64 {
-        guard let from = criteria.freeFrom, let until = criteria.freeUntil, from < until else {
-            return yearly
-        }
-        let whole = UInt128(yearly) * UInt128(until.rawValue - from.rawValue)
-        return UInt64(clamping: whole / UInt128(365 * Timestamp.secondsPerDay))
+extension DeviceCriteria {
+    /// The energy that a reservation of the period can expect; a year's if there is no period.
+    ///
+    /// - Parameter recorded: the energy expected in time that has readings already.
+    package func expected(of yearly: UInt64, without recorded: UInt64) -> UInt64 {
+        guard let from = freeFrom, let until = freeUntil, from < until else { return yearly }
+        let product = UInt128(yearly) * UInt128(until.rawValue - from.rawValue)
+        let whole = UInt64(clamping: product / UInt128(365 * Timestamp.secondsPerDay))
+        return whole - min(whole, recorded)
     }
 }

@@ -12,10 +12,14 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case deviceOffTaker = 12
     case deviceStatus = 13
     case deviceCommissioned = 14
+    // No list has a filter for these two, nor for the facility: clients look them up by a hash.
+    case deviceMeter = 15
+    case deviceLikeness = 16
     case projectOwner = 20
     case projectCountry = 21
     case projectKind = 22
     case projectVintage = 23
+    case projectFacility = 24
     case redemptionAccount = 30
     case redemptionBeneficiary = 31
     case redemptionLocation = 32
@@ -46,4 +50,7 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case lotDeviceKind = -8
     case lotOffTaker = -9
     case certificateSeries = -10
+
+    /// Facets that a query may name although its list has no filter for them.
+    package static let lookups: [Facet] = [.deviceMeter, .deviceLikeness, .projectFacility]
 }

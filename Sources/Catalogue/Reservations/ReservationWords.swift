@@ -21,16 +21,25 @@ extension ProtoReservationValue {
 }
 
 extension ProtoReserve {
+    package static let certifiedEnergyStays =
+        "Energy that was certified before a device is given stays with the owner."
+
     /// A sentence for each term that decides whose a reading's energy is.
     package var conditions: [String] {
         func lastDay(_ end: UInt64) -> Substring {
             Timestamp(max(1, end) - 1).description.prefix(10)
         }
-        return [
-            "Readings count if they are \(frequency.label.lowercased()) or finer, and sent by "
-                + "\(lastDay(end &+ lateSeconds)). Other energy stays with the owner.",
+        let deadline = lastDay(end &+ lateSeconds)
+        let sentences: [String?] = [
+            frequency == .unspecified
+                ? "Readings count if they are sent by \(deadline). Other energy stays with the owner."
+                : "Readings count if they are \(frequency.label.lowercased()) or finer, and sent by "
+                    + "\(deadline). Other energy stays with the owner.",
+            ProtoReserve.certifiedEnergyStays,
+            localDays ? "Its first and last day are those at each device’s location." : nil,
             answerBy > 0 ? "Owners can answer through \(lastDay(answerBy))." : nil,
             allOrNone ? "Nothing is delivered unless every device is given." : nil,
-        ].compactMap(\.self)
+        ]
+        return sentences.compactMap(\.self)
     }
 }

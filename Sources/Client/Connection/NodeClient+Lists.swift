@@ -1,3 +1,4 @@
+import NIOHTTP1
 package import Primitives
 
 /// Lists of the public endpoint.
@@ -10,6 +11,21 @@ extension NodeClient {
             return items.count < limit
         }
         return items
+    }
+
+    /// All items of a list; nil if the node is too old for its route or one of its parameters.
+    func allIfSupported(_ path: String) async throws -> [CanonicalJSON]? {
+        let mark = path.contains("?") ? "&" : "?"
+        let answer = try await send(.GET, "\(publicURL)\(path)\(mark)limit=200")
+        if [400, 404].contains(answer.status) { return nil }
+        guard answer.status == 200 else { throw failure(answer, path) }
+        let page = try NodeClient.json(answer.bytes, path)
+        return page["next"]?.string == nil ? page["items"]?.array ?? [] : try await all(path)
+    }
+
+    /// A resource as JSON; nil if there is none.
+    package func jsonIfPresent(_ path: String) async throws -> CanonicalJSON? {
+        try await find(path).map { try NodeClient.json($0, path) }
     }
 
     /// Follows a list from page to page.

@@ -93,10 +93,12 @@ package struct NodeClient: Sendable {
     }
 
     /// The network's hash, which every transaction names.
-    package func network() async throws -> Digest {
+    package func network() async throws -> Digest { try await genesis().hash }
+
+    func genesis() async throws -> GenesisDocument {
         let genesis = try await get("/v1/genesis")
         do {
-            return try GenesisDocument(parsing: genesis).hash
+            return try GenesisDocument(parsing: genesis)
         } catch {
             throw ClientFailure.failed("the node's genesis document is not valid: \(error)")
         }

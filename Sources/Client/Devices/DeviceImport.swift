@@ -82,12 +82,14 @@ package struct DeviceImport {
         }
         let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
         if let device = try await DeviceNaming.device(hash, signer.client) {
+            twins.exempt(device.id)
             compare(row, device)
             return nil
         }
         var registration = ProtoDeviceRegistration()
         registration.externalIDHash = Data(hash.bytes)
         registration.details = row.details
+        registration.countsFrom = row.countsFrom
         if let serial = row.meterSerial {
             guard let hash = DeviceNaming.hash(ofMeter: serial) else {
                 refuse(row, "“\(serial.prefix(40))” is not a meter serial number")
@@ -101,6 +103,11 @@ package struct DeviceImport {
                 doubts.append(
                     "\(twin.id) of \(twin.json.text("owner")) has the same place, size and first "
                         + "day: one plant is registered once")
+            }
+            if twins.isRepeated(row.details) {
+                signer.client.note(
+                    "\(place(row, ", ")): an earlier row has the same place, size and first day. "
+                        + "Close one of them if they are one plant.")
             }
             if !doubts.isEmpty {
                 let sentence = doubts.joined(separator: "; ")
@@ -121,6 +128,12 @@ package struct DeviceImport {
     }
 
     private mutating func compare(_ row: DeviceRow, _ device: OwnedDevice) {
+        guard row.countsFrom <= device.json.time("countsFrom")?.rawValue ?? 0 else {
+            return refuse(
+                row,
+                "\(device.id) counts from before \(Timestamp(row.countsFrom)), which cannot be "
+                    + "changed: close it and register it under a new name")
+        }
         guard let comparison = DeviceComparison(device, row), !comparison.differences.isEmpty else {
             known += 1
             return tell(row, device.id, status: "known", "  is registered", entry: nil)

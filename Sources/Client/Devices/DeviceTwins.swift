@@ -1,61 +1,73 @@
+import Catalogue
 import Primitives
-package import Wire
+import Wire
 
-/// Devices of other accounts that look like the same plant: whoever registers one twice can be
-/// certified twice for the same energy.
-package struct DeviceTwins {
-    /// What two plants seldom share: the place, the size and the day on which they began.
-    package struct Likeness: Hashable {
-        let country: String
-        let latitude: Int32
-        let longitude: Int32
-        let watts: UInt64
-        let commissioned: UInt64
-
-        package init(_ details: ProtoDeviceDetails) {
-            country = details.country
-            latitude = details.latitudeE2
-            longitude = details.longitudeE2
-            watts = details.capacityWatts
-            commissioned = details.commissioned / Timestamp.secondsPerDay
-        }
-    }
-
-    /// Most devices that are looked through for a country and a year.
-    private static let limit = 2_000
-
+/// Finds registered devices that look like the same plant, which could be certified twice.
+struct DeviceTwins {
     private let client: NodeClient
     private let owner: AccountID
-    private var known: [String: [Likeness: OwnedDevice]] = [:]
+    /// The device that makes a likeness doubtful, for each one that was looked up.
+    private var twins: [PlantLikeness: OwnedDevice?] = [:]
+    /// For a node without the index: devices by the list that they were read from.
+    private var lists: [String: [PlantLikeness: [CanonicalJSON]]] = [:]
+    /// The number of rows of this import with each likeness.
+    private var rows: [PlantLikeness: Int] = [:]
+    /// Devices that rows of this import name. They are no twins, or a repeated import would refuse
+    /// rows that an uninterrupted one registers.
+    private var named: Set<String> = []
 
     init(_ client: NodeClient, owner: AccountID) {
         self.client = client
         self.owner = owner
     }
 
-    /// Homes and lanterns are sold by the thousand, on the same day, within the half degree to
-    /// which their place is told.
-    package static func canBeKnown(_ details: ProtoDeviceDetails) -> Bool {
-        details.kind != .solarHomeSystem && details.kind != .lantern
+    mutating func exempt(_ device: DeviceID) { named.insert("\(device)") }
+
+    /// Counts a row, and returns whether it is the second one of a plant from 10 kW up.
+    mutating func isRepeated(_ details: ProtoDeviceDetails) -> Bool {
+        guard details.capacityWatts >= PlantLikeness.distinctWatts,
+            let likeness = PlantLikeness(details)
+        else { return false }
+        rows[likeness, default: 0] += 1
+        return rows[likeness] == 2
     }
 
-    /// Another account's device that looks like this one.
+    /// Another account's active device of the same likeness; from 10 kW up any such device.
     mutating func twin(of details: ProtoDeviceDetails) async throws -> OwnedDevice? {
-        guard DeviceTwins.canBeKnown(details) else { return nil }
+        guard let likeness = PlantLikeness(details) else { return nil }
+        if let known = twins[likeness] { return known }
+        let twin = try await devices(like: details, likeness).first { item in
+            guard ProtoDeviceDetails(item).flatMap(PlantLikeness.init) == likeness,
+                !named.contains(item.text("id"))
+            else { return false }
+            return details.capacityWatts >= PlantLikeness.distinctWatts
+                || item.text("owner") != "\(owner)" && item.text("status") == "active"
+        }.flatMap(OwnedDevice.init)
+        twins[likeness] = .some(twin)
+        return twin
+    }
+
+    private mutating func devices(
+        like details: ProtoDeviceDetails, _ likeness: PlantLikeness
+    ) async throws -> [CanonicalJSON] {
+        if lists.isEmpty,
+            let found = try await client.allIfSupported("/v1/devices?likeness=\(likeness.hash)")
+        {
+            return found
+        }
         let year = CivilDay(Timestamp(details.commissioned)).year
         let path =
             "/v1/devices?country=\(details.country)&kind=\(details.kind)&commissioned=\(year)"
-        if known[path] == nil {
-            var table: [Likeness: OwnedDevice] = [:]
-            for item in try await client.all(path, limit: DeviceTwins.limit)
-            where item.text("owner") != "\(owner)" && item.text("status") == "active" {
-                guard let device = OwnedDevice(item), let details = ProtoDeviceDetails(item) else {
-                    continue
+        if lists[path] == nil {
+            var table: [PlantLikeness: [CanonicalJSON]] = [:]
+            try await client.forEach(path) { item in
+                if let key = ProtoDeviceDetails(item).flatMap(PlantLikeness.init) {
+                    table[key, default: []].append(item)
                 }
-                table[Likeness(details)] = device
+                return true
             }
-            known[path] = table
+            lists[path] = table
         }
-        return known[path]?[Likeness(details)]
+        return lists[path]?[likeness] ?? []
     }
 }

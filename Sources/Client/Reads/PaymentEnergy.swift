@@ -83,7 +83,7 @@ struct PaymentEnergy {
             capacity: Watts(details.capacityWatts), seconds: day,
             years: Ceiling.completedYears(
                 from: Timestamp(details.commissioned), to: Timestamp(lastDay + day)),
-            yieldMilli: Ceiling.yieldMilli(
+            yieldMilli: Ceiling.dayYieldMilli(
                 yield, month: CivilMonth(Timestamp(lastDay)).month, parameters: parameters),
             factorPpm: parameters.dayFactorPpm, parameters: parameters)
         // The next payment may have the rest of that day.

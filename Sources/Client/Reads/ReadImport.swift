@@ -44,6 +44,7 @@ package struct ReadImport {
     let plan: Plan
     var carryFile: CarryFile
     var recorded: RecordedReads
+    var meters = ForgottenMeters()
     package internal(set) var report: ReadReport
     /// Records that the sun does not explain.
     var exceptional: [Intake.ReadRecord] = []
@@ -175,6 +176,7 @@ package struct ReadImport {
                         "line \(record.line): unknown meter \(record.externalID)")
                     continue
                 }
+                if try await refusesAsClaimed(record) { continue }
                 if plan.isDeferred, record.start == nil {
                     // The dry run does not know that the mint is deferred.
                     let code = RefusalCode.deferredWindowOpen

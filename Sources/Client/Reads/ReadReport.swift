@@ -298,7 +298,7 @@ extension RefusalCode {
         case .windowsOverlap: "Leave it out, or send it with --replace."
         case .beforeCommissioning, .historyTooOld, .claimedElsewhere: "Leave it out."
         case .counterLower: "For a new meter: drec device hand-over, then send the file again."
-        case .aboveWindowLimit, .aboveDayLimit, .aboveMonthLimit:
+        case .aboveWindowLimit, .aboveDayLimit, .aboveMonthLimit, .aboveYearLimit:
             "Check the unit here and the capacity of the device."
         default: nil
         }

@@ -10,6 +10,8 @@ package struct FoundDevices: Sendable {
     package let owners: UInt64
     /// What they can generate in a year.
     package let yearKilowattHours: UInt64
+    /// The energy expected in time of the period that has readings already.
+    package let recordedKilowattHours: UInt64
     /// Those that would fit and are promised to others.
     package let promised: UInt64
 
@@ -52,6 +54,7 @@ package struct FoundDevices: Sendable {
         count = all.count
         owners = UInt64(Set(accounts).count)
         yearKilowattHours = sum("expectedWattHours") / WattHours.perDREC
+        recordedKilowattHours = sum("expectedRecordedWattHours") / WattHours.perDREC
         promised = sum("promised")
     }
 

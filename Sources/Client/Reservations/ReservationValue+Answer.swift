@@ -16,6 +16,7 @@ extension ProtoReservationValue {
         terms.lateSeconds = item.number("lateSeconds") ?? 0
         terms.frequency = ProtoFrequency(word: item.text("frequency")) ?? .unspecified
         terms.allOrNone = item["allOrNone"] == true
+        terms.localDays = item["localDays"] == true
         given = item.number("givenDevices") ?? 0
         completed = item.number("completedKilowattHours") ?? 0
     }

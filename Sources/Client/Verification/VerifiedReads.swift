@@ -79,7 +79,7 @@ package struct VerifiedReads {
                 own.append((device, try await seen.placed(record) ?? record))
             }
         }
-        return ReadComparison(inForce, own)
+        return ReadComparison(inForce, own, step: rows.stepWattHours)
     }
 
     package func attest(_ signer: Signer, channel: ProtoChannel) async throws -> FinalReceipt {

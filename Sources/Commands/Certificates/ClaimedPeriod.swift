@@ -9,6 +9,9 @@ struct ClaimedPeriod: ParsableArguments {
     @Option(help: "Last day of the period, which is part of it.") var through: Moment?
     @Option(help: "The day after the period's last one.") var until: Moment?
 
+    /// Whether the period is given in dates rather than exact moments.
+    var isInDays: Bool { [from, until].allSatisfy { $0?.isDay ?? true } }
+
     /// - Throws: a usage error unless one period is given.
     func moments() throws -> (start: Timestamp, end: Timestamp) {
         if let year {

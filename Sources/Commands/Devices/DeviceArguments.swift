@@ -11,7 +11,9 @@ enum DeviceArguments {
         "externalId": "--external-id", "latitude": "--latitude", "longitude": "--longitude",
         "countryCode": "--country", "deviceTypeCode": "--type", "capacity": "--capacity-kw",
         "commissioningDate": "--commissioned", "offTaker": "--off-taker",
-        "deviceDescription": "--kind", "dataSource": "--source",
+        "deviceDescription": "--kind", "dataSource": "--source", "countsFrom": "--counts-from",
+        "deemedThrough": "--deemed-through", "deemedCertificates": "--deemed-certificates",
+        "timeZone": "--time-zone",
     ]
 
     /// The hash of the serial number that `--meter` gives.

@@ -23,9 +23,10 @@ extension DeviceCommand {
         @OptionGroup var changes: DeviceChanges
         @Option(
             help: """
-                Day or moment in UTC, 2026-07-01 or 2026-07-01T12:00:00Z; now if omitted.
+                Day or moment, 2026-07-01 or 2026-07-01T12:00:00Z; now if omitted.
                 """)
-        var effective: Moment?
+        var effective: LocalMoment?
+        @OptionGroup var zone: TimeZoneOption
 
         func run() async throws {
             guard changes.isGiven else {
@@ -39,7 +40,8 @@ extension DeviceCommand {
             }
             var action = ProtoUpdateDevice()
             action.device = id.rawValue
-            action.effective = effective?.timestamp.rawValue ?? 0
+            action.effective =
+                try effective.map { try zone.timestamp($0, "--effective").rawValue } ?? 0
             action.details = try changes.applied(to: details)
             let receipt = try await signing.submit(.updateDevice(action))
             let time = receipt.event("deviceChanged")?.text("effective") ?? ""
@@ -58,6 +60,9 @@ extension DeviceCommand {
                 """)
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
+        @OptionGroup var zone: TimeZoneOption
+
+        func run() async throws { try await submit(try filledAction(in: zone)) }
 
         func sentence(_ action: ProtoCloseDevice, _ receipt: FinalReceipt) -> String {
             let time = receipt.event("deviceChanged")?.text("effective") ?? ""

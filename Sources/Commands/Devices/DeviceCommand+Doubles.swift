@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Ledger
 import Primitives
@@ -12,7 +13,8 @@ extension DeviceCommand {
             discussion: """
                 They have the same place, size and first day; where their energy is the same too, \
                 it is most likely certified twice. Home systems and lanterns, which are sold by \
-                the thousand, are left out.
+                the thousand, are left out. Closed devices count from 10 kW up, unless they were \
+                sold and taken over.
 
                 Example: drec device doubles --country KEN
                 """)
@@ -22,12 +24,14 @@ extension DeviceCommand {
         func run() async throws {
             var address = ListAddress("/v1/devices")
             address.add("country", country)
-            var groups: [DeviceTwins.Likeness: [CanonicalJSON]] = [:]
+            var groups: [PlantLikeness: [CanonicalJSON]] = [:]
             try await node.client.forEach(address.text) { item in
-                if let details = ProtoDeviceDetails(item), item.text("status") == "active",
-                    DeviceTwins.canBeKnown(details)
+                if let details = ProtoDeviceDetails(item), let likeness = PlantLikeness(details),
+                    item.text("status") == "active"
+                        || details.capacityWatts >= PlantLikeness.distinctWatts
+                            && item.text("successor").isEmpty
                 {
-                    groups[DeviceTwins.Likeness(details), default: []].append(item)
+                    groups[likeness, default: []].append(item)
                 }
                 return true
             }
@@ -41,7 +45,10 @@ extension DeviceCommand {
         }
 
         private static func sentence(_ group: [CanonicalJSON]) -> String {
-            let names = group.map { "\($0.text("id")) of \($0.text("owner"))" }
+            let names = group.map {
+                "\($0.text("id")) of \($0.text("owner"))"
+                    + ($0.text("status") == "active" ? "" : " (closed)")
+            }
             let energies = Set(group.map { $0.text("wattHours") }).subtracting(["0"])
             let isSame = energies.count == 1 && group.allSatisfy { $0.text("wattHours") != "0" }
             let watts = group[0].number("capacityWatts") ?? 0

@@ -51,6 +51,13 @@ struct DeviceCommand: AsyncParsableCommand {
         @Flag(help: "Connected to the grid.") var grid = false
         @Option(help: "Serial number of its meter; only its hash goes on the chain.")
         var meter: String?
+        @Option(help: "Day or moment before which its energy was certified elsewhere; permanent.")
+        var countsFrom: String?
+        @Option(help: "Last year covered by certificates issued at installation, such as STCs.")
+        var deemedThrough: String?
+        @Option(help: "The numbers of those certificates, for the device's profile.")
+        var deemedCertificates: String?
+        @OptionGroup var zone: TimeZoneOption
 
         func run() async throws {
             let row = try DeviceArguments.row([
@@ -61,6 +68,8 @@ struct DeviceCommand: AsyncParsableCommand {
                 ("gridInterconnection", grid ? "true" : "false"), ("offTaker", offTaker),
                 ("dataSource", source),
                 ("deviceDescription", kind), ("meterSerial", meter ?? ""),
+                ("countsFrom", countsFrom ?? ""), ("deemedThrough", deemedThrough ?? ""),
+                ("deemedCertificates", deemedCertificates ?? ""), ("timeZone", zone.timeZone ?? ""),
             ])
             let signer = try signing.signer()
             var importer = DeviceImport(
@@ -79,8 +88,8 @@ struct DeviceCommand: AsyncParsableCommand {
                 Columns, in any order: externalId, latitude, longitude, countryCode (KEN or \
                 Kenya), fuelCode (ES100), deviceTypeCode (TC110 to TC150), capacity (kW), \
                 commissioningDate; and where known gridInterconnection, offTaker, \
-                deviceDescription, meterSerial, projectName, address, impactStory. drec device \
-                template writes a file to fill in.
+                deviceDescription, meterSerial, projectName, address, impactStory, countsFrom, \
+                deemedThrough, deemedCertificates, timeZone. drec device template writes a file to fill in.
 
                 Each row gets a device number or a reason with its line; a bad row never stops \
                 the others. Running the same file again changes nothing; a row that differs from \

@@ -8,7 +8,7 @@ struct YieldCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "yield",
         abstract: "List countries' solar yields and, as the initiative, set them.",
-        subcommands: [Change.self, List.self])
+        subcommands: [Change.self, Import.self, List.self])
 
     struct Change: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

@@ -60,6 +60,7 @@ struct ParametersCommand: AsyncParsableCommand {
         @Option(help: .effective) var effective: Moment?
         @Flag(help: "With --rules, even if an authority's version does not support them.")
         var although = false
+        @OptionGroup var question: Question
 
         func run() async throws {
             guard !given.numbers.isEmpty else {
@@ -71,6 +72,7 @@ struct ParametersCommand: AsyncParsableCommand {
             let items = try await signing.client.all("/v1/parameters")
             var action = ProtoSetParameters()
             let (before, later) = try ParametersCommand.base(items, at: effective?.timestamp)
+            if before.rules < 7, given.numbers["rules"] ?? 0 >= 7 { try await listHoles() }
             action.parameters = before
             var changes: [String] = []
             for parameter in NetworkParameter.all {
@@ -86,6 +88,15 @@ struct ParametersCommand: AsyncParsableCommand {
             if later {
                 Output.note("note: a pending change will replace this one later")
             }
+        }
+
+        private func listHoles() async throws {
+            let lines = try await FrozenSeries.lines(signing.client)
+            guard !lines.isEmpty else { return }
+            lines.forEach(Output.note)
+            try question.show(
+                "These holes have no owner under rules 7, so new energy may fill them. Issue the "
+                    + "waiting entries before the switch if you can.")
         }
     }
 

@@ -9,6 +9,10 @@ struct PendingCommand: AsyncParsableCommand {
         abstract: "List pending changes and accounts, and cancel changes.",
         subcommands: [List.self, Cancel.self])
 
+    static func isFuture(_ effective: String) -> Bool {
+        Moment(argument: effective).map { $0.timestamp > SystemClock.now } ?? false
+    }
+
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -27,14 +31,27 @@ struct PendingCommand: AsyncParsableCommand {
             let accounts = try await waiting("/v1/accounts")
             let authorities = try await node.client.all("/v1/authority-changes")
                 .filter { AuthorityCommand.isOpen($0) }
+            let programmes = try await node.client.all("/v1/programmes")
+                .filter { isFuture($0.text("effective")) }
+            let policies = try await node.client.policyChanges()
+                .filter { isFuture($0.text("effective")) }
             if node.json {
                 return Output.json([
                     "parameters": .array(parameters), "yields": .array(yields),
                     "accounts": .array(accounts), "authorities": .array(authorities),
+                    "programmes": .array(programmes), "policies": .array(policies),
                 ])
             }
             for item in parameters { Output.line("parameters  from \(item.text("effective"))") }
             for item in yields { Output.line("yield  \(YieldCommand.line(item))") }
+            for item in programmes {
+                Output.line(
+                    "programme  \(item.text("number"))  \(item.text("code"))  from "
+                        + "\(item.text("effective"))  registrars: \(item.text("registrars"))")
+            }
+            for item in policies {
+                Output.line("quorum, fees and bond  from \(item.text("effective"))")
+            }
             for item in accounts {
                 Output.line(
                     "account  \(item.text("id"))  \(item.text("kind"))  "
@@ -43,7 +60,9 @@ struct PendingCommand: AsyncParsableCommand {
             for item in authorities {
                 Output.line("authorities  \(AuthorityCommand.line(change: item))")
             }
-            if parameters.isEmpty, yields.isEmpty, accounts.isEmpty, authorities.isEmpty {
+            if [parameters, yields, programmes, policies, accounts, authorities].allSatisfy(
+                \.isEmpty)
+            {
                 Output.note("none")
             }
         }

@@ -90,6 +90,8 @@ struct EACCommand: AsyncParsableCommand {
             commandName: "anchor",
             abstract: "As a registrar: the registry has issued them.",
             discussion: """
+                A number that the registry has both with and without a block needs --yes.
+
                 Example: drec eac anchor EAC104-2026-1..4 --number 501 --block NJ-2026 \
                 --issued 2026-07-31 --document issue.pdf --key registrar.key --account A7
                 """)
@@ -99,6 +101,7 @@ struct EACCommand: AsyncParsableCommand {
         @Option(help: "The block in which these numbers are unique.") var block = ""
         @Option(help: "The day on which the registry issued them.") var issued: Moment
         @Option(help: "The registry's document, whose hash is recorded.") var document: String
+        @OptionGroup var question: Question
 
         func run() async throws {
             var action = eacs.anchor
@@ -106,9 +109,9 @@ struct EACCommand: AsyncParsableCommand {
             action.block = block
             action.issued = issued.timestamp.rawValue
             action.document = try EACArgument.hash(document)
-            try await signing.submit(
-                .anchorCertificates(action),
-                saying: "\(eacs.text) are the registry's from number \(number) on")
+            signing.report(
+                try await signing.submit(.anchorCertificates(action), asking: question),
+                "\(eacs.text) are the registry's from number \(number) on")
         }
     }
 

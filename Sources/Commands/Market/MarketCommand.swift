@@ -36,11 +36,26 @@ struct MarketCommand: AsyncParsableCommand {
             commandName: "sell",
             abstract: "Offer certificates.",
             discussion: """
+                The price is per MWh once a registry has issued the certificates. Other energy is \
+                sold by the kWh, and must be named as D-RECs.
+
                 Example: drec market sell EAC104-2026-1..2 --price 85 --until 2026-12-31 \
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
+        @OptionGroup var question: Question
+
+        func run() async throws {
+            let action = try filledAction()
+            guard let range = DRECRange(action.range) else { return try await submit(action) }
+            try await signing.client.requireUsable([range])
+            let preview = try await OfferPreview(
+                action, of: range, typed: given.texts["range"] ?? "", signing.client)
+            if let band = preview.band { Output.note(band) }
+            try question.show("You offer \(range): \(preview.terms).")
+            try await submit(action, remark: "; \(preview.terms)")
+        }
 
         func sentence(_ action: ProtoOffer, _ receipt: FinalReceipt) -> String {
             "offer \(receipt.index.rawValue): \(DRECRange(action.range)?.description ?? "")"
@@ -103,6 +118,25 @@ struct MarketCommand: AsyncParsableCommand {
                 """)
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
+        @OptionGroup var question: Question
+
+        func run() async throws {
+            let action = try filledAction()
+            let (client, path) = (signing.client, "/v1/offers/\(action.offer)")
+            // Without a quote the ledger refuses the purchase, and gives the reason.
+            guard action.units > 0, let offer = try await client.jsonIfPresent(path),
+                action.units <= offer.number("units") ?? 0,
+                let quote = try await client.jsonIfPresent("\(path)/quote?units=\(action.units)")
+            else { return try await submit(action) }
+            try await client.requireUsable(offer.standingParts.map(\.range))
+            let unit = offer.text("unit") == "EAC" ? "MWh" : "kWh"
+            let terms =
+                "\(action.units) \(unit) at \(offer.text("price")) EDM per \(unit), "
+                + "\(quote.text("total")) EDM in all"
+            if let band = try await client.priceBand(ofOffer: offer) { Output.note(band) }
+            try question.show("You buy from \(offer.text("seller")): \(terms), including the fee.")
+            try await submit(action, remark: "; \(terms)")
+        }
 
         func sentence(_ action: ProtoBuy, _ receipt: FinalReceipt) -> String {
             let sold = receipt.event("sold") ?? [:]
@@ -140,6 +174,19 @@ struct UnitsCommand: AsyncParsableCommand {
             discussion: "Example: drec units send 200 --to A3 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
+        @OptionGroup var question: Question
+
+        func run() async throws {
+            let action = try filledAction()
+            let recipient = AccountID(action.to)
+            let name =
+                try await signing.client.jsonIfPresent("/v1/accounts/\(recipient)")?
+                .text("legalName") ?? ""
+            try question.show(
+                "You send \(action.micro.millionth) EDM to \(recipient)"
+                    + (name.isEmpty ? "." : " (\(name))."))
+            try await submit(action)
+        }
 
         func sentence(_ action: ProtoTransferUnits, _ receipt: FinalReceipt) -> String {
             "\(action.micro.millionth) EDM sent to \(AccountID(action.to))"
@@ -151,7 +198,7 @@ struct UnitsCommand: AsyncParsableCommand {
             commandName: "found",
             abstract: "Create the supply of EDM, once, as the initiative.",
             discussion: """
-                They go to the initiative's account; quorum and fees are those of new networks.
+                They go to the initiative's account; quorum, fees and bond stay as they are.
 
                 Example: drec units found 500000000 --key initiative.key --account A1
                 """)
@@ -167,7 +214,7 @@ struct UnitsCommand: AsyncParsableCommand {
             share.account = AccountID.initiative.rawValue
             share.micro = amount.micro
             var action = ProtoSetRoutePolicy()
-            action.policy = .initial
+            action.policy = try await signing.client.policy(at: .maximum)
             action.units = [share]
             signing.report(
                 try await signing.submit(.setRoutePolicy(action)),

@@ -21,7 +21,7 @@ extension GenesisCommand {
         @Argument(help: "The file to write; it must not exist.") var file: String
         @Argument(help: "The members' join requests, one of them the initiative's.")
         var requests: [String]
-        @Option(help: "CSV of yields: country,kwh_per_kwp,source.") var yields: String?
+        @Option(help: .yields) var yields: String?
         @OptionGroup var founding: FoundingRoutes
         @Option(help: "When the network is founded; now if omitted.")
         var founded: Moment?

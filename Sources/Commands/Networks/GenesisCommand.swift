@@ -26,7 +26,7 @@ struct GenesisCommand: AsyncParsableCommand {
         @Option(help: "Key file that signs the log.") var logKey: String
         @Option(help: "Legal name of the initiative.") var legalName = "The Initiative"
         @Option(help: "Country of the initiative, ISO 3166-1 alpha-3.") var country = "CHE"
-        @Option(help: "CSV of yields: country,kwh_per_kwp,source.") var yields: String?
+        @Option(help: .yields) var yields: String?
         @OptionGroup var founding: FoundingRoutes
         @Flag(help: "Print JSON.") var json = false
 
@@ -162,22 +162,31 @@ package enum GenesisFile {
             yields: try yields.map { try self.yields(in: $0) } ?? [], routes: routes)
     }
 
-    /// Reads `country,kwh_per_kwp,source`; the source is the rest of the line.
+    /// Reads `country,kwh_per_kwp,source`, followed by twelve month factors if the header ends with
+    /// `dec_ppm`. The source may contain commas.
     package static func yields(in path: String) throws -> [GenesisDocument.CountryYield] {
         let text = String(decoding: try KeyFile.readFile(path), as: UTF8.self)
-        var yields: [GenesisDocument.CountryYield] = []
-        for (index, line) in text.split(whereSeparator: \.isNewline).enumerated().dropFirst() {
-            let parts = line.split(separator: ",", maxSplits: 2)
-            guard parts.count == 3, let country = CountryCode(parts[0]),
-                let value = UInt64(decimal: parts[1])
+        let lines = text.split(whereSeparator: \.isNewline)
+        let months = lines.first?.hasSuffix("dec_ppm") == true ? 12 : 0
+        var yields: [CountryCode: GenesisDocument.CountryYield] = [:]
+        for (index, line) in lines.enumerated().dropFirst() {
+            let parts = line.split(separator: ",", omittingEmptySubsequences: false)
+            let source = parts.dropFirst(2).dropLast(months).joined(separator: ",")
+            let cells = parts.suffix(months).filter { !$0.isEmpty }
+            let factors = cells.compactMap { UInt64(decimal: $0) }
+            guard !source.isEmpty, let country = CountryCode(parts[0]),
+                let value = UInt64(decimal: parts[1]), cells.isEmpty || factors.count == months
             else {
                 throw ClientFailure.failed(
-                    "\(path), line \(index + 1): country,kwh_per_kwp,source expected")
+                    "\(path), line \(index + 1): country,kwh_per_kwp,source expected"
+                        + (months > 0 ? ", then twelve whole numbers or twelve empty cells" : ""))
             }
-            yields.append(
-                GenesisDocument.CountryYield(
-                    country: country, kwhPerKwp: value, source: String(parts[2])))
+            guard yields[country] == nil else {
+                throw ClientFailure.failed("\(path), line \(index + 1): \(country) appears twice")
+            }
+            yields[country] = GenesisDocument.CountryYield(
+                country: country, kwhPerKwp: value, monthFactorsPpm: factors, source: source)
         }
-        return yields.sorted { $0.country < $1.country }
+        return yields.values.sorted { $0.country < $1.country }
     }
 }

@@ -20,7 +20,7 @@ extension NetworkCommand {
         @Option(help: "The network's name.") var name = "local"
         @Option(help: "How many authorities, each with a node.") var authorities = 1
         @Option(help: "Number of additional observer nodes.") var observers = 0
-        @Option(help: "CSV of yields: country,kwh_per_kwp,source.") var yields: String?
+        @Option(help: .yields) var yields: String?
         @OptionGroup var founding: FoundingRoutes
         @Option(help: "Port of the first public endpoint; other nodes have later ones.")
         var publicPort = 8080

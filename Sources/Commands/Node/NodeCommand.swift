@@ -180,6 +180,13 @@ struct NodeCommand: AsyncParsableCommand {
                 Output.json(whole)
             } else {
                 for line in report.lines { Output.line(line) }
+                // A node that is not ready may refuse the request.
+                if let rules = try? await member.client.rulesInForce(), rules < 7 {
+                    Output.line(
+                        "rules".padding(to: 13)
+                            + "\(rules), under which only clients prevent double "
+                            + "claims: the initiative should run drec parameters set --rules 7")
+                }
                 if all { Output.line("\n" + whole.outline()) }
             }
             if let failure = report.failure { throw ClientFailure.failed(failure) }

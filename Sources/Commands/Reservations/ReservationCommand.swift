@@ -38,8 +38,12 @@ struct ReservationCommand: AsyncParsableCommand {
         @Option(help: "Devices that were commissioned on that day or later.") var since: Moment?
         @Option(help: "Target in kWh; default all of the devices' energy.") var kwh: UInt64 = 0
         @OptionGroup var period: ClaimedPeriod
-        @Option(help: "Minimum reading frequency: hourly, daily, weekly, monthly or quarterly.")
-        var readings = "monthly"
+        @Option(
+            help: """
+                Minimum reading frequency: hourly, daily, weekly, monthly or quarterly. By default \
+                readings of any length count; under rules below 7, monthly ones.
+                """)
+        var readings: String?
         @Option(help: "Days after the end in which readings are still accepted.") var lateDays = 60
         @Option(
             help: "Deadline for owners' answers; by default, as long as energy can be delivered.")
@@ -52,7 +56,8 @@ struct ReservationCommand: AsyncParsableCommand {
             guard !allOrNone || answerBy != nil else {
                 throw ClientFailure.refused("--all-or-none needs --answer-by, when it lapses")
             }
-            let (asked, yearly) = try await chosen(free: period)
+            let frequency: ProtoFrequency? = try readings.map { try Choice.named($0, "--readings") }
+            let (asked, estimate) = try await chosen(free: period)
             var action = ProtoReserve.with {
                 $0.devices = asked.messages
                 $0.target = kwh
@@ -62,21 +67,23 @@ struct ReservationCommand: AsyncParsableCommand {
                 $0.answerBy = answerBy?.timestamp.rawValue ?? 0
                 $0.allOrNone = allOrNone
             }
-            action.frequency = try Choice.named(readings, "--readings")
+            action.frequency = frequency ?? .unspecified
+            action = try await action.fitted(
+                toRulesOf: signing.client, isInDays: self.period.isInDays)
             let amount = kwh > 0 ? "\(kwh) kWh" : "all energy"
             let words =
                 "\(amount) of \(Digits.count(asked.count, "device", "devices")), "
-                + ClaimedPeriod.words(period)
-                + (yearly.map { "; they can generate about \($0) kWh a year" } ?? "")
+                + ClaimedPeriod.words(period) + estimate
+            if period.start < SystemClock.now { Output.note(ProtoReserve.certifiedEnergyStays) }
             try question.ask("You ask for \(words).", mustBeAnswered: false)
             let receipt = try await signing.submit(.reserve(action))
             signing.report(receipt, "reservation \(receipt.index.rawValue): asked for \(words)")
         }
 
-        /// Also what they can generate in a year, where they were searched for.
+        /// The devices and, if they were searched for, a clause about their energy.
         private func chosen(
             free period: (start: Timestamp, end: Timestamp)
-        ) async throws -> (DeviceRanges, yearKilowattHours: UInt64?) {
+        ) async throws -> (DeviceRanges, estimate: String) {
             if let devices {
                 guard country == nil, kind == nil, offTaker == nil, fromKw == nil, toKw == nil,
                     since == nil
@@ -84,7 +91,7 @@ struct ReservationCommand: AsyncParsableCommand {
                     throw ValidationError(
                         "--devices already names the devices: remove the other filters")
                 }
-                return (try DeviceRanges.argument(devices, "--devices"), nil)
+                return (try DeviceRanges.argument(devices, "--devices"), "")
             }
             guard country != nil || kind != nil || offTaker != nil else {
                 throw ValidationError(
@@ -100,7 +107,13 @@ struct ReservationCommand: AsyncParsableCommand {
             search.kind = try kind.map { try Choice.named($0, "--kind") }
             search.offTaker = try offTaker.map { try Choice.named($0, "--off-taker") }
             let found = try await FoundDevices(search, signing.client)
-            return (found.devices, found.yearKilowattHours)
+            var estimate = "; they can generate about \(found.yearKilowattHours) kWh a year"
+            if found.recordedKilowattHours > 0 {
+                let left = search.expected(
+                    of: found.yearKilowattHours, without: found.recordedKilowattHours)
+                estimate += ", and about \(left) kWh in the time that has no readings yet"
+            }
+            return (found.devices, estimate)
         }
     }
 
@@ -115,6 +128,7 @@ struct ReservationCommand: AsyncParsableCommand {
             let chosen = try devices.map { try DeviceRanges.argument($0, "--devices") }
             let count = try await ReservationAnswers(try signing.signer(), channel: .cli)
                 .answer(LogIndex(reservation), chosen, declined: declined)
+            if !declined { Output.note(ProtoReserve.certifiedEnergyStays) }
             let what = declined ? "declined" : "given"
             signing.node.answer(
                 ["reservation": .unsigned(reservation), what: .unsigned(count)],
@@ -156,9 +170,11 @@ struct ReservationCommand: AsyncParsableCommand {
         @Option(help: "Devices that are asked for too, such as D5..9,D12.") var add: String?
         @Option(help: "Devices that are no longer wanted.") var release: String?
         @Option(help: "The first day that no longer counts, YYYY-MM-DD; a past one ends it now.")
-        var end: Moment?
+        var end: LocalMoment?
+        @OptionGroup var zone: TimeZoneOption
 
         func run() async throws {
+            let end = try end.map { try zone.timestamp($0, "--end") }
             let added = try add.map { try DeviceRanges.argument($0, "--add").messages } ?? []
             let released =
                 try release.map { try DeviceRanges.argument($0, "--release").messages } ?? []
@@ -171,7 +187,7 @@ struct ReservationCommand: AsyncParsableCommand {
                         $0.reservation = reservation
                         $0.add = added
                         $0.release = released
-                        $0.end = end?.timestamp.rawValue ?? 0
+                        $0.end = end?.rawValue ?? 0
                     }))
             signing.report(receipt, "reservation \(reservation) is changed")
         }

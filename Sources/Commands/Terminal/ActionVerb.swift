@@ -1,6 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
+import Primitives
 import SwiftProtobuf
 
 /// A verb that signs one action, with an option for each field that people fill in.
@@ -27,15 +28,26 @@ extension ActionVerb {
         }
     }
 
-    func run() async throws {
+    func run() async throws { try await submit(try filledAction()) }
+
+    /// - Parameter zone: applied to the option `effective`.
+    func filledAction(in zone: TimeZoneOption? = nil) throws -> Value {
         var value = Value()
         for (input, option) in zip(Self.action.fields.inputs, Self.described) {
-            let text = given.texts[option.name]
+            var text = given.texts[option.name]
+            if let zone, option.name == "effective", let moment = text.flatMap(LocalMoment.init) {
+                text = try zone.timestamp(moment, "--effective").description
+            }
             guard input.fill(&value, text) else {
                 throw option.error(text ?? "", isNot: input.wanted)
             }
         }
+        return value
+    }
+
+    /// - Parameter remark: follows the sentence.
+    func submit(_ value: Value, remark: String = "") async throws {
         let receipt = try await signing.submit(Self.action.wrap(value))
-        signing.report(receipt, sentence(value, receipt))
+        signing.report(receipt, sentence(value, receipt) + remark)
     }
 }

@@ -99,6 +99,13 @@ enum Choice {
 }
 
 extension ArgumentHelp {
+    static var yields: ArgumentHelp {
+        """
+        CSV of countries' yields, such as Genesis/yields.csv. Without it every country has 2000 \
+        kWh per kWp a year.
+        """
+    }
+
     /// Of the moment from which something that the initiative sets holds.
     static var effective: ArgumentHelp {
         """

@@ -95,6 +95,21 @@ struct SigningOptions: ParsableArguments {
         try await signer(and: extraKeys).submit(action)
     }
 
+    /// The same, asking first if the action is probably a mistake.
+    func submit(
+        _ action: ProtoTransactionBody.OneOf_Action, asking question: Question
+    ) async throws -> FinalReceipt {
+        var signer = try signer()
+        do {
+            return try await signer.submit(action)
+        } catch let doubt as Unconfirmed {
+            if question.yes { Output.note("\(doubt)") }
+            try question.ask("\(doubt)", mustBeAnswered: true)
+            signer.isConfirmed = true
+            return try await signer.submit(action)
+        }
+    }
+
     /// The same, and says that it is.
     func submit(
         _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [SigningKey] = [],

@@ -12,6 +12,12 @@ struct Question: ParsableArguments {
             && isatty(FileHandle.standardError.fileDescriptor) == 1
     }
 
+    /// Shows what is about to be signed, and asks if somebody can answer.
+    func show(_ sentence: String) throws {
+        if yes || !isTerminal { Output.note(sentence) }
+        try ask(sentence, mustBeAnswered: false)
+    }
+
     /// - Parameter mustBeAnswered: whether a script has to give `--yes`.
     /// - Throws: where the answer is no.
     func ask(_ sentence: String, mustBeAnswered: Bool) throws {

@@ -8,7 +8,7 @@ struct AttestorCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "attestor",
         abstract: "List attestors and, as the initiative, allow or ban them.",
-        subcommands: [List.self, Allow.self, Ban.self])
+        subcommands: [List.self, Allow.self, Ban.self, Bond.self])
 
     struct List: ListVerb {
         typealias Item = AttestorRecord
@@ -51,7 +51,11 @@ struct AttestorCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "ban",
             abstract: "Ban an attestor permanently and revoke its attestations.",
-            discussion: "Example: drec attestor ban A9 --key initiative.key --account A1")
+            discussion: """
+                If it is interrupted, run it again: it revokes what remains.
+
+                Example: drec attestor ban A9 --key initiative.key --account A1
+                """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The account.") var id: AccountID
         @OptionGroup var question: Question
@@ -60,10 +64,13 @@ struct AttestorCommand: AsyncParsableCommand {
             try question.ask(
                 "\(id) can never attest again, and energy that relies on its word alone is frozen.",
                 mustBeAnswered: true)
+            let isBanned = try await signing.client.all("/v1/attestors").contains {
+                $0.text("account") == "\(id)" && $0["bannedByEntry"] != .null
+            }
             var ban = ProtoSetAttestor()
             ban.account = id.rawValue
             ban.banned = true
-            let receipt = try await signing.submit(.setAttestor(ban))
+            var receipt = isBanned ? nil : try await signing.submit(.setAttestor(ban))
             let attested = try await signing.client.all("/v1/verifications?attestor=\(id)")
             let entries = attested.filter { item in
                 item.text("status") != "corrected"
@@ -74,10 +81,43 @@ struct AttestorCommand: AsyncParsableCommand {
                 revocation.attestor = id.rawValue
                 revocation.verifications = Array(entries[start..<min(start + 256, entries.count)])
                 revocation.reason = .fraud
-                _ = try await signing.submit(.revokeAttestation(revocation))
+                let revoked = try await signing.submit(.revokeAttestation(revocation))
+                receipt = receipt ?? revoked
+            }
+            guard let receipt else {
+                return signing.node.answer(
+                    ["account": .string("\(id)"), "banned": true, "revoked": .unsigned(0)],
+                    or: "\(id) is banned already, and no attestation is left to revoke")
             }
             signing.report(
                 receipt, "\(id) is banned; \(entries.count) attestations were revoked")
+        }
+    }
+
+    struct Bond: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "bond",
+            abstract: "Set the EDM that every attestor must hold, as the initiative.",
+            discussion: """
+                An attestor needs this balance to attest, and cannot spend it until a year after its \
+                listing ends. A ban moves it to the treasury. Quorum and fees stay as they are.
+
+                Example: drec attestor bond 1000 --key initiative.key --account A1
+                """)
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "EDM; 0 for no bond.") var amount: UnitsArgument
+        @OptionGroup var question: Question
+
+        func run() async throws {
+            var action = ProtoSetRoutePolicy()
+            action.policy = try await signing.client.policy(at: .maximum)
+            try question.show(
+                "The bond of every attestor changes from \(action.policy.attestorBond.millionth) to "
+                    + "\(amount.micro.millionth) EDM.")
+            action.policy.attestorBond = amount.micro
+            let receipt = try await signing.submit(.setRoutePolicy(action))
+            let time = receipt.event("routeChanged")?.text("effective") ?? ""
+            signing.report(receipt, "attestors hold \(amount.micro.millionth) EDM from \(time)")
         }
     }
 }

@@ -37,7 +37,8 @@ struct ProgrammeCommand: AsyncParsableCommand {
             commandName: "set", abstract: "Set programmes from a table, as the initiative.",
             discussion: """
                 The table's columns are those of Genesis/programmes.csv, which has the ones that \
-                are known.
+                are known. A programme keeps its registrars unless you name others, and its terms \
+                for every column that the table lacks.
 
                 Example: drec programme set Genesis/programmes.csv --only 3 --registrar A7 \
                 --key initiative.key --account A1
@@ -47,17 +48,28 @@ struct ProgrammeCommand: AsyncParsableCommand {
         @Option(help: "Only this number; may be repeated.") var only: [UInt64] = []
         @Option(help: "An account that speaks for the registry; may be repeated.")
         var registrar: [AccountID] = []
+        @Flag(help: "Remove all registrars.") var noRegistrars = false
 
         func run() async throws {
-            let rows = try ProgrammeTable(file).programmes
+            guard registrar.isEmpty || !noRegistrars else {
+                throw ValidationError("--no-registrars contradicts --registrar")
+            }
+            let known = try await signing.client.all("/v1/programmes")
+            let rows = try ProgrammeTable(file, over: known).programmes
                 .filter { only.isEmpty || only.contains($0.number) }
             guard !rows.isEmpty else { throw ValidationError("\(file) has none of these") }
             for row in rows {
                 var action = row
-                action.programme.registrars = registrar.map(\.rawValue)
-                try await signing.submit(
-                    .setProgramme(action),
-                    saying: "programme \(row.number) is \(row.programme.code)")
+                if noRegistrars || !registrar.isEmpty {
+                    action.programme.registrars = registrar.map(\.rawValue)
+                }
+                let receipt = try await signing.submit(.setProgramme(action))
+                let event = receipt.event("routeChanged") ?? [:]
+                let isPending = PendingCommand.isFuture(event.text("effective"))
+                signing.report(
+                    receipt,
+                    "programme \(row.number) is \(row.programme.code)"
+                        + (isPending ? " from \(event.text("effective"))" : ""))
             }
         }
     }
@@ -67,7 +79,15 @@ struct ProgrammeCommand: AsyncParsableCommand {
 struct ProgrammeTable {
     private(set) var programmes: [ProtoSetProgramme] = []
 
-    init(_ path: String) throws {
+    /// The names in a node's JSON of the columns that are called differently there.
+    private static let members = [
+        "max_watts": "maximumWatts", "price_mode": "priceMode",
+        "low_micro_per_mwh": "lowMicroPerMegawattHour",
+        "high_micro_per_mwh": "highMicroPerMegawattHour",
+    ]
+
+    /// - Parameter known: a node's programmes, which supply the registrars and missing columns.
+    init(_ path: String, over known: [CanonicalJSON] = []) throws {
         var records = try TableFile(path: path).records()
         var columns: [String: Int] = [:]
         while let batch = try records.next() {
@@ -77,11 +97,13 @@ struct ProgrammeTable {
                     for (index, name) in record.fields.enumerated() { columns[name] = index }
                     continue
                 }
+                var old = CanonicalJSON.null
                 func cell(_ name: String) -> String {
-                    columns[name].map {
-                        record.fields.indices.contains($0) ? record.fields[$0] : ""
+                    if let index = columns[name] {
+                        return record.fields.indices.contains(index) ? record.fields[index] : ""
                     }
-                        ?? ""
+                    let member = ProgrammeTable.members[name] ?? name
+                    return old[member] == true ? "true" : old.text(member)
                 }
                 func number(_ name: String) throws -> UInt64 {
                     if cell(name).isEmpty { return 0 }
@@ -93,6 +115,10 @@ struct ProgrammeTable {
                 }
                 var action = ProtoSetProgramme()
                 action.number = try number("number")
+                old = known.first { $0.number("number") == action.number } ?? .null
+                action.programme.registrars = (old["registrars"]?.array ?? []).compactMap {
+                    AccountID(argument: $0.plainText)?.rawValue
+                }
                 action.programme.code = cell("code")
                 action.programme.title = cell("title")
                 action.programme.registry = cell("registry")

@@ -30,6 +30,8 @@ extension ProjectCommand {
             commandName: "assign",
             abstract: "Let devices feed an attested project from a given day.",
             discussion: """
+                A device outside the project's region needs --yes.
+
                 Example: drec project assign P104 --devices D3 --from 2026-06-01 \
                 --key developer.key --account A2
                 """)
@@ -37,20 +39,23 @@ extension ProjectCommand {
         @Argument(help: "The project; none for devices that leave their project.") var id:
             ProjectID?
         @Option(help: "Which, such as D5..9,D12.") var devices: String
-        @Option(help: "Start date, YYYY-MM-DD.") var from: Moment
+        @Option(help: "Start date, YYYY-MM-DD.") var from: LocalMoment
+        @OptionGroup var zone: TimeZoneOption
+        @OptionGroup var question: Question
 
         func run() async throws {
+            let from = try zone.timestamp(from, "--from")
             var action = ProtoAssignDevices()
             action.project = id?.rawValue ?? 0
-            action.from = from.timestamp.rawValue
+            action.from = from.rawValue
             action.devices = try DeviceRanges.argument(devices, "--devices").devices
                 .map(\.rawValue)
-            let receipt = try await signing.submit(.assignDevices(action))
+            let receipt = try await signing.submit(.assignDevices(action), asking: question)
             let count = UInt64(action.devices.count)
             signing.report(
                 receipt,
                 Digits.count(count, "device feeds", "devices feed")
-                    + " \(id?.description ?? "no attested project") from \(from.timestamp)")
+                    + " \(id?.description ?? "no attested project") from \(from)")
         }
     }
 }
@@ -68,17 +73,19 @@ extension DeviceCommand {
         @Argument(help: "The device.") var id: DeviceID
         @Option(help: "Serial number of the new meter; only its hash goes on the chain.")
         var meter: String
-        @Option(help: "When it was changed.") var at: Moment
+        @Option(help: "When it was changed.") var at: LocalMoment
+        @OptionGroup var zone: TimeZoneOption
         @Option(help: "What the new meter showed then, in Wh.") var firstWh: UInt64 = 0
 
         func run() async throws {
+            let at = try zone.timestamp(at, "--at")
             var action = ProtoReplaceMeter()
             action.device = id.rawValue
-            action.at = at.timestamp.rawValue
+            action.at = at.rawValue
             action.meterHash = try DeviceArguments.meterHash(meter)
             action.firstCounter = firstWh
             try await signing.submit(
-                .replaceMeter(action), saying: "\(id) has a new meter from \(at.timestamp)")
+                .replaceMeter(action), saying: "\(id) has a new meter from \(at)")
         }
     }
 }

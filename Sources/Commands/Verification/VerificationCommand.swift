@@ -42,8 +42,9 @@ struct VerificationCommand: AsyncParsableCommand {
             commandName: "attest",
             abstract: "Compare readings with your own, and vouch for them where they agree.",
             discussion: """
-                The file has your own readings of the same windows, in any form that drec reads \
-                submit accepts. Nothing is signed unless every row agrees.
+                The file has your own readings of the same time, in any form that drec reads \
+                submit accepts; finer or coarser ones are added up. Nothing is signed unless all \
+                agree, as precisely as your file is written.
 
                 Example: drec verification attest '#1234' --from own.csv --key auditor.key \
                 --account A9
@@ -110,9 +111,12 @@ struct VerificationCommand: AsyncParsableCommand {
             discussion: "Example: drec verification issue '#1234' --key buyer.key --account A3")
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
+        @Flag(help: "Fill holes from before rules 7 even if other readings wait for them.")
+        var fillFrozen = false
 
         func run() async throws {
-            let signer = try signing.signer()
+            var signer = try signing.signer()
+            signer.isConfirmed = fillFrozen
             let receipt = try await VerifiedReads(entry, signer.client)
                 .issue(signer, channel: .cli)
             signing.report(receipt, "the energy of entry \(entry) is issued")

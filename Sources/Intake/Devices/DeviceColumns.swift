@@ -55,10 +55,12 @@ enum DeviceColumns {
         return Watts(watts)
     }
 
-    /// The moment of commissioning; UTC where no offset is written.
+    /// The moment of a date or time, in the zone if no offset is written.
     ///
     /// - Parameter order: which number is the day where a date alone cannot tell.
-    static func day(_ text: String, _ order: DateOrder?) throws(ValueProblem) -> Timestamp {
+    static func day(_ text: String, _ order: DateOrder?, in zone: Zone = .utc) throws(ValueProblem)
+        -> Timestamp
+    {
         let time: WrittenTime
         do {
             time = try WrittenTime(text)
@@ -74,7 +76,7 @@ enum DeviceColumns {
             }
             time = try WrittenTime(text, order: order)
         }
-        return try time.moment(in: .utc)
+        return try time.moment(in: zone)
     }
 
     static func grid(_ text: String) throws(ValueProblem) -> ProtoGridConnection {

@@ -12,7 +12,7 @@ package struct DeviceLayout: RowLayout {
         case deviceTypeCode, capacity, commissioningDate, gridInterconnection, offTaker
         case impactStory, qualityLabels, deviceDescription, energyStorage, energyStorageCapacity
         case sdgBenefits = "SDGBenefits"
-        case meterSerial, dataSource
+        case meterSerial, dataSource, countsFrom, deemedThrough, deemedCertificates, timeZone
 
         static let mandatory: [Column] = [
             .externalId, .latitude, .longitude, .countryCode, .capacity, .commissioningDate,
@@ -50,7 +50,7 @@ package struct DeviceLayout: RowLayout {
         static let profile: [Column] = [
             .externalId, .projectName, .address, .latitude, .longitude, .impactStory,
             .qualityLabels, .deviceDescription, .energyStorage, .energyStorageCapacity,
-            .sdgBenefits,
+            .sdgBenefits, .deemedThrough, .deemedCertificates,
         ]
     }
 
@@ -163,7 +163,32 @@ package struct DeviceLayout: RowLayout {
             profile: profile(of: record), meterSerial: serial.isEmpty ? nil : serial,
             doubts: DeviceDoubts.doubts(
                 details, latitude: text(.latitude, of: record),
-                longitude: text(.longitude, of: record)))
+                longitude: text(.longitude, of: record)),
+            countsFrom: try countsFrom(record))
+    }
+
+    /// The later of the stated start and the end of the deemed years, in seconds; 0 for neither.
+    private func countsFrom(_ record: TableRecord) throws(RowProblem) -> UInt64 {
+        let (stated, deemed) = (text(.countsFrom, of: record), text(.deemedThrough, of: record))
+        var column = Column.deemedCertificates
+        do throws(ValueProblem) {
+            guard !deemed.isEmpty || text(.deemedCertificates, of: record).isEmpty else {
+                throw ValueProblem("deemed certificates need the last year that they cover")
+            }
+            guard !stated.isEmpty || !deemed.isEmpty else { return 0 }
+            column = .timeZone
+            let zone = try Zone.named(text(.timeZone, of: record)) ?? .utc
+            column = .countsFrom
+            let start = stated.isEmpty ? 0 : try DeviceColumns.day(stated, dates, in: zone).rawValue
+            guard !deemed.isEmpty else { return start }
+            column = .deemedThrough
+            guard let year = UInt64(decimal: deemed), (1_970...9_998).contains(year) else {
+                throw ValueProblem("\(ValueProblem.shown(deemed)) is not a year, such as 2030")
+            }
+            return max(start, try DeviceColumns.day("\(year + 1)-01-01", nil, in: zone).rawValue)
+        } catch {
+            throw RowProblem(line: record.line, column: column.rawValue, message: error.message)
+        }
     }
 
     private func profile(of record: TableRecord) -> [ProfileField] {

@@ -30,4 +30,6 @@ package struct DeviceRow: Hashable, Sendable {
     package let meterSerial: String?
     /// What is most likely a slip.
     package let doubts: [String]
+    /// Seconds; earlier energy is claimed elsewhere. 0 if all of it counts.
+    package var countsFrom: UInt64 = 0
 }

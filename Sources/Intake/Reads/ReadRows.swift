@@ -20,6 +20,11 @@ package struct ReadRows {
     private var latest: [ExternalID: Timestamp] = [:]
     /// The last value of counters that start again each day.
     private var counters: [ExternalID: (time: Timestamp, value: NanoWattHours)] = [:]
+    /// The finest written digit so far, as a power of ten of 10⁻⁹ Wh; at most 1 kWh.
+    private var lastDigit = 12
+
+    /// Wh to which the values read so far are rounded: 1, 10, 100 or 1000.
+    package var stepWattHours: UInt64 { (9..<max(9, lastDigit)).reduce(1) { step, _ in step * 10 } }
 
     /// - Parameter batchSize: most rows and problems in a batch, at least 1.
     package init(_ file: ReadFile, batchSize: Int) throws(IntakeError) {
@@ -74,6 +79,7 @@ package struct ReadRows {
             guard record.line > file.columns.headerLine, !record.isEmpty else { return }
             do throws(RowProblem) {
                 for case .value(let value) in try file.reader.read(record) {
+                    lastDigit = min(lastDigit, value.lastDigit)
                     guard let read = try read(value, record) else { continue }
                     waiting.append(.success(read))
                     if value.zone != .utc { latest[value.device] = read.start ?? read.end }

@@ -14,6 +14,8 @@ struct RowReader: Sendable {
         /// Nil where neither row nor option tells.
         let kind: ProtoReadKind?
         let zone: Zone
+        /// The value of the energy's last written digit, as a power of ten of 10⁻⁹ Wh.
+        var lastDigit = 0
     }
 
     enum Outcome {
@@ -60,15 +62,16 @@ struct RowReader: Sendable {
         // 12.5 kWh
         let unit: EnergyUnit = if let own { own } else { try unit(of: record, column) }
         let energy: NanoWattHours
+        let lastDigit: Int
         do throws(ValueProblem) {
-            energy = try unit.energy(text, decimal)
+            (energy, lastDigit) = try unit.measurement(text, decimal)
         } catch {
             throw problem(column.column, record, error)
         }
         return .value(
             Value(
                 device: device, start: start, end: end, energy: energy,
-                kind: kind ?? options.kind, zone: zone ?? options.timeZone))
+                kind: kind ?? options.kind, zone: zone ?? options.timeZone, lastDigit: lastDigit))
     }
 
     // MARK: Cells

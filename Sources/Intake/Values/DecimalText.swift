@@ -9,6 +9,8 @@ struct DecimalText: Equatable {
     private let whole: [UInt8]
     /// ASCII digits after the point, without zeros at the end.
     private let fraction: [UInt8]
+    /// Decimal places as written, trailing zeros included.
+    let writtenPlaces: Int
 
     /// Most characters of a number.
     static let maximumLength = 64
@@ -62,6 +64,7 @@ struct DecimalText: Equatable {
             fraction = whole.suffix(-exponent) + fraction
             whole.removeLast(-exponent)
         }
+        writtenPlaces = fraction.count
         while fraction.last == UInt8(ascii: "0") { fraction.removeLast() }
         (self.whole, self.fraction) = (whole, fraction)
     }

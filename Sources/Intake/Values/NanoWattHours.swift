@@ -77,6 +77,13 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
     ///
     /// - Throws: ``ValueProblem`` when it is no number, negative or too large.
     func energy(_ text: String, _ rule: DecimalRule) throws(ValueProblem) -> NanoWattHours {
+        try measurement(text, rule).energy
+    }
+
+    /// The same, with the value of its last digit as a power of ten of 10⁻⁹ Wh.
+    func measurement(
+        _ text: String, _ rule: DecimalRule
+    ) throws(ValueProblem) -> (energy: NanoWattHours, lastDigit: Int) {
         let decimal = try DecimalText(text, rule)
         guard let energy = decimal.rounded(places: places).flatMap(NanoWattHours.init) else {
             throw ValueProblem("\(ValueProblem.shown(text)) is beyond 2⁶⁴ Wh")
@@ -84,6 +91,6 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
         guard !decimal.isNegative || energy.rawValue == 0 else {
             throw ValueProblem("negative energy")
         }
-        return energy
+        return (energy, places - decimal.writtenPlaces)
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+package import Primitives
 
 /// The clocks of a place: by the system's tzdata, which is kept up to date, else by Foundation's
 /// own tables, which are as old as the program.
@@ -36,6 +37,11 @@ package struct Zone: Hashable, Sendable {
                 "\(ValueProblem.shown(name)) is not a time zone, such as Africa/Lagos or +05:30")
         }
         return Zone(name: name, rules: .foundation(zone))
+    }
+
+    /// The moment of a date or time on this zone's clocks, unless the text has its own offset.
+    package func moment(of text: String) throws -> Timestamp {
+        try WrittenTime(text).moment(in: self)
     }
 
     /// Seconds east of UTC at a moment in seconds since 1970.

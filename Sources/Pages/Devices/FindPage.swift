@@ -63,7 +63,9 @@ struct FindPage: Sendable {
             let near = found.nearest.map(\.words).joined(separator: ", ")
             return "<p class=\"lead\">No devices match\(near.isEmpty ? "" : ", but " + near).</p>\n"
         }
-        let energy = wish.expected(of: found.yearWattHours / WattHours.perDREC)
+        let energy = wish.criteria.expected(
+            of: found.yearWattHours / WattHours.perDREC,
+            without: found.recordedWattHours / WattHours.perDREC)
         var answer: HTML = """
             <p class="lead">\(part.isEmpty ? "" : "At least ")\
             <strong>\(count: UInt64(found.devices.count), "device", "devices")</strong> of \

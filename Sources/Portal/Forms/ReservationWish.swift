@@ -21,7 +21,8 @@ struct ReservationWish {
     private static let lateSeconds = 60 * Timestamp.secondsPerDay
 
     static let frequencies: [(value: String, name: String)] = [
-        ("monthly", "monthly"), ("weekly", "weekly"), ("daily", "daily"), ("hourly", "hourly"),
+        ("", "any"), ("monthly", "monthly"), ("weekly", "weekly"), ("daily", "daily"),
+        ("hourly", "hourly"),
         ("quarterly", "quarterly"),
     ]
 
@@ -38,7 +39,7 @@ struct ReservationWish {
             "amount", "How many kWh", .input("number"), hint: "0 for all that they generate."),
         HTML.FormField(
             "frequency", "Minimum reading frequency", .choice(frequencies),
-            hint: "Coarser readings do not count for you."),
+            hint: "Coarser readings do not count for you.", isRequired: false),
         HTML.FormField(
             "allBy", "Only if every device is given by", .input("date"),
             hint: "Leave it empty to take whichever devices are given.", isRequired: false),
@@ -54,7 +55,7 @@ struct ReservationWish {
         problems = wish.problems
         let amount = UInt64(decimal: values["amount"])
         if amount == nil { problems["amount"] = "A whole number of kWh, or 0 for all." }
-        let frequency = ProtoFrequency(word: values.filled("frequency") ?? "monthly")
+        let frequency = ProtoFrequency(word: values.filled("frequency") ?? "unspecified")
         if frequency == nil { problems["frequency"] = "Choose one, such as monthly." }
         let now = Entrance.now
         let allBy = Moment(argument: values["allBy"]).map {
@@ -80,16 +81,19 @@ struct ReservationWish {
             problems[""] = reason.beginningSentence + "."
             return
         }
-        terms = .with {
+        let terms = ProtoReserve.with {
             $0.devices = found.devices.messages
             $0.target = amount
             $0.start = from.rawValue
             $0.end = end.rawValue
             $0.lateSeconds = ReservationWish.lateSeconds
-            $0.frequency = frequency ?? .monthly
+            $0.frequency = frequency ?? .unspecified
             ($0.allOrNone, $0.answerBy) = (allBy != nil, allBy ?? 0)
         }
-        tell(found, amount, expected: wish.expected(of: found.yearKilowattHours))
+        self.terms = try await terms.fitted(toRulesOf: client, isInDays: true)
+        let expected = search.expected(
+            of: found.yearKilowattHours, without: found.recordedKilowattHours)
+        tell(found, amount, expected: expected)
     }
 
     /// ` (Nigeria, School)`
@@ -113,6 +117,9 @@ struct ReservationWish {
             \(values["to"]), \(until). They can \
             generate about \(grouped: expected) kWh in that time.
             """
+        if found.recordedKilowattHours > 0 {
+            sentence += " Time that already has readings is not counted."
+        }
         if found.promised > 0 {
             sentence += """
                  \(grouped: found.promised) more would match but are promised to others.

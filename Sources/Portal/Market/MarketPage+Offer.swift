@@ -28,6 +28,7 @@ extension MarketPage {
             isSuspended ? "<p class=\"notice bad\">The seller is suspended.</p>\n" : .empty
         let isOpen = !isOver && !isSuspended && parts.faults.isEmpty
         let seller = try await routes.client.name(of: offer.text("seller"))
+        let band = try await routes.client.priceBand(ofOffer: offer) ?? ""
         return .page(
             PortalPage(
                 title: "Offer \(entry)", heading: "Offer \(entry)",
@@ -36,7 +37,7 @@ extension MarketPage {
                     \(MarketPage.energy(offer)) of solar energy by \(user: seller), made in \
                     \(try await origin(of: offer)), for \(decimal: offer.text("price")) EDM
                     each. The offer \(isOver ? "ran out" : "ends") on \
-                    \(HTML.date(MarketPage.end(of: offer))).</p>
+                    \(HTML.date(MarketPage.end(of: offer))). \(user: band)</p>
                     \(HTML.warning(parts))\(suspension)<p>\(HTML.link(
                         "/offers/\(entry)", "Its plant, and who vouches for it"))</p>
                     \(!isOwn && isTrader && isOpen

@@ -139,7 +139,9 @@ struct MarketPage: VisitorPage {
                     let kind = try await routes.client.json("/v1/projects/\(project)").text("kind")
                     isAttested[project] = kind == "attested"
                 }
-                if isAttested[project] == true { found.append(range.shortName) }
+                // Energy that no registry has issued is sold by the kWh, as D-RECs.
+                let name = kind == .plain ? range.description : range.shortName
+                if isAttested[project] == true { found.append(name) }
             }
         }
         return Array(found.prefix(MarketPage.suggestions))
@@ -214,14 +216,17 @@ struct MarketPage: VisitorPage {
         guard problems.isEmpty, let range = DRECRange(offer.range) else {
             return try await page(values, problems: problems)
         }
+        let preview: OfferPreview
         do {
             try await routes.client.requireUsable([range])
+            preview = try await OfferPreview(
+                offer, of: range, typed: values["range"], routes.client)
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["range": reason])
         }
         guard LastLook.isTaken(values) else {
             return LastLook.page(
-                try await total(of: range, offer.price, Timestamp(offer.until)), values,
+                total(of: range, offer, preview), values,
                 to: MarketPage.place,
                 "Yes, offer them", place: MarketPage.place,
                 back: values.address(MarketPage.place, ["do", "range", "price", "until"]))
@@ -233,19 +238,13 @@ struct MarketPage: VisitorPage {
     }
 
     /// What all of it costs: official certificates are sold by the MWh, others by the kWh.
-    private func total(
-        of range: DRECRange, _ price: UInt64, _ until: Timestamp
-    ) async throws -> HTML {
-        let isOfficial = try await routes.client.parts(of: visitor.account, .official)
-            .contains { $0.range.intersection(range) != nil }
-        let units = isOfficial ? range.count / WattHours.perDREC : range.count
-        let (sum, isTooMuch) = units.multipliedReportingOverflow(by: price)
-        let all: HTML = isTooMuch ? "more than there is" : "\(decimal: sum.millionth) EDM"
+    private func total(of range: DRECRange, _ offer: ProtoOffer, _ preview: OfferPreview) -> HTML {
+        let all: HTML = preview.total.map { "\(decimal: $0.millionth) EDM" } ?? "more than there is"
         return """
             You offer <strong>\(grouped: range.count) kWh</strong> (\(range.shortName)) until \
-            \(HTML.date(until)) for \
-            \(decimal: price.millionth) EDM a \(isOfficial ? "MWh" : "kWh"): \
-            <strong>\(all)</strong> for all of it.
+            \(HTML.date(Timestamp(offer.until))) for \
+            \(decimal: offer.price.millionth) EDM a \(preview.isByMegawattHour ? "MWh" : "kWh"): \
+            <strong>\(all)</strong> for all of it. \(user: preview.band ?? "")
             """
     }
 

@@ -139,10 +139,14 @@ struct RegistrarPage: VisitorPage {
         }
         do {
             let notice = try await routes.once(values) {
-                try await signed(action)
+                var signer = signer
+                signer.isConfirmed = values["accept"] == "yes"
+                _ = try await signer.submit(action, channel: .web)
                 return .done("It is on the ledger.")
             }
             return try await page(notice: notice)
+        } catch let doubt as Unconfirmed {
+            return try await page(of: id, values, problems: ["accept": "\(doubt)"])
         } catch ClientFailure.refused(let reason) {
             return try await page(of: id, values, notice: PortalPage.refusal(reason))
         }

@@ -19,7 +19,7 @@ struct RegistryForms {
                     "block", "Block of numbers",
                     hint: "Where its numbers are unique within a block only.", isRequired: false),
                 .init("day", "Issued on", .input("date")), document,
-            ]))\
+            ] + confirmation))\
         \(HTML.folded(
             "The registry refused", isOpen: values["do"] == "refused",
             """
@@ -38,6 +38,17 @@ struct RegistryForms {
                 .init("id", "The registry’s id of it", hint: "Such as R-77."),
                 .init("day", "On which day", .input("date")), document,
             ])
+    }
+
+    /// Shown only after the numbers were doubted.
+    private var confirmation: [HTML.FormField] {
+        guard problems["accept"] != nil else { return [] }
+        return [
+            .init(
+                "accept", "Are they different certificates?",
+                .choice([("no", "No, let me correct it"), ("yes", "Yes, record them")]),
+                hint: "Choose the document again, too.")
+        ]
     }
 
     private func which(_ hint: HTML) -> HTML.FormField {

@@ -44,6 +44,15 @@ struct DevicesPage: VisitorPage {
             "meterSerial", "Serial number of its meter",
             hint: "Only a hash of it is published; one meter is registered once.",
             isRequired: false),
+        .init(
+            "countsFrom", "Counts from", .input("date"),
+            hint: "Only if its earlier energy was certified elsewhere. This cannot be changed.",
+            isRequired: false),
+        .init(
+            "deemedThrough", "Deemed through the year", .input("number"),
+            hint: "Only if it got certificates at installation, such as Australian STCs.",
+            isRequired: false),
+        .init("deemedCertificates", "Numbers of those certificates", isRequired: false),
     ]
 
     /// What the form calls columns of the table, in quotation marks.

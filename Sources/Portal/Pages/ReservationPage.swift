@@ -229,7 +229,7 @@ struct ReservationPage: VisitorPage {
             (\(ReservationPage.some(devices))) from \
             \(item.day("start")) to \(ReservationsPage.last(item)) goes to \
             \(user: buyer), \(target == 0 ? "all of it" : "at most \(grouped: target) kWh"). You
-            cannot take that back.
+            cannot take that back. \(ProtoReserve.certifiedEnergyStays)
             """, values, to: path, "Yes, give them", place: "/my/reservations", back: path)
     }
 

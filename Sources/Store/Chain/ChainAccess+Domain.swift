@@ -18,7 +18,8 @@ extension ChainAccess {
         return DeviceRecord(
             id: id, effective: Timestamp(effective), value: value,
             energy: WattHours(row.map { unsigned($0[0]) } ?? 0),
-            readCount: row.map { unsigned($0[1]) } ?? 0)
+            readCount: row.map { unsigned($0[1]) } ?? 0,
+            meterClaimedUntil: try meterClaimedUntil(id, value, effective: effective))
     }
 
     /// The latest months of a device before another one, with the ceilings of now.
@@ -42,21 +43,25 @@ extension ChainAccess {
             let days =
                 stored.dayWattHours
                 + Array(repeating: 0, count: max(0, month.dayCount - stored.dayWattHours.count))
-            func ceiling(seconds: UInt64, factor: UInt64) -> UInt64 {
+            func ceiling(seconds: UInt64, yieldMilli: UInt64, factor: UInt64) -> UInt64 {
                 Ceiling.period(
                     capacity: Watts(value.details.capacityWatts), seconds: seconds,
                     years: Ceiling.completedYears(
                         from: Timestamp(value.details.commissioned), to: month.end),
-                    yieldMilli: Ceiling.yieldMilli(
-                        yield, month: month.month, parameters: parameters),
+                    yieldMilli: yieldMilli,
                     factorPpm: factor, parameters: parameters)
             }
             return DeviceMonthRecord(
                 month: month, days: days,
                 dayLimit: ceiling(
-                    seconds: Timestamp.secondsPerDay, factor: parameters.dayFactorPpm),
+                    seconds: Timestamp.secondsPerDay,
+                    yieldMilli: Ceiling.dayYieldMilli(
+                        yield, month: month.month, parameters: parameters),
+                    factor: parameters.dayFactorPpm),
                 monthLimit: ceiling(
                     seconds: UInt64(month.dayCount) * Timestamp.secondsPerDay,
+                    yieldMilli: Ceiling.monthYieldMilli(
+                        yield, month: month.month, parameters: parameters),
                     factor: parameters.monthFactorPpm),
                 expected: Expectation.month(month, of: value.details, stored, yield, parameters))
         }

@@ -92,6 +92,9 @@ enum ChainSchema {
                     """)
             try ChainAccess(db).indexAllClaims()
         }
+        migrator.registerMigration("meters, plants and facilities") {
+            try ChainAccess($0).indexAllLookups()
+        }
     }
 
     private static func countDeliveries(_ db: Database) throws {

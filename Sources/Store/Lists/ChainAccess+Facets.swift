@@ -64,6 +64,7 @@ private struct Revisions {
                 DeviceRecord(
                     id: DeviceID(device), effective: Timestamp(effective), value: value,
                     energy: .zero, readCount: 0))
+            indexed.postings.formUnion(Posting.lookups(of: value, device))
         }
         if let last = values.max(by: { $0.key < $1.key })?.value.details {
             indexed.count(.devicesByKind, UInt64(last.kind.rawValue), 1)
@@ -191,6 +192,7 @@ struct FacetIndex {
             let project = try access.decode(ProtoProjectValue.self, value, key)
             // Its series are leaves of their own.
             indexed.post(ProjectRecord(id: ProjectID(item), value: project, series: []))
+            indexed.postings.formUnion(Posting.lookups(of: project, item))
         case .series:
             let series = try access.decode(ProtoSeriesValue.self, value, key)
             indexed.postings.insert(Posting(.projectVintage, key.word1, item))
@@ -252,7 +254,7 @@ extension ChainAccess {
     }
 
     /// The revisions of a device by when they take effect; none of an unknown one.
-    fileprivate func revisions(of device: UInt64) throws -> [UInt64: ProtoDeviceValue] {
+    func revisions(of device: UInt64) throws -> [UInt64: ProtoDeviceValue] {
         let (low, high) = (StateKey(.device, device, 0), StateKey(.device, device, .max))
         // Most devices of a block are new, and this look is the cheaper one.
         guard try first(atOrAfter: low, upTo: high) != nil else { return [:] }

@@ -11,6 +11,9 @@ extension ChainAccess {
     /// devices of a country as one reservation takes, and to see that there is no other.
     private static let looks = 2 * Int(LedgerLimits.devicesPerReservation) + 1
 
+    /// Months of devices that are read for one answer.
+    private static let months = 20_000
+
     /// Of lots, for one answer.
     private static let pages = 100
 
@@ -81,9 +84,9 @@ extension ChainAccess {
             }
             return (number, device)
         }
-        var selection = try self.selection(of: page.items, at: time)
+        var selection = try self.selection(of: page.items, criteria, at: time)
         let last = selection.devices.last?.rawValue
-        selection.next = selection.isFull ? last : page.next
+        selection.next = selection.devices.count < page.items.count ? last : page.next
         // What lies behind is the next answer's.
         let end = selection.next ?? .max
         selection.promised = UInt64(promised.count { $0 <= end })
@@ -92,12 +95,15 @@ extension ChainAccess {
 
     /// The first of some devices, as many and in as many runs as one reservation asks for.
     private func selection(
-        of found: [(number: UInt64, device: DeviceOutline)], at time: Timestamp
+        of found: [(number: UInt64, device: DeviceOutline)], _ criteria: DeviceCriteria,
+        at time: Timestamp
     ) throws -> DeviceSelection {
         var selection = DeviceSelection()
         var yields: [CountryCode?: UInt64] = [:]
         var runs = 0
+        var months = 0
         for (number, device) in found {
+            guard months < ChainAccess.months else { break }
             if selection.devices.last?.rawValue != number - 1 { runs += 1 }
             guard runs <= LedgerLimits.deviceRuns,
                 selection.devices.count < LedgerLimits.devicesPerReservation
@@ -110,9 +116,34 @@ extension ChainAccess {
             selection.devices.append(DeviceID(number))
             selection.owners.insert(device.owner)
             selection.capacity += device.capacityWatts
-            selection.yearWattHours += device.capacityWatts * (yields[country] ?? 0)
+            let yearly = device.capacityWatts * (yields[country] ?? 0)
+            selection.yearWattHours += yearly
+            guard let from = criteria.freeFrom, let until = criteria.freeUntil,
+                from < min(until, time)
+            else { continue }
+            let seconds = try recordedSeconds(
+                of: DeviceID(number), from..<min(until, time), &months)
+            selection.recordedWattHours += UInt64(
+                clamping: UInt128(yearly) * UInt128(seconds)
+                    / UInt128(365 * Timestamp.secondsPerDay))
         }
         return selection
+    }
+
+    /// - Parameter months: grows by the number of leaves that are read.
+    private func recordedSeconds(
+        of device: DeviceID, _ period: Range<Timestamp>, _ months: inout Int
+    ) throws -> UInt64 {
+        let found = try leaves(
+            from: .deviceMonth(device, CivilMonth(period.lowerBound)),
+            upTo: .deviceMonth(device, CivilMonth(period.upperBound)), limit: ChainAccess.months)
+        months += found.count
+        return try found.reduce(0) { sum, leaf in
+            let month = CivilMonth(ordinal: UInt32(truncatingIfNeeded: leaf.key.word1))
+            return try sum
+                + decode(ProtoDeviceMonthValue.self, leaf.value, leaf.key)
+                .coveredSeconds(of: month, within: period)
+        }
     }
 
     private func outline(of id: DeviceID, at time: Timestamp) throws -> DeviceOutline? {

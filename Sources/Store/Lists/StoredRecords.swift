@@ -110,6 +110,10 @@ package struct StoredRecords: RecordReader {
                 }
             }
         }
+        for facet in Facet.lookups {
+            guard let value = query[facet] else { continue }
+            runs.append(try access.run(facet, value.posting, descending: isDescending))
+        }
         if runs.isEmpty { runs = [try all(Item.numbers)] }
         return ListSearch(runs: runs, isDescending: isDescending, steps: steps)
     }

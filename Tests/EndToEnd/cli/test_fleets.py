@@ -27,7 +27,7 @@ class FleetTests(RunningNetwork):
             project = self.drec("project", "open", "--programme", "3", "--region", "US-NJ", "--facility",
                                 self.owner[3], *self.owner).stdout.split()[0]
             self.drec("project", "assign", project, "--devices", ",".join(row["device"] for row in rows),
-                      "--from", "2023-01-01", *self.owner)
+                      "--from", "2023-01-01", "--yes", *self.owner)
 
     def devices(self, capacity):
         north = 40 + int(self.owner[3][1:]) / 100

@@ -8,6 +8,7 @@ import os
 import unittest
 
 from harness.running_network import REFUSED, RunningNetwork
+from harness.settings import ROOT
 
 DATA = os.environ.get("DREC_DATA", "")
 
@@ -92,6 +93,39 @@ class RealDataTests(RunningNetwork):
         self.assertEqual(issued, rows["summary"][0]["wattHours"], "conserved to the watt-hour")
         self.drec(*submit, "--quiet", says=("nothing changed", f"{len(hours)} already recorded"))
         self.assertConserved()
+
+
+@unittest.skipUnless(DATA, "DREC_DATA is not set")
+class RealYieldTests(RunningNetwork):
+    """A network that is founded with the yields of Genesis/yields.csv."""
+
+    founding = ("--yields", os.path.join(ROOT, "Genesis", "yields.csv"))
+    owner = RealDataTests.owner
+
+    def test_no_measured_reading_is_refused_or_held(self):
+        _, acting, carry = self.owner()
+        for name, accepted in (("candi", 39), ("distributed-energy", 21)):
+            code = REFUSED if name == "candi" else 0  # two of its plants are above 250 kW
+            self.drec("device", "import", os.path.join(DATA, f"{name}-devices.csv"), *acting, code=code)
+            rows = self.rows("reads", "submit", os.path.join(DATA, f"{name}.csv"), *carry, *acting, code=code)
+            self.assertEqual(len(rows["accepted"]), accepted, name)
+        self.drec("device", "register", "--external-id", "inverter", "--capacity-kw", "27.6", "--country", "USA",
+                  "--commissioned", "2018-11-01", "--latitude", "38.5", "--longitude", "-121.5", *acting)
+        self.drec("reads", "submit", os.path.join(DATA, "inverter-27kw-hourly.csv"), "--device", "inverter",
+                  "--quiet", *carry, *acting)
+        self.assertEqual(self.json("review", "list")["items"], [])
+
+    def test_hamburg_cannot_claim_as_much_as_a_desert(self):
+        _, acting, carry = self.owner()
+        self.drec("device", "register", "--external-id", "HH", "--capacity-kw", "10", "--country", "DEU",
+                  "--commissioned", "2023-01-01", "--latitude", "53.5", "--longitude", "10", *acting)
+        months = [f"2024-{month:02}-01" for month in range(1, 13)] + ["2025-01-01"]
+        year = "".join(f"HH,{start},{end},1666667\n" for start, end in zip(months, months[1:]))
+        rows = self.rows("reads", "submit", self.write("year.csv", "device,start,end,wh\n" + year), *carry,
+                         *acting, code=REFUSED)
+        self.assertEqual([row["refusal"] for row in rows["refused"]], [413] * 7)
+        june = self.write("june.csv", "device,start,end,wh\nHH,2025-06-01,2025-07-01,1300000\n")
+        self.assertEqual(len(self.rows("reads", "submit", june, *carry, *acting)["accepted"]), 1)
 
 
 @unittest.skipUnless(DATA, "DREC_DATA is not set")

@@ -46,6 +46,20 @@ struct RecordedFileTests {
         #expect(try postings(in: copy).symmetricDifference(original).isEmpty)
     }
 
+    @Test("Meters, plants and facilities of an older program's chain are indexed once it is opened")
+    func lookups() throws {
+        try store.copy(to: copy)
+        let facets = Facet.lookups.map { String($0.rawValue) }.joined(separator: ", ")
+        try change(
+            """
+            DELETE FROM posting WHERE facet IN (\(facets));
+            DELETE FROM grdb_migrations WHERE identifier = 'meters, plants and facilities'
+            """)
+        #expect(try store.differences(from: copy) == ["posting"])
+        try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
+        #expect(try store.differences(from: copy).isEmpty)
+    }
+
     @Test("Filters that an older program's restore left out are there once it is opened")
     func restoredEarlier() throws {
         try store.copy(to: copy)

@@ -5,7 +5,16 @@ import Primitives
 extension PublicRoutes {
     /// Projects, D-RECs with their history, lots and redemptions.
     func addDRECs(to table: inout RouteTable) {
-        table.list(ProjectRecord.self, "Projects with their series.")
+        table.list(
+            "/v1/projects", "Projects with their series.", of: ProjectRecord.fields,
+            taking: ["facilityHash"], filters: ProjectRecord.list.filters
+        ) { asked in
+            var query = try asked.query(ProjectRecord.self)
+            query[.projectFacility] = try asked.value("facilityHash", .hash).map {
+                .number($0.word0)
+            }
+            return gateway.source(query)
+        }
         table.item(
             "/v1/projects/{id}", "A project.", as: ProjectRecord.fields, called: "project",
             by: .project

@@ -7,10 +7,13 @@ extension PublicRoutes {
     /// Devices, their months and reads.
     func addDevices(to table: inout RouteTable) {
         table.list(
-            "/v1/devices", "Devices.", of: DeviceRecord.fields, taking: ["externalIdHash"],
+            "/v1/devices", "Devices.", of: DeviceRecord.fields,
+            taking: ["externalIdHash", "meterHash", "likeness"],
             filters: DeviceRecord.list.filters
         ) { asked in
-            let query = try asked.query(DeviceRecord.self)
+            var query = try asked.query(DeviceRecord.self)
+            query[.deviceMeter] = try asked.value("meterHash", .hash).map { .number($0.word0) }
+            query[.deviceLikeness] = try asked.value("likeness", .hash).map { .number($0.word0) }
             let hash = try asked.value("externalIdHash", .hash)
             return hash.map { device(query, externalID: $0) } ?? gateway.source(query)
         }

@@ -21,6 +21,7 @@ extension PublicRoutes {
                 try await gateway.yields(of: country, after: $0, limit: $1)
             }
         }
+        table.list(PolicyRecord.self, "Quorum, fees and the attestors' bond, latest first.")
         table.list("/v1/evidence", "Deferred reads.", of: EvidenceRecord.fields) { _ in
             ListSource("evidence", .number, by: \.entry) {
                 try await gateway.evidence(before: $0, limit: $1)

@@ -133,7 +133,7 @@ struct GovernancePage: VisitorPage {
     func change(_ values: FormValues) async throws -> PortalAnswer {
         guard visitor.isInitiative else { return try await page() }
         var problems: [String: String] = [:]
-        let action: ProtoTransactionBody.OneOf_Action?
+        var action: ProtoTransactionBody.OneOf_Action?
         let done: String
         switch values["do"] {
         case "approve", "suspend":
@@ -163,6 +163,12 @@ struct GovernancePage: VisitorPage {
             action = yield(from: values, &problems)
             if problems.isEmpty, case .setYield(let change)? = action, !LastLook.isTaken(values) {
                 return try await lastLook(change, values)
+            }
+            if case .setYield(var change)? = action {
+                // The form has no field for the months, so they are kept.
+                let latest = try await routes.client.latestYields()[change.country]
+                change.yield.monthFactorsPpm = latest?.monthFactorsPpm ?? []
+                action = .setYield(change)
             }
             done = "The yield is set."
         }

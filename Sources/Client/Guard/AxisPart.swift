@@ -1,0 +1,27 @@
+import Primitives
+
+/// Consecutive watt-hours of a series, as events report them.
+struct AxisPart {
+    let series: SeriesID
+    let offset: UInt64
+    let length: UInt64
+
+    init?(_ json: CanonicalJSON) {
+        guard let series = SeriesID(json.text("series")),
+            let offset = json.number("offsetWattHours"),
+            let length = json.number("wattHours"), length > 0
+        else { return nil }
+        (self.series, self.offset, self.length) = (series, offset, length)
+    }
+
+    /// The D-RECs that it touches.
+    var drecs: DRECRange? {
+        DRECRange(
+            series: series, first: DRECSerial(offset / WattHours.perDREC + 1),
+            last: DRECSerial((offset &+ length &- 1) / WattHours.perDREC + 1))
+    }
+
+    func precedes(_ other: AxisPart) -> Bool {
+        (series.vintage, offset) < (other.series.vintage, other.offset)
+    }
+}

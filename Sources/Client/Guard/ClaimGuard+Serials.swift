@@ -1,0 +1,145 @@
+import Catalogue
+import Foundation
+import Ledger
+import Primitives
+import Wire
+
+/// Only a registrar frees a serial, and each number or facility has one claim however it is spelled
+/// (L31).
+extension ClaimGuard {
+    func checkSerials(_ action: ProtoRetire) async throws {
+        guard action.reason == .correction, try await hasOldRules() else { return }
+        if let part = try await partsUnderSerials(action.ranges.compactMap(DRECRange.init)).first {
+            throw underSerial(part)
+        }
+    }
+
+    /// - Parameter reads: all rows of the entry.
+    func checkSerials(_ action: ProtoWithdrawReads, _ reads: [ReadRow]) async throws {
+        guard try await hasOldRules(),
+            let entry = try await client.jsonIfPresent("/v1/entries/\(action.entry)")
+        else { return }
+        let placed = entry.events("energyPlaced").flatMap { $0["issues"]?.array ?? [] }
+        var withdrawn: [DeviceID: [ReadRow]] = [:]
+        for row in action.rows.isEmpty ? Array(reads.indices) : action.rows.map({ Int($0) })
+        where reads.indices.contains(row) {
+            withdrawn[reads[row].device, default: []].append(reads[row])
+        }
+        let starts = withdrawn.mapValues { Set($0.map(\.start)) }
+        let ends = withdrawn.mapValues { Set($0.map(\.end)) }
+        for part in try await partsUnderSerials(placed.compactMap { AxisPart($0)?.drecs }) {
+            // A share may be the first or last piece of a reading that was cut.
+            let isTouched = try await EnergyShares(of: part, client).shares.contains {
+                starts[$0.device]?.contains($0.start) == true
+                    || ends[$0.device]?.contains($0.end) == true
+            }
+            if isTouched { throw underSerial(part) }
+        }
+    }
+
+    private func underSerial(_ part: DRECRange) -> ClientFailure {
+        refusal(
+            .underSerial,
+            "It concerns \(part). A registrar must refuse the request first; cancelling issued "
+                + "certificates needs rules 7.")
+    }
+
+    /// The parts of ranges that were requested from a registry or issued by one.
+    private func partsUnderSerials(_ ranges: [DRECRange]) async throws -> [DRECRange] {
+        var parts: [DRECRange] = []
+        for (series, ranges) in Dictionary(grouping: ranges, by: \.series).sorted(by: {
+            $0.key < $1.key
+        }) {
+            for item in try await client.all("/v1/eacs?series=\(series)") {
+                guard let run = DRECRange(item.text("range")) else { continue }
+                parts += ranges.compactMap {
+                    DRECRange(
+                        series: series, first: max($0.first, run.first),
+                        last: min($0.last, run.last))
+                }
+            }
+        }
+        return parts
+    }
+
+    func checkNumbers(_ action: ProtoAnchorCertificates) async throws {
+        let (last, overflow) = action.number.addingReportingOverflow(action.last &- action.first)
+        guard !action.refused, action.number > 0, action.first <= action.last, !overflow else {
+            return
+        }
+        try await requireASCII(action.block, "block")
+        let series = SeriesID(project: ProjectID(action.project), vintage: action.vintage)
+        var programme: UInt64?
+        var others: [CanonicalJSON] = []
+        try await client.forEach("/v1/eacs") { item in
+            guard let range = DRECRange(item.text("range")), let eacs = range.eacs else {
+                return true
+            }
+            if let first = item.number("number") {
+                let isShared = first <= last && action.number <= first &+ UInt64(eacs.count - 1)
+                if isShared { others.append(item) }
+            } else if range.series == series, eacs.lowerBound == action.first {
+                programme = item.number("programme")
+            }
+            return true
+        }
+        guard let programme, !others.isEmpty else { return }
+        let sameRegistry = try await programmes(ofTheRegistryOf: programme)
+        others.removeAll { !sameRegistry.contains($0.number("programme") ?? 0) }
+        let block = RegistryName.normalized(action.block)
+        let blocks = others.map { RegistryName.normalized($0.text("block")) }
+        if let index = blocks.firstIndex(of: block) {
+            throw refusal(.numberInUse, others[index].numbersSentence)
+        }
+        if let index = blocks.firstIndex(where: { $0.isEmpty != block.isEmpty }) {
+            try doubt(
+                others[index].numbersSentence
+                    + " The same number with and without a block is probably one certificate.")
+        }
+    }
+
+    func checkFacility(_ action: ProtoOpenProject) async throws {
+        // The ledger lets a sold plant's successor reopen its facility.
+        guard action.successor == 0 else { return }
+        try await requireASCII(action.facility, "facility")
+        let hash = ProjectRecord.hash(ofFacility: action.facility)
+        var projects = try await client.allIfSupported("/v1/projects?facilityHash=\(hash)")
+        if projects == nil { projects = try await client.all("/v1/projects?kind=attested") }
+        let same = (projects ?? []).filter {
+            ProjectRecord.hash(ofFacility: $0.text("facility")) == hash
+        }
+        guard !same.isEmpty else { return }
+        let sameRegistry = try await programmes(ofTheRegistryOf: action.programme)
+        if let other = same.first(where: { sameRegistry.contains($0.number("programme") ?? 0) }) {
+            throw refusal(.facilityInUse, "\(other.text("id")) has “\(other.text("facility"))”.")
+        }
+    }
+
+    private func requireASCII(_ name: String, _ field: String) async throws {
+        let isValid =
+            name.utf8.allSatisfy { $0 < 128 }
+            && (name.isEmpty || !RegistryName.normalized(name).isEmpty)
+        guard !isValid, try await hasOldRules() else { return }
+        throw refusal(.textInvalid, "The \(field) must be ASCII, with a letter or a digit.")
+    }
+
+    private func programmes(ofTheRegistryOf number: UInt64) async throws -> Set<UInt64> {
+        let registries = try await client.all("/v1/programmes").map {
+            (number: $0.number("number") ?? 0, name: RegistryName.normalized($0.text("registry")))
+        }
+        let name = registries.first { $0.number == number }?.name
+        return Set(registries.filter { $0.name == name }.map(\.number))
+    }
+}
+
+extension CanonicalJSON {
+    /// The events of an entry that have a name.
+    func events(_ name: String) -> [CanonicalJSON] {
+        (self["events"]?.array ?? []).filter { $0.text("name") == name }
+    }
+
+    fileprivate var numbersSentence: String {
+        let block = text("block").isEmpty ? "without a block" : "in block “\(text("block"))”"
+        return "The numbers of \(text("eacs")) start at \(text("number")), \(block)."
+    }
+}

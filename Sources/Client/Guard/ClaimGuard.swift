@@ -1,0 +1,63 @@
+import Ledger
+import Primitives
+import Wire
+
+/// An action that is probably a mistake. It is signed once ``Signer/isConfirmed`` is set.
+package struct Unconfirmed: Error, CustomStringConvertible {
+    package let description: String
+}
+
+/// Checks every action before it is signed.
+///
+/// Under rules below 7 it refuses what L31, L32, L34 and L36 would prevent. After the switch it
+/// still covers the meters, spellings and holes that the old state forgot. It sends no request for
+/// an action that none of this concerns.
+struct ClaimGuard {
+    let signer: Signer
+    let genesis: GenesisDocument
+    let channel: ProtoChannel
+
+    var client: NodeClient { signer.client }
+
+    /// Whether the network ever had rules below 7.
+    var hasOldState: Bool { genesis.parameters.rules < 7 }
+
+    func hasOldRules() async throws -> Bool {
+        hasOldState ? try await client.rulesInForce() < 7 : false
+    }
+
+    func check(_ submissions: [Signer.Submission]) async throws {
+        for submission in submissions {
+            switch submission.action {
+            case .anchorCertificates(let action): try await checkNumbers(action)
+            case .assignDevices(let action): try await checkAssignment(action)
+            default: if hasOldState { try await checkOldState(submission) }
+            }
+        }
+        if hasOldState { try await checkEstimates(submissions) }
+    }
+
+    private func checkOldState(_ submission: Signer.Submission) async throws {
+        switch submission.action {
+        case .withdrawReads(let action): try await checkSerials(action, submission.reads)
+        case .retire(let action): try await checkSerials(action)
+        case .openProject(let action): try await checkFacility(action)
+        case .registerDevices(let action): try await checkStart(action)
+        case .replaceMeter(let action): try await checkMeter(action)
+        case .reviewEvidence(let action): try await checkReviewer(action)
+        case .buy(let action): try await checkSeller(action)
+        case .issue(let action): try await checkIssue(action, submission.reads)
+        default: break
+        }
+    }
+
+    /// Asks for confirmation unless it was given.
+    func doubt(_ sentence: String) throws {
+        if !signer.isConfirmed { throw Unconfirmed(description: sentence) }
+    }
+
+    /// A refusal worded like the ledger's, with its code.
+    func refusal(_ code: RefusalCode, _ detail: String) -> ClientFailure {
+        .refused("\(client.namesCodes ? "\(code.rawValue) " : "")\(code.sentence) \(detail)")
+    }
+}

@@ -1,0 +1,51 @@
+import ArgumentParser
+import Client
+import Ledger
+import Primitives
+import Wire
+
+extension YieldCommand {
+    struct Import: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "import",
+            abstract: "Set the yields of all countries in a table, as the initiative.",
+            discussion: """
+                The table has the columns of Genesis/yields.csv. Countries whose latest yield \
+                already matches are skipped, so an interrupted import can be repeated.
+
+                Example: drec yield import Genesis/yields.csv --key initiative.key --account A1
+                """)
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "The table.") var file: String
+        @Option(help: .effective) var effective: Moment?
+
+        func run() async throws {
+            let table = try GenesisFile.yields(in: file)
+            for row in table {
+                guard let field = ParameterBounds.violation(in: row.value) else { continue }
+                throw ClientFailure.refused("\(file), \(row.country): \(field) is out of bounds")
+            }
+            let signer = try signing.signer()
+            if table.contains(where: { !$0.monthFactorsPpm.isEmpty }),
+                try await signer.client.rulesInForce() < 7
+            {
+                throw ClientFailure.refused(
+                    "under rules below 7, yields by month refuse honest readings of a sunny month: "
+                        + "switch first with drec parameters set --rules 7")
+            }
+            let latest = try await signer.client.latestYields()
+            let changes = table.filter { latest["\($0.country)"] != $0.value }.map { row in
+                var action = ProtoSetYield()
+                action.country = row.country.description
+                action.effective = effective?.timestamp.rawValue ?? 0
+                action.yield = row.value
+                return ProtoTransactionBody.OneOf_Action.setYield(action)
+            }
+            try await signer.submit(all: changes, channel: .cli)
+            let (set, same) = (UInt64(changes.count), UInt64(table.count - changes.count))
+            signing.node.answer(
+                ["set": .unsigned(set), "unchanged": .unsigned(same)],
+                or: "\(set) set, \(same) unchanged")
+        }
+    }
+}

@@ -1,0 +1,40 @@
+import ArgumentParser
+import Intake
+import Primitives
+
+/// A date, or a time with or without an offset: `2026-06-15`, `2026-06-15T10:00:00`.
+struct LocalMoment: ExpressibleByArgument {
+    let text: String
+
+    init?(argument: String) {
+        guard Moment(argument: argument) ?? Moment(argument: argument + "Z") != nil else {
+            return nil
+        }
+        text = argument
+    }
+}
+
+/// The zone of a command's dates and times.
+struct TimeZoneOption: ParsableArguments {
+    @Option(help: "Zone of dates and times without an offset, such as Asia/Kolkata; default UTC.")
+    var timeZone: String?
+
+    /// - Parameter option: named if the time does not exist or is ambiguous.
+    func timestamp(_ moment: LocalMoment, _ option: String) throws -> Timestamp {
+        guard let timeZone else {
+            guard let utc = Moment(argument: moment.text) else {
+                throw ValidationError("\(option): \(moment.text) needs Z, an offset or --time-zone")
+            }
+            return utc.timestamp
+        }
+        guard let zone = try? ReadOptions.timeZone(named: timeZone) else {
+            throw ValidationError(
+                "--time-zone: \(timeZone) is not a time zone, such as Africa/Lagos or +05:30")
+        }
+        do {
+            return try zone.moment(of: moment.text)
+        } catch {
+            throw ValidationError("\(option): \(moment.text) is not one moment in \(timeZone)")
+        }
+    }
+}

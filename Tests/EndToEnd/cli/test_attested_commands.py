@@ -1,0 +1,126 @@
+"""Commands of attested energy: their previews, their doubts, and what they keep."""
+
+import datetime
+
+from harness.attested_network import AttestedNetwork
+from harness.processes import poll
+from harness.running_network import FAILED, REFUSED, USAGE
+
+SOON = str(datetime.date.today() + datetime.timedelta(days=30))
+
+
+class AttestedCommandTests(AttestedNetwork):
+    def test_a_sale_shows_its_unit_and_total(self):
+        project, _ = self.project("SALE")
+        self.issued(self.readings("SALE", june=12_000_000))
+        sell = ("--price", "85", "--until", SOON, *self.owner)
+        self.refused("market", "sell", f"eac{project}-2025-1..2", *sell, says="for each kWh")
+        self.drec("market", "sell", f"DREC{project}-2025-5001..5002", *sell, says="2 kWh at 85 EDM per kWh")
+        self.drec("eac", "request", f"EAC{project}-2025-1..2", "--programme", "3", *self.owner)
+        self.anchor(f"EAC{project}-2025-1..2", 1)
+        result = self.drec("market", "sell", f"EAC{project}-2025-1..2", *sell)
+        self.assertIn("85 USD per MWh.\nYou offer", result.stderr)
+        self.assertIn("2000 kWh at 85 EDM per MWh, 170 EDM in all", result.stderr)
+        result = self.drec("market", "buy", self.last_entry(), "--units", "2", "--at-most", "174", *self.buyer)
+        for output in (result.stderr, result.stdout):
+            self.assertIn("2 MWh at 85 EDM per MWh, 173.4 EDM in all", output)
+
+    def test_a_ban_that_stopped_early_is_finished(self):
+        auditor = self.account("auditor")
+        self.drec("attestor", "allow", auditor[3], *self.initiative)
+        self.project("BAN")
+        entry = self.issued(self.readings("BAN", june=12_000_000), auditor)
+        ban = ("attestor", "ban", auditor[3], "--yes", *self.initiative)
+        with self.relay_without("/v1/verifications") as address:
+            self.drec(*ban, "--public", address, code=FAILED)
+        self.assertEqual(self.get(f"/v1/verifications/{entry}")["status"], "issued")
+        self.drec(*ban, says="1 attestations were revoked")
+        self.assertEqual(self.get(f"/v1/verifications/{entry}")["status"], "frozen")
+        self.refused(*ban, code=0, says="banned already")
+
+    def test_a_programme_keeps_what_is_not_named(self):
+        def programme():
+            return {**self.get("/v1/programmes")["items"][3], "effective": None}
+
+        self.drec("programme", "set", self.programmes, "--only", "4", "--registrar", "A6", *self.initiative)
+        before = programme()
+        prices = self.write("prices.csv", "number,high_micro_per_mwh\n4,80000000\n")
+        self.drec("programme", "set", prices, *self.initiative)
+        self.assertEqual(programme(), {**before, "highMicroPerMegawattHour": 80_000_000})
+        self.drec("programme", "set", prices, "--no-registrars", *self.initiative)
+        self.assertEqual(programme()["registrars"], [])
+
+    def test_a_device_outside_the_region_needs_a_yes(self):
+        project, _ = self.project("HOME")
+        for name, latitude, longitude in (("LA", "34.05", "-118.24"), ("ALBANY", "42.65", "-73.95")):
+            device = self.roof(name, "--latitude", latitude, "--longitude", longitude)
+            assign = ("project", "assign", f"P{project}", "--devices", device, "--from", "2025-01-01", *self.owner)
+            self.refused(*assign, code=USAGE, says=f"outside it: {device}")
+        self.drec(*assign, "--yes", "--time-zone", "America/New_York", says="from 2025-01-01T05:00:00Z")
+
+    def test_readings_are_compared_at_the_resolution_and_precision_of_the_file(self):
+        self.project("SUM")
+        entry = self.submit(self.readings("SUM", june=12_000_400, july=11_000_000))
+        days = [datetime.date(2025, 6, 1) + datetime.timedelta(days=day) for day in range(31)]
+        daily = [f"SUM,{start},{end},400" for start, end in zip(days, days[1:])] + ["SUM,2025-07-01,2025-08-01,11000"]
+
+        def attest(unit, lines, attestor, code):
+            file = self.write("own.csv", "device,start,end,value,unit\n" + "".join(f"{row},{unit}\n" for row in lines))
+            self.drec("verification", "attest", entry, "--from", file, *attestor, code=code)
+
+        attest("kWh", daily[:10] + daily[11:], self.operator, REFUSED)
+        attest("kWh", [f"{line}.000" for line in daily], self.operator, REFUSED)
+        attest("kWh", daily, self.operator, 0)
+        attest("Wh", ["SUM,2025-06-01,2025-08-01,23000401"], self.auditor, REFUSED)
+        attest("Wh", ["SUM,2025-06-01,2025-08-01,23000400"], self.auditor, 0)
+
+    def test_own_and_closed_plants_are_doubted_from_10_kw_up(self):
+        header = "externalId,latitude,longitude,countryCode,capacity,commissioningDate\n"
+
+        def table(*rows):
+            lines = "".join(f"{name},-1.28,36.82,KEN,{size},2021-03-01\n" for name, size in rows)
+            return self.write("devices.csv", header + lines)
+
+        first = self.rows("device", "import", table(("A", 10), ("B", 9)), *self.owner)["registered"]
+        self.drec("device", "close", first[0]["device"], *self.owner)
+        rows = self.rows("device", "import", table(("C", 10), ("D", 9)), *self.owner, code=REFUSED)
+        self.assertEqual([row["externalId"] for row in rows["refused"]], ["C"])
+        self.drec("device", "import", table(("C", 10)), "--accept-doubts", *self.owner)
+        self.drec("device", "doubles", "--country", "KEN", says=f"{first[0]['device']} of A2 (closed)")
+
+    def test_a_device_counts_from_the_end_of_what_was_certified_elsewhere(self):
+        self.roof("LATE", "--counts-from", "2025-07-01")
+        rows = self.rows("reads", "submit", self.readings("LATE", june=9_000_000, july=9_000_000), *self.owner,
+                         code=REFUSED)
+        self.assertEqual(([row["refusal"] for row in rows["refused"]], len(rows["accepted"])), ([420], 1))
+        device = self.roof("STC", "--deemed-through", "2030", "--deemed-certificates", "PVD1-90",
+                           "--time-zone", "Australia/Sydney")
+        self.assertEqual(self.get(f"/v1/devices/{device}")["countsFrom"], "2030-12-31T13:00:00Z")
+        self.drec("device", "profile", "show", device, *self.owner, says="PVD1-90")
+
+    def test_a_reservation_expects_only_unrecorded_time_in_local_days(self):
+        year = int(SOON[:4])
+        self.roof("FREE", "--country", "MEX", "--latitude", "20", "--longitude", "-100", "--capacity-kw", "36.5")
+        self.submit(self.readings("FREE", june=3_000_000))
+        days = (datetime.date(year + 1, 1, 1) - datetime.date(2025, 1, 1)).days
+        self.drec("reservation", "ask", "--country", "MEX", "--from", "2025-01-01", "--through", f"{year}-12-31",
+                  *self.buyer, says=f"about {(days - 30) * 200} kWh in the time that has no readings yet")
+        self.drec("reservation", "show", self.last_entry(),
+                  says=("Readings count if they are sent by", "at each device’s location"))
+
+    def test_the_bond_keeps_the_rest_of_the_policy(self):
+        before = self.get("/v1/policies")["items"][0]["policy"]
+        self.drec("attestor", "bond", "12.5", *self.initiative, says="from 0 to 12.5 EDM")
+        self.assertEqual(self.get("/v1/policies")["items"][0]["policy"], {**before, "attestorBond": "12.5"})
+        self.drec("attestor", "bond", "0", *self.initiative, says="from 12.5 to 0 EDM")
+        # A change in the same second as the last one takes effect a second later.
+        effective = self.get("/v1/policies")["items"][0]["effective"]
+        poll("the bond is 0 again",
+             lambda: datetime.datetime.now(datetime.UTC) > datetime.datetime.fromisoformat(effective))
+
+    def test_an_import_of_yields_sets_only_what_differs(self):
+        with open(self.programmes.replace("programmes", "yields"), encoding="utf-8") as file:
+            lines = file.readlines()
+        for count, says in ((3, "2 set, 0 unchanged"), (4, "1 set, 2 unchanged")):
+            self.drec("yield", "import", self.write("yields.csv", "".join(lines[:count])), *self.initiative, says=says)
+        self.assertEqual(len(self.get("/v1/yields?country=AFG")["items"][0]["monthFactorsPPM"]), 12)

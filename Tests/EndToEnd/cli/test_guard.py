@@ -1,0 +1,112 @@
+"""Clients protect a network of rules 6, and after its switch what the old state forgot."""
+
+import datetime
+
+from harness.attested_network import AttestedNetwork
+from harness.running_network import REFUSED, USAGE
+
+SOON = str(datetime.date.today() + datetime.timedelta(days=30))
+
+
+class OldRulesTests(AttestedNetwork):
+    rules = 6
+
+    def test_readings_under_a_serial_stay_and_the_others_can_go(self):
+        self.roof("PLAIN")
+        entry = self.submit(self.readings("PLAIN", june=12_000_000, july=11_000_000))
+        series = self.get(f"/v1/entries/{entry}")["events"][1]["issues"][0]["series"]
+        self.drec("eac", "request", f"EAC{series}-12", "--programme", "1", *self.owner)
+        self.refused("reads", "withdraw", entry, "--yes", *self.owner, says="514 ")
+        self.anchor(f"EAC{series}-12", 1)
+        self.refused("retire", f"EAC{series}-12", "--reason", "correction", "--yes", *self.owner, says="514 ")
+        self.refused("reads", "submit", self.readings("PLAIN", june=12_400_000), "--replace", *self.owner,
+                     says="514 ")
+        self.drec("reads", "submit", self.readings("PLAIN", july=11_400_000), "--replace", *self.owner)
+
+    def test_sanctions_reach_attestors_owners_and_sellers(self):
+        project, _ = self.project("DRIFT")
+        entry = self.attested(self.readings("DRIFT", june=12_000_000))
+        issue = ("verification", "issue", entry, *self.buyer)
+        for account, says in (("A4", "independent of the owner: A4"), ("A2", "A2 is suspended")):
+            self.drec("account", "suspend", account, "--yes", *self.initiative)
+            self.refused(*issue, says=says)
+            self.drec("account", "approve", account, *self.initiative)
+        self.drec(*issue)
+        self.drec("market", "sell", f"DREC{project}-2025-1..1000", "--price", "0.085", "--until", SOON, *self.owner)
+        buy = ("market", "buy", self.last_entry(), "--units", "1000", "--at-most", "87", *self.buyer)
+        self.drec("account", "suspend", "A2", "--yes", *self.initiative)
+        self.refused(*buy, says="A2 is suspended")
+        self.drec("account", "approve", "A2", *self.initiative)
+        self.drec(*buy)
+
+    def test_only_an_independent_reviewer_with_its_own_key_releases(self):
+        owner, banned, lent = self.account("aggregator"), self.account("auditor"), self.account("auditor")
+        own = self.account("auditor", sponsor=owner)
+        self.drec("account", "approve", own[3], *self.initiative)
+        self.drec("attestor", "ban", banned[3], "--yes", *self.initiative)
+        self.drec("account", "delegation", "set", "A3", "--roles", "attesting", *lent)
+        self.roof("K", "--capacity-kw", "10", "--country", "DEU", "--latitude", "53.5", "--longitude", "10",
+                  owner=owner)
+        entry = self.submit(self.write("k.csv", "device,start,end,wh\nK,2025-12-01,2025-12-31,1350000\n"), owner)
+        for reviewer, says in ((banned, "is banned"), (own, "sponsor or delegate"),
+                               ([*self.buyer[:2], *lent[2:]], "its own attesting key")):
+            self.refused("reads", "review", entry, "--release", *reviewer, says=says)
+        self.drec("reads", "review", entry, "--release", *lent)
+
+    def test_estimates_stay_out_of_attested_projects(self):
+        project, metered = self.project("METERED")
+        paid = self.roof("PAID", "--source", "payment-event")
+        self.refused("project", "assign", f"P{project}", "--devices", paid, "--from", "2025-01-01", *self.owner,
+                     says="derived from payments")
+        self.refused("device", "update", metered, "--source", "payment-event", *self.owner,
+                     says="derived from payments")
+        self.drec("device", "update", paid, "--capacity-kw", "140", *self.owner)
+
+    def test_what_needs_rules_7_says_so(self):
+        self.drec("node", "status", says="drec parameters set --rules 7")
+        self.refused("yield", "import", self.programmes.replace("programmes", "yields"), *self.initiative,
+                     says="--rules 7")
+        self.drec("reservation", "ask", "--devices", self.roof("ASKED"), "--year", SOON[:4], *self.buyer)
+        self.assertEqual(self.get(f"/v1/reservations/{self.last_entry()}")["frequency"], "monthly")
+
+
+class SwitchTests(AttestedNetwork):
+    rules = 6
+
+    def test_forgotten_meters_spellings_and_holes_stay_protected(self):
+        project, sold = self.project("NJ-4711", "--meter", "SN-1")
+        file = self.readings("NJ-4711", june=12_000_000)
+        june, july = self.issued(file), self.attested(self.readings("NJ-4711", july=11_000_000))
+        self.drec("eac", "request", f"EAC{project}-2025-1..4", "--programme", "3", *self.owner)
+        self.anchor(f"EAC{project}-2025-1..2", 501, "--block", "NJ-2025")
+        self.drec("verification", "revoke", june, "--reason", "clerical", "--yes", *self.auditor)
+        self.drec("device", "close", sold, "--effective", "2025-08-01", *self.owner)
+        self.roof("BOUGHT", "--meter", "sn-1")
+        moved = self.roof("MOVED", "--meter", "SN-2")
+        self.drec("device", "hand-over", moved, "--meter", "SN-3", *self.owner)
+        self.roof("SECOND", "--meter", "SN-2")
+        _, other = self.project("OTHER")
+
+        def check():
+            for device in ("BOUGHT", "SECOND"):
+                self.refused("reads", "submit", self.readings(device, july=11_000_000), *self.owner, says="420 ")
+            self.refused("device", "replace-meter", other, "--meter", "SN-4", "--at", "2025-06-15", *self.owner,
+                         "--cosign", self.operator[1], says="420 ")
+            self.refused("project", "open", "--programme", "3", "--region", "US-NJ", "--facility", "nj 4711",
+                         *self.owner, says="NJ-4711")
+            self.anchor(f"EAC{project}-2025-3", 502, "--block", "nj 2025", "--yes", code=REFUSED, says="NJ-2025")
+            self.anchor(f"EAC{project}-2025-3", 502, code=USAGE, says="with and without a block")
+            self.refused("verification", "issue", july, *self.owner, says=f"entry #{june}")
+
+        self.drec("device", "close", self.roof("GONE", "--meter", "SN-4"), *self.owner)
+        check()
+        self.drec("parameters", "set", "--rules", "7", *self.initiative,
+                  says=(f"DREC{project}-2025 of A2: 12000 kWh frozen; waiting: #{june}", "no owner"))
+        check()
+        self.assertNotIn("--rules 7", self.drec("node", "status").stdout)
+        self.submit(self.readings("BOUGHT", august=11_000_000))
+        self.anchor(f"EAC{project}-2025-3", 502, "--yes")
+        self.drec("verification", "attest", june, "--from", file, *self.auditor)
+        for entry in (june, july):
+            self.drec("verification", "issue", entry, *self.owner)
+        self.assertEqual(self.get(f"/v1/projects/P{project}")["series"][0]["issuedWattHours"], 23_000_000)
