@@ -29,7 +29,7 @@ tell_school_month() {
     say attestor allow "${auditor[1]}" "${initiative[@]}"
     say attestor allow "${operator[1]}" "${initiative[@]}"
     say units found 500000000 --yes "${initiative[@]}"
-    say units send 200 --to "${buyer[1]}" "${initiative[@]}"
+    say units send 200 --yes --to "${buyer[1]}" "${initiative[@]}"
 
     step "The roof feeds a project of the programme"
     say device register --external-id Lincoln-Roof --capacity-kw 150 --country USA --commissioned 2020-01-01 \
@@ -51,9 +51,9 @@ tell_school_month() {
     say eac request "$eacs..4" --programme 3 "${school[@]}"
     say eac anchor "$eacs..4" --number 501 --block NJ-2025 --issued 2025-07-31 \
         --document "$files/registry.txt" "${registrar[@]}"
-    say market sell "$eacs..2" --price 85 --until "$(date -u -d '+30 days' +%F)" "${school[@]}" | tee "$work/offer"
+    say market sell "$eacs..2" --price 85 --yes --until "$(date -u -d '+30 days' +%F)" "${school[@]}" | tee "$work/offer"
     offer=$(sed -n 's/^offer \([0-9]*\):.*/\1/p' "$work/offer")
-    say market buy "$offer" --units 2 --at-most 174 "${buyer[@]}"
+    say market buy "$offer" --units 2 --at-most 174 --yes "${buyer[@]}"
 
     step "Each side has paid 2 %, and half of that is burnt"
     expect_balance "${buyer[1]}" 26.6
@@ -67,7 +67,7 @@ tell_school_month() {
     say eac retired "$eacs..2" --id R-1 --on 2025-09-01 --document "$files/registry.txt" "${registrar[@]}"
 
     step "Two certificates are for sale, and July's readings wait for somebody to vouch for them"
-    say market sell "${eacs%1}3..4" --price 85 --until "$(date -u -d '+30 days' +%F)" "${school[@]}"
+    say market sell "${eacs%1}3..4" --price 85 --yes --until "$(date -u -d '+30 days' +%F)" "${school[@]}"
     say reads submit "$files/july.csv" "${school[@]}"
-    say units send 200 --to "${buyer[1]}" "${initiative[@]}"
+    say units send 200 --yes --to "${buyer[1]}" "${initiative[@]}"
 }
