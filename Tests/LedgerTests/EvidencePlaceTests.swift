@@ -10,9 +10,16 @@ import Wire
 /// L34 and L35.
 struct EvidencePlaceTests {
     private static func row(_ from: String, _ until: String, _ energy: UInt64) -> ReadRow {
-        SampleNetwork.history(School.device, from, until, energy)
+        // The device was registered on 15 June 2023.
+        ReadRow(
+            device: DeviceID(School.device), start: time(from), end: time(until),
+            energy: WattHours(energy),
+            kind: from < "2023-06-15" ? .history : .delta)
     }
 
+    private static func july(_ energy: UInt64) -> [ReadRow] {
+        [row("2023-07-01", "2023-08-01", energy)]
+    }
     private static func december(_ energy: UInt64) -> [ReadRow] {
         [row("2023-12-01", "2024-01-01", energy)]
     }
@@ -38,7 +45,7 @@ struct EvidencePlaceTests {
         var ledger = try network(rules: rules)
         let june = try ledger.issued(School.month(6, 12_000_000))
         try ledger.revoke(june, as: School.auditor, by: "auditor")
-        let july = try ledger.issue(try ledger.attested(School.month(7, 12_000_000)))
+        let july = try ledger.issue(try ledger.attested(Self.july(12_000_000)))
         try ledger.attest(june, as: School.auditor, by: "auditor")
         let again = try ledger.issue(june)
         try ledger.seal()
@@ -157,7 +164,7 @@ struct EvidencePlaceTests {
         try ledger.switchRules()
         try ledger.revoke(months[1], as: School.auditor, by: "auditor")
         #expect(try ledger.holes() == ["2023 0..<2000000", "2023 2000000..<4000000 awaited"])
-        let july = try ledger.issue(try ledger.attested(School.month(7, 3_000_000)))
+        let july = try ledger.issue(try ledger.attested(Self.july(3_000_000)))
         try ledger.seal()
         #expect(july.places == ["2023 0..<2000000", "2023 4000000..<5000000"])
     }

@@ -134,7 +134,10 @@ struct GoldenRecordTests {
             ).hex
         }
         // Codes that came later have a hash of their own: that of the first ones stays.
-        let latest: Set<RefusalCode> = [.submissionUnknown, .rowsInvalid, .rulesNotInForce]
+        let latest: Set<RefusalCode> = [
+            .submissionUnknown, .rowsInvalid, .rulesNotInForce, .saleInvalid, .claimedElsewhere,
+            .aboveYearLimit, .correctionInvalid, .underSerial,
+        ]
         let reservations = RefusalCode.allCases.filter { (624...636).contains($0.rawValue) }
         let first = RefusalCode.allCases.filter {
             !latest.contains($0) && !reservations.contains($0) && $0.rawValue < 700
@@ -153,7 +156,9 @@ struct GoldenRecordTests {
                 == "b0e7df2ad72c476142b4634d1eb69546435f0a6715bd8e85d031ee9c49137a65")
         #expect(
             latest.map { "\($0.rawValue) \($0.name)" }.sorted() == [
-                "512 submissionUnknown", "513 rowsInvalid", "623 rulesNotInForce",
+                "317 saleInvalid", "420 claimedElsewhere", "421 aboveYearLimit",
+                "422 correctionInvalid", "512 submissionUnknown", "513 rowsInvalid",
+                "514 underSerial", "623 rulesNotInForce",
             ])
         #expect(Set(RefusalCode.allCases.map(\.sentence)).count == RefusalCode.allCases.count)
         let project = #filePath.split(separator: "/", omittingEmptySubsequences: false).dropLast(3)

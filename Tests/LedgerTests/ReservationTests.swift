@@ -41,9 +41,9 @@ struct ReservationTests {
         try ledger.seal()
     }
 
-    @Test("A window across New Year gives to both vintages, each with its own remainder")
+    @Test("A window that is cut at New Year gives to both vintages, each with its own remainder")
     func newYear() throws {
-        var ledger = try Reserving.network()
+        var ledger = try Reserving.network(rules: 6)
         let reservation = try ledger.reserved(target: 20) { $0.start = time("2022-12-01").rawValue }
         let entry = try ledger.submit([
             SampleNetwork.history(3, "2022-12-31T12:00:00Z", "2023-01-01T12:00:00Z", 28_800)

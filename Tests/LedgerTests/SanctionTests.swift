@@ -60,7 +60,8 @@ struct SanctionTests {
     @Test("Reviewers pass the same test, but need no listing", arguments: Sanction.allCases)
     func review(sanction: Sanction) throws {
         var ledger = try Reviewed.network()
-        let held = try ledger.submit([Reviewed.day("2022-09-07", 600_000)], deferred: true)
+        let held = try ledger.submit([Reviewed.day("2022-09-07", 900_000)], deferred: true)
+        #expect(held.receipt.events.last?.evidenceReviewed.status == .held)
         try impose(sanction, on: &ledger)
         let release = Reviewed.review(held, .release)
         if sanction == .delegating {

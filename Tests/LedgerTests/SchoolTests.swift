@@ -172,9 +172,9 @@ struct SchoolTests {
         #expect(try ledger.school.frozenWattHours == 12_000_000)
     }
 
-    @Test("What the owner retires as wrong needs no evidence any more")
+    @Test("Before rules 7 frozen energy that its owner retires as wrong needs no evidence any more")
     func givenUp() throws {
-        var ledger = try School.network()
+        var ledger = try School.network(rules: 6)
         let evidence = try ledger.attested(Self.may)
         try ledger.issue(evidence, Self.may)
         try ledger.revoke(evidence, as: School.auditor, by: "auditor")

@@ -11,7 +11,7 @@ package enum ParameterBounds {
     package static let degradationPpb: ClosedRange<UInt64> = 0...500_000_000
     package static let yieldKwhPerKwp: ClosedRange<UInt64> = 1...10_000
     package static let work: ClosedRange<UInt64> = 64...10_000_000
-    package static let intervalMilliseconds: ClosedRange<UInt64> = 0...70_000
+    package static let intervalMilliseconds: ClosedRange<UInt64> = 0...60_000
     package static let heartbeatMilliseconds: ClosedRange<UInt64> = 0...86_400_000
 
     package static let sigmasPpm: ClosedRange<UInt64> = 0...10_000_000

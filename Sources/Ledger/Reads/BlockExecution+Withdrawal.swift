@@ -116,6 +116,7 @@ extension BlockExecution {
         let isTaken = Set(rows)
         let placed = try placements(of: all, from: intake, owner: owner)
             .filter { isTaken.contains(Int($0.readIndex)) }
+        if hasRules7 { try unlearn(taken.map(\.window), owner: owner) }
         try free(taken.map(\.window), owner: owner, areReplaced: areReplaced)
         return Withdrawal(entry: entry, windows: taken, placements: placed, filled: [])
     }
