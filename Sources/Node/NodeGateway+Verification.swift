@@ -3,6 +3,10 @@ package import Primitives
 import Store
 
 extension NodeGateway {
+    package func doubleClaims() async throws -> [DoubleClaimRecord] {
+        try await read { try $0.doubleClaims() }
+    }
+
     package func programmes() async throws -> [ProgrammeRecord] {
         try await read { try $0.programmes() }
     }

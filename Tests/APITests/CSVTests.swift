@@ -19,7 +19,7 @@ struct CSVTests {
         "/v1/redemptions", "/v1/reservations", "/v1/reservations/7/devices",
         "/v1/reservations/7/months", "/v1/retirements", "/v1/reviews", "/v1/verifications",
         "/v1/attestors", "/v1/offers", "/v1/eacs", "/v1/programmes", "/v1/statistics/countries",
-        "/v1/statistics/months", "/v1/transactions", "/v1/yields", "/v1/policies",
+        "/v1/statistics/months", "/v1/transactions", "/v1/yields", "/v1/policies", "/v1/doubles",
     ]
 
     @Test("Every list is there: what has items in JSON is here")

@@ -86,6 +86,13 @@ extension ListedGateway {
         return lists.joined().compactMap { $0 as? Item }
     }
 
+    package func doubleClaims() async throws -> [DoubleClaimRecord] {
+        guard let earlier = DRECRange("DREC101-2021-1..1000"),
+            let later = DRECRange("DREC102-2021-1..1000")
+        else { return [] }
+        return [DoubleClaimRecord(.sharedMeter, earlier: earlier, later: later)]
+    }
+
     package func programmes() async throws -> [ProgrammeRecord] {
         [
             ProgrammeRecord(

@@ -40,7 +40,8 @@ struct ProvenanceCommand: AsyncParsableCommand {
                     "\(id) is not a D-REC, range, #entry, account or device")
             }
             let bytes = try await download.bytes(goingOnFrom: checkpoint, query: form.query)
-            return try ProofDownload.write(bytes, to: proof)
+            try ProofDownload.write(bytes, to: proof)
+            return try await download.saveDoubleClaims(of: id, beside: proof)
         }
         switch Identifier(id) {
         case .drecs(let range): try await show(range)

@@ -115,7 +115,8 @@ struct DRECPage: Sendable {
         case .frozen:
             return
                 "\(HTML.badge(parts)) An attestation was revoked, or the readings were corrected."
-        case .doubted: return "\(HTML.badge(parts)) An attestor was banned."
+        case .doubted:
+            return "\(HTML.badge(parts)) An attestor was banned, or the energy was claimed before."
         case .redeemed, .retired, .requested, .offered, .available: break
         }
         let attestors = verified.verifications.flatMap(\.value.attestations)

@@ -38,6 +38,7 @@ extension ChainAccess {
         try updateReadModels(block)
         try write(block.changes)
         try indexRetirements(in: block.changes)
+        try indexDoubles(of: block)
         try write(block.tree.changedBuckets)
         if block.tree.hasGrown { try writeBucketCount(block.tree.bucketCount) }
         follower?.append(block.tree)

@@ -95,6 +95,25 @@ enum ChainSchema {
         migrator.registerMigration("meters, plants and facilities") {
             try ChainAccess($0).indexAllLookups()
         }
+        migrator.registerMigration("double claims") { db in
+            try db.execute(
+                sql: """
+                    CREATE TABLE suspect (
+                        key BLOB NOT NULL, other BLOB NOT NULL,
+                        PRIMARY KEY (key, other)) STRICT, WITHOUT ROWID;
+                    CREATE TABLE serial (
+                        block TEXT NOT NULL, last INTEGER NOT NULL, key BLOB NOT NULL,
+                        first INTEGER NOT NULL,
+                        PRIMARY KEY (block, last, key)) STRICT, WITHOUT ROWID;
+                    CREATE TABLE double_claim (
+                        project INTEGER NOT NULL, vintage INTEGER NOT NULL,
+                        first INTEGER NOT NULL, last INTEGER NOT NULL,
+                        cause TEXT NOT NULL, earlier TEXT NOT NULL,
+                        PRIMARY KEY (project, vintage, first, last, cause, earlier)
+                    ) STRICT, WITHOUT ROWID
+                    """)
+            try ChainAccess(db).indexAllDoubles()
+        }
     }
 
     private static func countDeliveries(_ db: Database) throws {
@@ -169,7 +188,7 @@ enum ChainSchema {
     static let readModels = [
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
-        "name", "standing", "registry_retirement", "claim",
+        "name", "standing", "registry_retirement", "claim", "double_claim",
     ]
 
     private static let tables = [

@@ -12,6 +12,8 @@ final class StandingReader {
     private struct Series {
         let hasHoles: Bool
         let hasCertificates: Bool
+        /// Energy that older rules allowed to be claimed a second time.
+        let laterClaims: [DRECRange]
     }
 
     private let access: ChainAccess
@@ -46,6 +48,9 @@ final class StandingReader {
                 .map { .verdict(.frozen, $0) }
         }
         facts += try doubted(in: range).map { .verdict(.doubted, $0) }
+        facts += known.laterClaims.compactMap { $0.intersection(range) }.map {
+            .verdict(.doubted, $0)
+        }
         // A request locks D-RECs, so active ones have no certificate.
         if known.hasCertificates, lot.status != .active {
             for (first, value) in try access.certificateValues(of: range, limit: .max) {
@@ -84,7 +89,8 @@ final class StandingReader {
         let found = Series(
             hasHoles: try access.series(id)?.frozenWattHours ?? 0 > 0,
             hasCertificates: try access.first(
-                atOrAfter: .certificate(id, first: 0), upTo: .certificate(id, first: .max)) != nil)
+                atOrAfter: .certificate(id, first: 0), upTo: .certificate(id, first: .max)) != nil,
+            laterClaims: try access.laterClaims(in: id))
         series[id] = found
         return found
     }

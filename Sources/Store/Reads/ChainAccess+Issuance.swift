@@ -26,7 +26,9 @@ extension ChainAccess {
         var sum = IssuanceSum(isComplete: entries.count <= limits.entries)
         var seen: UInt64 = 0
         for entry in entries.prefix(limits.entries) {
-            guard let placed = try energyPlaced(by: entry, &sum) else { continue }
+            guard let placed = try energyPlaced(by: entry, isComplete: &sum.isComplete) else {
+                continue
+            }
             let (next, overflow) = seen.addingReportingOverflow(placed.count)
             guard !overflow, next <= limits.placements, sum.count < limits.own,
                 sum.lots < limits.lots
@@ -44,7 +46,7 @@ extension ChainAccess {
     }
 
     /// Where some reads' energy lies on axes.
-    private struct PlacedReads {
+    struct PlacedReads {
         /// `placement`, or `standing` for energy that attestors vouch for.
         var table = "placement"
         let count: UInt64
@@ -53,7 +55,7 @@ extension ChainAccess {
 
     /// What an entry placed, or the mint of its deferred reads; nil while they are not minted. Of
     /// verified energy what stands.
-    private func energyPlaced(by entry: LogIndex, _ sum: inout IssuanceSum) throws -> PlacedReads? {
+    func energyPlaced(by entry: LogIndex, isComplete: inout Bool) throws -> PlacedReads? {
         if let value = try message(ProtoVerificationValue.self, for: .verification(entry)) {
             let project = ProjectID(value.project)
             return PlacedReads(
@@ -69,7 +71,7 @@ extension ChainAccess {
         }
         guard let transaction = try transaction(at: placing) else {
             // From before the blocks that are here.
-            sum.isComplete = false
+            isComplete = false
             return nil
         }
         for event in transaction.receipt.events {

@@ -54,6 +54,7 @@ struct SnapshotReadModels {
                 [name, Int64(bitPattern: totals[name] ?? 0)])
         }
         try access.indexState()
+        try access.indexAllDoubles()
     }
 
     private mutating func add(_ name: String, _ amount: UInt64) {

@@ -29,6 +29,15 @@ extension PublicRoutes {
                 try await gateway.programmes()
             }
         }
+        table.list(
+            "/v1/doubles", "Energy that was claimed twice under rules before 7.",
+            of: DoubleClaimRecord.fields
+        ) { _ in
+            ListSource("doubles", .text { UInt64(decimal: $0) }, by: \.number, isDescending: false)
+            {
+                try await gateway.doubleClaims()
+            }
+        }
         table.item(
             "/v1/eacs/{id}", "The readings behind 1 MWh.", as: EnergyAnswers.eac, called: "EAC",
             by: .drecs

@@ -1,0 +1,38 @@
+import ArgumentParser
+import Client
+import Primitives
+
+struct DoublesCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "doubles",
+        abstract: "List energy that was claimed twice under rules before 7.",
+        discussion: """
+            The later claim is doubted, and drec refuses to sell, export or redeem it, until one of \
+            the two is cancelled or withdrawn. drec device doubles looks for plants that are \
+            registered twice under different meters.
+            Example: drec doubles
+            """)
+
+    @OptionGroup var options: ListOptions
+
+    func run() async throws {
+        try await Listing.show("/v1/doubles", options) { DoublesCommand.sentence($0) }
+    }
+
+    /// The double claim, and what ends it.
+    static func sentence(_ item: CanonicalJSON) -> String {
+        let (earlier, later) = (item.text("earlier"), item.text("later"))
+        return switch item.text("cause") {
+        case "withdrawnSerial":
+            "\(later) has the energy of \(earlier), which was withdrawn but is still certified by a "
+                + "registry. Its registrar ends this with drec eac cancel."
+        case "sharedMeter":
+            "\(later) and \(earlier) are readings of one meter for the same time. One owner ends this "
+                + "by withdrawing or correcting its readings."
+        case "respelledNumber":
+            "\(later) has the same registry numbers as \(earlier). A registrar ends this with drec eac "
+                + "cancel."
+        default: "\(later) claims the same as \(earlier)."
+        }
+    }
+}
