@@ -13,6 +13,7 @@ import json
 import re
 import shlex
 
+from harness.page_text import words
 from harness.portal_client import PortalNetwork
 from harness.processes import poll
 from harness.proxy import Proxy
@@ -26,12 +27,6 @@ OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{i
                 "/v1/drecs/{id}", "/v1/drecs/{id}/provenance"]
 #: They name D-RECs without a verdict: the history never changes, and a selection has only available ones.
 WITHOUT_STANDING = re.compile(r"/v1/(accounts/\{id\}/(matching|transactions)|transactions|entries|blocks)")
-
-
-def words(page):
-    """The text of a page's main part, with plain digits and blanks."""
-    page = re.sub(r"(?s)<(script|style)\b.*?</\1>", "", page[page.find("<main"):])
-    return " ".join(html.unescape(re.sub(r"<[^>]*>", " ", page)).replace("\u202f", "").split())
 
 
 def serials(name):
@@ -117,7 +112,7 @@ class StandingTests(PortalNetwork):
             self.drec("redeem", at(first, last, "redeemed"), "--beneficiary", "Acme", "--location", "USA",
                       "--purpose", "Report", "--year", "2023", *self.school)
         for first, last in (5_971, 6_100), (2_201, 2_220), (1_701, 1_720):
-            self.drec("market", "sell", at(first, last, "offered"), "--price", "0.085", "--until", until, "--yes",
+            self.drec("market", "sell", at(first, last, "offered"), "--price", "0.085", "--until", until,
                       *self.school)
         for first, last in (2_301, 2_330), (1_601, 1_630):
             self.drec("retire", at(first, last, "retired"), "--reason", "voluntary", *self.school)
@@ -337,7 +332,7 @@ class StandingTests(PortalNetwork):
                     ["redeem", name, "--beneficiary", "A", "--location", "USA", "--purpose", "B", "--year", "2023",
                      *self.school],
                     ["market", "sell", self.name(1_000 * eac - 9, 1_000 * eac), "--price", "1", "--until", until,
-                     "--yes", *self.school],
+                     *self.school],
                     ["eac", "request", name, "--programme", "3", *self.school],
                     ["eac", "export", name, self.path("export"), "--device-code", "F", "--recipient-account", "R"]):
                 self.drec(*command, code=REFUSED, says=fault)
@@ -383,7 +378,7 @@ class StandingTests(PortalNetwork):
         name = self.name(23_091, 23_100)
         self.drec("trade", name, "--to", holder, *self.school)
         soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=4)
-        entry = self.json("market", "sell", name, "--price", "1", "--until", f"{soon:%Y-%m-%dT%H:%M:%SZ}", "--yes",
+        entry = self.json("market", "sell", name, "--price", "1", "--until", f"{soon:%Y-%m-%dT%H:%M:%SZ}",
                           *options)["entry"]
         self.mark(name, "offered")
         self.drec("account", "suspend", holder, *self.initiative)
@@ -391,27 +386,3 @@ class StandingTests(PortalNetwork):
         for text in self.text(f"/offers/{entry}"), self.text("/offers"), self.drec("market", "list").stdout:
             self.assertIn("held by a suspended account", text)
             self.assertIn("has expired", text)
-
-
-class LargeStatementTests(PortalNetwork):
-    def test_a_statement_is_exact_beyond_ten_thousand_readings_and_sixteen_ranges(self):
-        devices, first = 70, datetime.date(2023, 1, 24)
-        self.drec("device", "import", self.write("devices.csv", (
-            "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,commissioningDate\n" + "".join(
-                f"H{number},-1.28,36.82,KEN,ES100,TC120,1,2020-01-01\n" for number in range(devices)))), *self.developer)
-        # Every other device joins on the last day, far beyond the first 10,000 readings.
-        rows = [(number, day) for day in range(290) for number in range(devices) if number % 2 == 0 or day == 289]
-        self.drec("reads", "submit", self.write("reads.csv", "device,start,end,wh\n" + "".join(
-            f"H{number},{first + datetime.timedelta(day)},{first + datetime.timedelta(day + 1)},1000\n"
-            for number, day in rows)), *self.developer)
-        series = self.json("lot", "list", "--limit", "1")["items"][0]["range"].rsplit("-", 1)[0]
-        names = [f"{series}-{serial}" for serial in range(1, 41, 2)] + [f"{series}-41..{len(rows)}"]
-        result = self.drec("redeem", *names, "--beneficiary", "Acme", "--location", "DEU", "--purpose", "Report",
-                           "--year", "2022", *self.developer)
-        self.assertIn("outside the market and period of its use", result.stderr)
-        entry = self.json("redemption", "list")["items"][0]["entry"]
-        page = words(self.member("reader", self.buyer).ask("GET", f"/redemptions/{entry}")[2])
-        for fact in ("has redeemed 10165 kWh of solar energy generated in Kenya in 2023, outside the market and period",
-                     "10.165 MWh", "Generated 24 January – 9 November 2023", "and 67 more, 70 in all: D4..70",
-                     "on behalf of Acme", f"Permanent link: http://127.0.0.1:{self.network.public}/redemptions/"):
-            self.assertIn(fact, page)

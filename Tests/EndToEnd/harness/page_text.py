@@ -1,0 +1,10 @@
+"""Pages as people read them."""
+
+import html
+import re
+
+
+def words(page):
+    """The text of a page's main part, with plain digits and blanks."""
+    page = re.sub(r"(?s)<(script|style)\b.*?</\1>", "", page[page.find("<main"):])
+    return " ".join(html.unescape(re.sub(r"<[^>]*>", " ", page)).replace("\u202f", "").split())
