@@ -95,7 +95,8 @@ extension OpenAPI {
     private static func add(partOf type: FieldType, to schemas: inout [String: Shape]) {
         switch type {
         case .record(let type): add(type, to: &schemas)
-        case .list(let type), .optional(let type): add(partOf: type, to: &schemas)
+        case .list(let type), .optional(let type), .later(let type):
+            add(partOf: type, to: &schemas)
         default: break
         }
     }

@@ -31,7 +31,9 @@ struct DRECPage: Sendable {
         let project = try await gateway.project(range.series.project)
         let origin = Story.origin(
             energy: range.count * WattHours.perDREC, sources: record.sources,
-            isComplete: record.truncation.isDisjoint(with: [.sources, .history]),
+            // Frozen energy has no readings, so those of the rest do not date the whole.
+            isComplete: record.truncation.isDisjoint(with: [.sources, .history])
+                && record.standing.count(of: .frozen) == 0,
             country: project?.value.country)
         let isOne = range.count == 1
         let verdict = try await Verdict(record, names: &names)

@@ -13,6 +13,9 @@ extension RedemptionPage {
     ) async throws -> HTML {
         let value = record.value
         var generated = generation.period.map { Words.days(from: $0.lowerBound, to: $0.upperBound) }
+        if record.parts.worst == .frozen {
+            generated = generated.map { $0 + ", without frozen energy" }
+        }
         if !generation.isComplete { generated = "Before the history that this node holds" }
         let account = AccountID(value.account)
         var redeemer = try await names.link(account)
@@ -86,8 +89,11 @@ extension RedemptionPage {
     }
 
     /// The columns for registries' numbers and for faults appear only if a range has any.
-    func rangeTable(_ record: RedemptionRecord, _ generation: GenerationSummary) -> HTML {
+    func rangeTable(
+        _ record: RedemptionRecord, _ generation: GenerationSummary
+    ) async throws -> HTML {
         let hasNumbers = !generation.certificates.isEmpty
+        let programmes = hasNumbers ? try await gateway.programmes() : []
         let hasFaults = !record.parts.faults.isEmpty
         var columns: [HTML.Column] = [.text("D-RECs"), .number("kWh"), .number("Vintage")]
         if hasNumbers { columns.append(.text("Registry’s serials")) }
@@ -99,20 +105,25 @@ extension RedemptionPage {
                     HTML.link(range), HTML(Digits.grouped(range.count)),
                     HTML(String(range.series.vintage)),
                 ]
-                if hasNumbers { row.append(serials(of: range, generation.certificates)) }
+                if hasNumbers {
+                    row.append(serials(of: range, generation.certificates, programmes))
+                }
                 if hasFaults { row.append(HTML.badge(record.standing(of: range).parts)) }
                 return row
             })
     }
 
-    private func serials(of range: DRECRange, _ certificates: [CertificateRecord]) -> HTML {
+    private func serials(
+        of range: DRECRange, _ certificates: [CertificateRecord], _ programmes: [ProgrammeRecord]
+    ) -> HTML {
         // A run that two ranges touch is there twice.
         var seen: Set<UInt64> = []
         return certificates.compactMap { run -> HTML? in
             guard let numbers = run.numbers(within: range), seen.insert(run.first).inserted
             else { return nil }
-            let block: HTML = run.value.block.isEmpty ? .empty : "\(user: run.value.block), "
-            return "\(block)\(Words.serials(numbers))"
+            let registry = programmes.first { $0.number == run.value.programme }?.value.registry
+            let names = [registry ?? "", run.value.block].filter { !$0.isEmpty }
+            return (names.map { HTML(user: $0) } + [HTML(Words.serials(numbers))]).joined(by: ", ")
         }.joined(by: "; ")
     }
 }

@@ -50,7 +50,7 @@ struct RedemptionPage: Sendable {
                 \(HTML.warning(record.parts))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, countries)))\
                 \(try await facts(record, generation, countries, &names))\
-                \(rangeTable(record, generation))
+                \(try await rangeTable(record, generation))
                 <p class="note">These certificates are permanently used: nobody can sell or claim \
                 them
                 again.\(derived)\

@@ -100,20 +100,26 @@ struct MonthPlot {
             "By the month (UTC) of the block, in kWh",
             [
                 .text("Month"), .number("Issued"), .number("Redeemed"), .number("Retired"),
-                .number("Of which withdrawn"),
             ],
             months.reversed().map { month in
                 [
                     HTML(month.month.words),
                     HTML(Words.kilowattHours(month.issued.rawValue)),
                     HTML(Digits.grouped(month.redeemed)), HTML(Digits.grouped(month.retired)),
-                    HTML(Digits.grouped(month.withdrawn)),
                 ]
             })
     }
 
     private var rest: HTML {
         var result = HTML.empty
+        let withdrawn = months.reduce(UInt64(0)) { $0 &+ $1.withdrawn }
+        if withdrawn > 0 {
+            result += """
+                <p class="note">Of the retired energy, \(grouped: withdrawn) kWh were withdrawn as \
+                corrections.</p>
+
+                """
+        }
         if before > .zero {
             result += """
                 <p class="note">\(Words.energy(before.rawValue)) were issued before the history \

@@ -14,7 +14,11 @@ extension LotRecord: ListItem {
             case .redeemed: (.document, "spent")
             case .requested, .offered, .available: (.sun, .empty)
             }
-        let notes = parts.noted.map { HTML($0.note.label) }
+        // The badge of a fault would hide that the lot is also used or for sale.
+        let uses = Set(parts.faults.map(\.use)).subtracting([.available]).sorted()
+        let notes = (uses.map { $0.label.lowercased() } + parts.noted.map(\.note.label)).map {
+            HTML($0)
+        }
         return HTML.item(
             icon, tone: tone,
             HTML.link(

@@ -23,9 +23,10 @@ struct EvidencePage: Sendable {
                 by: record.entry, from: 0, limit: ClaimTable.limit + 1)?
                 .map(\.window) ?? [], network: gateway.network.hash)
         let doubted = try await doubted(of: value)
+        let badge = doubted.isEmpty ? record.badge : HTML.badge(doubted)
         return Page(
             title: "Readings \(number)",
-            heading: "\(HTML(Words.energy(value.wattHours))) of solar energy \(record.badge)",
+            heading: "\(HTML(Words.energy(value.wattHours))) of solar energy \(badge)",
             body: """
                 <p class="lead">\(try await names.link(AccountID(value.account))) sent \
                 \(count: UInt64(value.count), "reading", "readings")\
@@ -81,12 +82,14 @@ struct EvidencePage: Sendable {
             let isBack = attestation.revokedAt > 0
             let entry = isBack ? attestation.revokedAt - 1 : attestation.entry
             let kind = try await gateway.account(AccountID(attestation.account))?.value.kind.label
+            let listing: AttestorRecord? = try await gateway.item(attestation.account)
+            let mark = isBack ? "Taken back" : listing?.value.bannedAt ?? 0 > 0 ? "Banned" : nil
             items.append(
                 HTML.item(
-                    isBack ? .cross : .check, tone: isBack ? "bad" : .empty,
+                    mark == nil ? .check : .cross, tone: mark == nil ? .empty : "bad",
                     try await names.link(AccountID(attestation.account)),
                     [HTML(kind ?? ""), HTML.link("/entries/\(entry)", "entry \(entry)")],
-                    isBack ? HTML.badge("Taken back", .bad) : .empty))
+                    mark.map { HTML.badge($0, .bad) } ?? .empty))
         }
         return items.isEmpty
             ? "<p>Nobody yet. An auditor and a metering operator must attest them.</p>\n"
