@@ -4,6 +4,7 @@ import datetime
 
 from harness.attested_network import AttestedNetwork
 from harness.processes import poll
+from harness.proxy import Proxy
 from harness.running_network import FAILED, REFUSED, USAGE
 
 SOON = str(datetime.date.today() + datetime.timedelta(days=30))
@@ -31,8 +32,9 @@ class AttestedCommandTests(AttestedNetwork):
         self.project("BAN")
         entry = self.issued(self.readings("BAN", june=12_000_000), auditor)
         ban = ("attestor", "ban", auditor[3], "--yes", *self.initiative)
-        with self.relay_without("/v1/verifications") as address:
-            self.drec(*ban, "--public", address, code=FAILED)
+        proxy = Proxy(self.network.public, loses=lambda _, path: path.startswith("/v1/verifications"))
+        with proxy:
+            self.drec(*ban, "--public", proxy.url, code=FAILED)
         self.assertEqual(self.get(f"/v1/verifications/{entry}")["status"], "issued")
         self.drec(*ban, says="1 attestations were revoked")
         self.assertEqual(self.get(f"/v1/verifications/{entry}")["status"], "frozen")

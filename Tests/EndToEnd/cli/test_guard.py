@@ -3,6 +3,7 @@
 import datetime
 
 from harness.attested_network import AttestedNetwork
+from harness.proxy import Proxy
 from harness.running_network import REFUSED, USAGE
 
 SOON = str(datetime.date.today() + datetime.timedelta(days=30))
@@ -28,13 +29,13 @@ class OldRulesTests(AttestedNetwork):
         entry = self.attested(self.readings("DRIFT", june=12_000_000))
         issue = ("verification", "issue", entry, *self.buyer)
         for account, says in (("A4", "independent of the owner: A4"), ("A2", "A2 is suspended")):
-            self.drec("account", "suspend", account, "--yes", *self.initiative)
+            self.drec("account", "suspend", account, *self.initiative)
             self.refused(*issue, says=says)
             self.drec("account", "approve", account, *self.initiative)
         self.drec(*issue)
         self.drec("market", "sell", f"DREC{project}-2025-1..1000", "--price", "0.085", "--until", SOON, *self.owner)
         buy = ("market", "buy", self.last_entry(), "--units", "1000", "--at-most", "87", *self.buyer)
-        self.drec("account", "suspend", "A2", "--yes", *self.initiative)
+        self.drec("account", "suspend", "A2", *self.initiative)
         self.refused(*buy, says="A2 is suspended")
         self.drec("account", "approve", "A2", *self.initiative)
         self.drec(*buy)
@@ -61,6 +62,16 @@ class OldRulesTests(AttestedNetwork):
         self.refused("device", "update", metered, "--source", "payment-event", *self.owner,
                      says="derived from payments")
         self.drec("device", "update", paid, "--capacity-kw", "140", *self.owner)
+
+    def test_the_readings_of_a_metered_device_cost_no_request_more(self):
+        def routes(name, *meter):
+            self.roof(name, *meter)
+            proxy = Proxy(self.network.public)
+            with proxy:
+                self.drec("reads", "submit", self.readings(name, june=9_000_000), "--public", proxy.url, *self.owner)
+            return [path.split("/")[2].split("=")[0] for _, path in proxy.asked]
+
+        self.assertEqual(routes("WITH", "--meter", "SN-9"), routes("WITHOUT"))
 
     def test_what_needs_rules_7_says_so(self):
         self.drec("node", "status", says="drec parameters set --rules 7")

@@ -1,10 +1,8 @@
 """The base class for tests of attested energy on a network of chosen rules."""
 
-import contextlib
-import http.server
+import glob
 import json
 import os
-import threading
 import unittest
 
 from harness import processes
@@ -32,6 +30,11 @@ class AttestedNetwork(unittest.TestCase):
         genesis["parameters"]["rules"] = cls.rules
         with open(cls.path("net/genesis.json"), "w", encoding="utf-8") as file:
             json.dump(genesis, file)
+        # The node's databases name the first genesis file, so new ones replace them.
+        cls.network.run("node", "init", cls.path("spare"), "--genesis", cls.path("net/genesis.json"), "--vote-key",
+                        cls.path("net/keys/node-0/vote.key"))
+        for database in glob.glob(cls.path("spare/*.sqlite*")):
+            os.replace(database, cls.path(f"net/node-0/{os.path.basename(database)}"))
         cls.network.start()
         cls.initiative = ["--key", cls.path("net/keys/initiative.key"), "--account", "A1"]
         cls.owner, cls.buyer, cls.auditor, cls.operator, cls.registrar = map(
@@ -97,26 +100,6 @@ class AttestedNetwork(unittest.TestCase):
     def anchor(self, eacs, number, *more, **expected):
         self.drec("eac", "anchor", eacs, "--number", str(number), "--issued", "2025-08-31", "--document",
                   self.programmes, *more, *self.registrar, **expected)
-
-    @contextlib.contextmanager
-    def relay_without(self, prefix):
-        """Yields the address of a public port on which one route fails."""
-        network = self.network
-
-        class Relay(http.server.BaseHTTPRequestHandler):
-            def do_GET(self):
-                status, body = (502, b"") if self.path.startswith(prefix) else network.get(self.path)
-                self.send_response(status)
-                self.send_header("Content-Length", str(len(body)))
-                self.end_headers()
-                self.wfile.write(body)
-
-        with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Relay) as server:
-            threading.Thread(target=server.serve_forever, daemon=True).start()
-            try:
-                yield f"http://127.0.0.1:{server.server_port}"
-            finally:
-                server.shutdown()
 
     def refused(self, *arguments, says, code=1):
         """Runs a command that must leave the log as it is."""

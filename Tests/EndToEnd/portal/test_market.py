@@ -52,6 +52,16 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("Choose the file", page)
         self.assertEqual(seller.upload("issue", place, **{**answer, "first": "501"})[0], 403)
         self.assertIn("It is on the ledger", registrar.upload("issue", place, **{**answer, "first": "501"})[2])
+        later = f"EAC{project}-2023-12"
+        page = seller.ask("POST", "/my/market", {
+            "do": "sell", "range": later, "price": "85", "sure": "yes",
+            "until": str(datetime.date.today() + datetime.timedelta(9))})[2]
+        self.assertIn("would be charged for each kWh", page)
+        self.drec("eac", "request", later, "--programme", "3", *school)
+        doubted = {**answer, "which": later, "first": "502", "block": "B"}
+        page = registrar.upload("issue", f"/my/registry/{later}", **doubted)[2]
+        self.assertIn("Are they different certificates?", page)
+        self.drec("eac", "refuse", later, *people["registry"][1])
         self.assertIn("Nothing is pending", registrar.ask("GET", "/my/registry")[2])
         self.drec("eac", "export", eacs, self.path("again"), *codes, code=1, says="from number 501 on")
         page = seller.ask("POST", "/my/market", {"do": "sell", "range": eacs, "price": "x", "until": "2099"})[2]
