@@ -73,6 +73,21 @@ class OldRulesTests(AttestedNetwork):
 
         self.assertEqual(routes("WITH", "--meter", "SN-9"), routes("WITHOUT"))
 
+    def test_a_correction_and_a_revoked_month_return_in_the_order_of_their_places(self):
+        self.project("ORDER")
+        file = self.readings("ORDER", july=11_000_000)
+        june, july = self.issued(self.readings("ORDER", june=12_000_000)), self.issued(file)
+        self.drec("verification", "revoke", july, "--reason", "clerical", "--yes", *self.auditor)
+        self.drec("verification", "attest", july, "--from", file, *self.auditor)
+        right = self.readings("ORDER", june=11_500_000)
+        self.drec("reads", "submit", right, "--corrects", june, *self.owner)
+        correction = self.last_entry()
+        self.refused("verification", "issue", july, *self.owner, says=f"entry #{correction}")
+        for attestor in (self.auditor, self.operator):
+            self.drec("verification", "attest", correction, "--from", right, *attestor)
+        for entry in (correction, july):
+            self.drec("verification", "issue", entry, *self.owner)
+
     def test_what_needs_rules_7_says_so(self):
         self.drec("node", "status", says="drec parameters set --rules 7")
         self.refused("yield", "import", self.programmes.replace("programmes", "yields"), *self.initiative,

@@ -39,7 +39,7 @@ class PromiseTests(PortalNetwork):
         person, place = self.member("uma", owner), f"/my/reservations/{second}"
         page = person.ask("GET", place)[2]
         self.assertEqual(page.count("promised to another buyer"), 2)
-        for words in f'value="{devices[2]}"', "monthly or finer":
+        for words in f'value="{devices[2]}"', "Readings count if they are sent by":
             self.assertIn(words, page)
         self.assertIn("by their numbers", person.ask("POST", place, {"do": "give", "devices": "roof"})[2])
         gift = {"do": "give", "devices": devices[2]}
