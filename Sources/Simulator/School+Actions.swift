@@ -109,7 +109,8 @@ extension School {
     }
 
     private func project(_ view: Governor.View) throws -> UInt64 {
-        let texts = Array("\(School.registry)\0\(School.facility)\0".utf8)
+        let names = [School.registry, School.facility].map { RegistryName.normalized($0) + "\0" }
+        let texts = Array(names.joined().utf8)
         return try reference(.facility(Digest.tagged(.facility, texts)), view)
     }
 
