@@ -41,7 +41,8 @@ extension ProofStatement {
         case .holdings:
             return [
                 "This file shows only the present state. It shows no readings, earlier owners, "
-                    + "attestors, or registry numbers of redeemed D-RECs; proofs of smaller ranges do.",
+                    + "attestors, or registry numbers of redeemed D-RECs; "
+                    + "proofs of smaller ranges do.",
                 general,
             ]
         }

@@ -2,7 +2,7 @@ import Merkle
 import Primitives
 import Wire
 
-/// The rows of earlier entries that an entry withdrew. It retires the D-RECs that hold their energy.
+/// The rows of earlier entries that an entry withdrew. It retires the D-RECs of their energy.
 struct WithdrawnEnergy {
     /// By the entry that had placed the energy: its rows, ascending; none for all.
     private(set) var rows: [UInt64: [UInt32]] = [:]

@@ -53,7 +53,8 @@ struct StatementProofTests {
     func without() async throws {
         var gateway = try MemoryGateway.sample()
         let other = try await fetch("/redemptions", from: gateway).body
-        let files = [nil, file(String(repeating: "x", count: 300_000)), file("\\u003c")]
+        let large = file(String(repeating: "x", count: EmbeddedProof.byteLimit))
+        let files = [nil, large, file("\\u003c")]
         for (file, failure) in files.map({ ($0, nil) }) + [
             (self.file(), ProofUnavailableError.headNotVoted),
             (self.file(), .historyNotHeld), (self.file(), .tooLarge),

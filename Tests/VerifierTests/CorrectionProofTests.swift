@@ -149,7 +149,7 @@ struct CorrectionProofTests {
                     Sample.registration("agent", .developer), as: 1, by: "initiative", "agent")
             ]).transactions.first?.receipt.events.first?.accountRegistered.account)
         try plant.make(.closeDevice(.with { ($0.device, $0.buyer) = (1, other) }))
-        var registration = Sample.device("east") { $0.longitudeE2 = 15_000 }
+        var registration = Sample.device("bought") { $0.longitudeE2 = 15_000 }
         registration.succeeds = 1
         try plant.chain.make([
             plant.chain.network.signed(Sample.devices([registration]), as: other, by: "agent")

@@ -10,8 +10,8 @@ struct VerifyCommand: AsyncParsableCommand {
         discussion: """
             Works offline and reports each check, from the \
             document's hash to the energy of the reads. Exit code 0 only if every mandatory check \
-            passes. A proof can hold for D-RECs that are withdrawn, frozen or doubted: the report's \
-            last line and, with --json, statement.standing say so.
+            passes. A proof can hold for D-RECs that are withdrawn, frozen or doubted: the \
+            report's last line and, with --json, statement.standing say so.
 
             Former authorities' keys could be used to forge a different history. To guard against \
             that, --require-witness requires a number of authorities' cosignatures on the log, and \

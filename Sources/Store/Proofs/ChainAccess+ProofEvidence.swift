@@ -36,8 +36,10 @@ extension ChainAccess {
     ) throws -> [Row] {
         try Row.fetchAll(
             db,
-            sql:
-                "SELECT offset, entry, verification \(ChainAccess.standing) ORDER BY offset LIMIT ?5",
+            sql: """
+                SELECT offset, entry, verification \(ChainAccess.standing)
+                ORDER BY offset LIMIT ?5
+                """,
             arguments: [
                 series.project.sql, Int64(series.vintage), Int64(bitPattern: energy.lowerBound),
                 Int64(bitPattern: energy.upperBound), limit,
@@ -72,7 +74,7 @@ extension ChainAccess {
         }
     }
 
-    /// A series' total of frozen energy and every hole, so that the file shows that none is missing.
+    /// A series' total of frozen energy and every hole, which shows that none is missing.
     private func collectAllHoles(of series: SeriesID, _ draft: inout ProofDraft) throws {
         guard draft.leaves[.series(series)] == nil else { return }
         try addLeaf(.series(series), &draft)

@@ -152,7 +152,7 @@ class ProofFileTests(ProofNetwork):
         self.assertEqual(proved("DREC101-2022-1..11", "--depth", "issuance"), ("6", "issuance", ["KEN"]))
         self.drec("verify", self.proof(redemption, "--depth", "holdings"), "--genesis", self.genesis, says=(
             "P101 is in KEN", "2 kWh  redeemed", "shows only the present state", "no other range has the same energy"))
-        self.drec("provenance", "A1", "--proof", self.path("none.json"), "--country", code=64, says="only to D-RECs")
+        self.drec("provenance", "A1", "--proof", self.path("none.json"), "--country", code=USAGE, says="only to D-RECs")
         for query in ("depth=all", "withCountry=1"):
             self.assertEqual(self.network.get(f"/v1/drecs/DREC101-2022-1/proof?{query}")[0], 400, query)
 
