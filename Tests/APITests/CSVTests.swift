@@ -50,7 +50,10 @@ struct CSVTests {
         #expect(rows.count == items.count + 1)
         let columns = rows[0]
         for (row, item) in zip(rows.dropFirst(), items) {
-            let members = try #require(item.object)
+            // JSON leaves these out where they are empty; a table has every column.
+            let later = ["countsFrom", "predecessor", "buyer", "successor", "correctedRows"]
+            let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
+            let members = try #require(item.object).merging(empty) { value, _ in value }
             #expect(Set(columns) == Set(members.keys))
             #expect(row.count == columns.count)
             for (column, cell) in zip(columns, row) {

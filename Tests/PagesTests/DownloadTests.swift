@@ -32,8 +32,9 @@ struct DownloadTests {
             "/projects/P101", "P101-series.csv",
             "vintage,issuedWattHours,activeKilowattHours,listedKilowattHours,"
                 + "registryLockedKilowattHours,redeemedKilowattHours,retiredKilowattHours,"
-                + "openWattHours,certifiedWattHours,frozenKilowattHours,withdrawnKilowattHours",
-            "2021,250400,130,0,0,100,20,400,250400,0,0"
+                + "openWattHours,certifiedWattHours,frozenKilowattHours,withdrawnKilowattHours,"
+                + "holeWattHours",
+            "2021,250400,130,0,0,100,20,400,250400,0,0,0"
         ),
         (
             "/redemptions/6", "redemption-6.csv", "drecs,kilowattHours,vintage,standing",

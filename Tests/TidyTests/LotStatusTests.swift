@@ -5,8 +5,12 @@ import Testing
 @Suite struct LotStatusTests {
     private static let targets: Set = ["Pages", "Portal", "Commands"]
 
-    /// Benchmarks move lots and show none.
-    private static let exempt = "Sources/Commands/Bench/"
+    private static let exempt = [
+        // Benchmarks move lots and show none.
+        "Sources/Commands/Bench/",
+        // An entry's page quotes its receipt, which never changes.
+        "Sources/Pages/Words/EventSentences.swift",
+    ]
 
     private static let words = [
         "ProtoLotStatus", "isSpent", "byStatus", "registryLocked", "lot.status",
@@ -14,14 +18,16 @@ import Testing
     ]
 
     private func violations(in files: [SourceFile]) -> [Violation] {
-        files.filter { Self.targets.contains($0.target) && !$0.path.hasPrefix(Self.exempt) }
-            .flatMap { file in
-                zip(1..., file.lines).filter { _, line in
-                    Self.words.contains { line.contains($0) }
-                        || line.contains("/v1/") && line.contains("lots?")
-                            && line.contains("status=")
-                }.map { Violation(file.path, $0.0, "judge by Standing, not by a lot's status") }
-            }
+        files.filter {
+            Self.targets.contains($0.target) && !Self.exempt.contains(where: $0.path.hasPrefix)
+        }
+        .flatMap { file in
+            zip(1..., file.lines).filter { _, line in
+                Self.words.contains { line.contains($0) }
+                    || line.contains("/v1/") && line.contains("lots?")
+                        && line.contains("status=")
+            }.map { Violation(file.path, $0.0, "judge by Standing, not by a lot's status") }
+        }
     }
 
     @Test("Pages, the portal and commands do not judge by lot status")

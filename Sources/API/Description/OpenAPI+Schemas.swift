@@ -64,7 +64,8 @@ extension OpenAPI {
         ReviewRecord.fields.type, DeviceSelection.fields.type,
         VerificationRecord.fields.type, AttestorRecord.fields.type, OfferRecord.fields.type,
         CertificateRecord.fields.type, ProgrammeRecord.fields.type, GranuleRecord.fields.type,
-        BalanceRecord.fields.type, QuoteRecord.fields.type, VerifiedEnergy.fields.type,
+        PolicyRecord.fields.type, BalanceRecord.fields.type, QuoteRecord.fields.type,
+        VerifiedEnergy.fields.type,
     ])
 
     private static let holdingSchemas: [String: Shape] = [

@@ -10,18 +10,26 @@ package enum CSVText {
         "periodStart", "periodEnd",
     ]
 
-    /// Columns that were added after release 0.6.0, in the order of their addition. They come last,
-    /// so that the earlier ones keep their positions.
-    private static let trailing = [
-        "standing", "standingParts", "registryRetirement", "certifiedWattHours",
-        "frozenKilowattHours", "withdrawnKilowattHours", "correctedRows",
+    /// Columns that were added after release 0.6.0, by schema and in the order of their addition.
+    /// They come last, so that the earlier ones keep their positions.
+    private static let trailing: [String: [String]] = [
+        "Lot": standing, "Redemption": standing, "OpenOffer": standing, "Certificate": standing,
+        "Retirement": standing + ["registryRetirement"],
+        "StatisticsMonth": ["withdrawnKilowattHours"],
+        "StatisticsCountry": [
+            "certifiedWattHours", "frozenKilowattHours", "withdrawnKilowattHours",
+        ],
+        "Verification": ["correctedRows"],
+        "Device": ["countsFrom", "predecessor", "buyer", "successor"],
     ]
+
+    private static let standing = ["standing", "standingParts"]
 
     /// The members of a record, which are the columns.
     static func columns(of schema: String) -> [String] {
         guard case .object(let members, _)? = OpenAPI.schemas[schema] else { return [] }
         let first = leading.filter { members[$0] != nil }
-        let last = trailing.filter { members[$0] != nil }
+        let last = trailing[schema] ?? []
         return first + members.keys.filter { !(first + last).contains($0) }.sorted() + last
     }
 

@@ -31,7 +31,8 @@ extension Standing.Verdict {
         case .withdrawn: "Withdrawn energy was recorded in error and does not count."
         case .frozen: "Frozen energy lacks valid evidence and cannot be sold or claimed."
         case .doubted:
-            "Doubted energy relies on a banned attestor or was claimed before, and must not be sold or claimed."
+            "Doubted energy relies on a banned attestor or was claimed before, and must not be "
+                + "sold or claimed."
         case .redeemed, .retired, .requested, .offered, .available: nil
         }
     }

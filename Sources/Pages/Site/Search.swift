@@ -116,7 +116,8 @@ struct Search: Sendable {
         }
     }
 
-    /// 64 digits may be a transaction, a block, a key, a claim id, or the hash of a device's own id.
+    /// 64 digits may be a transaction, a block, a key, a claim id, or the hash of a device's own
+    /// id.
     private func path(of digest: Digest) async throws -> String? {
         if try await gateway.transaction(digest) != nil { return "/transactions/\(digest)" }
         if let block = try await gateway.block(hash: digest) {

@@ -121,7 +121,8 @@ extension ChainAccess {
         return found
     }
 
-    /// Certificates that touch a range as the state has them, by their first EAC; the last ones where there are more.
+    /// Certificates that touch a range as the state has them, by their first EAC; the last ones
+    /// where there are more.
     func certificateValues(
         of range: DRECRange, limit: Int
     ) throws -> [(first: UInt64, value: ProtoCertificateValue)] {

@@ -111,7 +111,7 @@ final class StandingReader {
 
     // MARK: Bans
 
-    /// A ban freezes nothing by itself: until the attestations are revoked, their energy is doubted.
+    /// A ban itself freezes nothing: until the attestations are revoked, their energy is doubted.
     private func doubted(in range: DRECRange) throws -> [DRECRange] {
         guard try !bannedAttestors().isEmpty else { return [] }
         let project = range.series.project

@@ -160,8 +160,8 @@ extension ChainAccess {
 
     // MARK: D-RECs
 
-    /// Available D-RECs of an account that are wholly from devices of a kind, or for an off-taker: the
-    /// oldest first, so many at most, in as few runs as one transaction takes.
+    /// Available D-RECs of an account that are wholly from devices of a kind, or for an off-taker:
+    /// the oldest first, so many at most, in as few runs as one transaction takes.
     package func matching(
         _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, at time: Timestamp
     ) throws -> [DRECRange] {

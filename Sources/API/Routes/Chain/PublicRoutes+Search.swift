@@ -60,7 +60,8 @@ extension PublicRoutes {
         }
     }
 
-    /// 64 digits may be a transaction, a block, a key, a claim id, or the hash of a device's external id.
+    /// 64 digits may be a transaction, a block, a key, a claim id, or the hash of a device's
+    /// external id.
     private func find(_ digest: Digest) async throws -> ChainAnswers.Found? {
         let hex = digest.hex
         let isPending = await gateway.isPending(digest)
