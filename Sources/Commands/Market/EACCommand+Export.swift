@@ -27,8 +27,11 @@ extension EACCommand {
         var recipientAccount: RegistryCode
         @Option(help: "Your table of devices, so that the files have your own names of them.")
         var devices: String?
+        @Option(help: "The plant's zone, in which the request's period is written.")
+        var timeZone = "UTC"
 
         func run() async throws {
+            let zone = try TimeZoneOption.zone(named: timeZone)
             let names = try devices.map { try DeviceNames($0) }
             let found = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
             guard found.isEmpty else {
@@ -42,9 +45,10 @@ extension EACCommand {
                     "\(energy.total.thousandth) kWh of \(eacs.text) have valid readings, "
                         + "not \(eacs.range.count)")
             }
+            let rows = energy.byReading
             let files = RegistryFiles(
-                eacs: eacs, rows: energy.byReading,
-                devices: try await devices(of: energy, names, client))
+                eacs: eacs, rows: rows, devices: try await devices(of: energy, names, client),
+                period: try await period(of: rows, client), zone: zone)
             let folder = try ExportDirectory(directory)
             var written = ["meter-reads.csv"]
             try folder.write(files.readings, to: "/meter-reads.csv")
@@ -62,6 +66,23 @@ extension EACCommand {
             // The last one: where it is, the others are.
             try folder.write(request.canonicalBytes + [0x0A], to: "/issue.json")
             tell(written + ["issue.json"], files)
+        }
+
+        private func period(
+            of rows: [EnergyShares.Share], _ client: NodeClient
+        ) async throws -> RequestPeriod {
+            do {
+                let period = try await RequestPeriod(of: eacs.range, rows: rows, client)
+                if period.overlaps {
+                    Output.note(
+                        "earlier requests cover the time of all this energy, so the periods "
+                            + "overlap: export it together with later EACs to avoid that")
+                }
+                return period
+            } catch ClientFailure.failed(let reason) {
+                Output.note("the period may overlap earlier requests: \(reason)")
+                return RequestPeriod(rows: rows)
+            }
         }
 
         /// What a registry must not issue certificates for.

@@ -16,16 +16,19 @@ struct RegistryFiles {
     /// Each reading once, with what it has of these EACs.
     let rows: [EnergyShares.Share]
     let devices: [DeviceID: Device]
+    let period: RequestPeriod
+    /// The zone in which the period is written.
+    let zone: Zone
 
     /// The readings, which add up to the volume asked for.
     var readings: [UInt8] {
         table(
-            ["Device ID", "D-REC Device ID", "startDate", "endDate", "value", "unit"],
+            ["Device ID", "D-REC Device ID", "startDate", "endDate", "value", "unit", "note"],
             rows.map { row in
                 [
                     .string(name(of: row.device)), .string("\(row.device)"),
                     .string("\(row.start)"), .string("\(row.end)"), .unsigned(row.wattHours),
-                    .string("Wh"),
+                    .string("Wh"), .string(period.note(on: row)),
                 ]
             })
     }
@@ -60,8 +63,8 @@ struct RegistryFiles {
         [
             "device": .string("/devices/\(device)"), "fuel": "/fuels/ES100",
             "productionVolume": .string("\(eacs.last - eacs.first + 1)"),
-            "startDate": moment(rows.map(\.start).min()),
-            "endDate": moment(rows.map(\.end).max()),
+            "startDate": moment(period.start),
+            "endDate": moment(period.end),
             "recipientAccount": .string("/accounts/\(account)"),
             "notes": .string("\(eacs.text), D-RECs of the network \(network)"),
             "files": .array(files.map { .string($0) }), "status": "Draft",
@@ -70,6 +73,6 @@ struct RegistryFiles {
 
     /// With the offset that the registry writes.
     private func moment(_ time: Timestamp?) -> CanonicalJSON {
-        time.map { .string("\($0)".replacing("Z", with: "+00:00")) } ?? .null
+        time.map { .string(zone.text(of: $0)) } ?? .null
     }
 }

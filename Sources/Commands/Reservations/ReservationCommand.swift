@@ -16,7 +16,9 @@ struct ReservationCommand: AsyncParsableCommand {
             What the devices generate then becomes the buyer's automatically, until the target is \
             met.
             """,
-        subcommands: [Ask.self, Give.self, Decline.self, Change.self, Show.self, List.self])
+        subcommands: [
+            Ask.self, Give.self, Decline.self, Change.self, Request.self, Show.self, List.self,
+        ])
 
     struct Ask: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

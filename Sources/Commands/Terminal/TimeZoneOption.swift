@@ -19,6 +19,14 @@ struct TimeZoneOption: ParsableArguments {
     @Option(help: "Zone of dates and times without an offset, such as Asia/Kolkata; default UTC.")
     var timeZone: String?
 
+    static func zone(named name: String) throws -> Zone {
+        guard let zone = try? ReadOptions.timeZone(named: name) else {
+            throw ValidationError(
+                "--time-zone: \(name) is not a time zone, such as Africa/Lagos or +05:30")
+        }
+        return zone
+    }
+
     /// - Parameter option: named if the time does not exist or is ambiguous.
     func timestamp(_ moment: LocalMoment, _ option: String) throws -> Timestamp {
         guard let timeZone else {
@@ -27,10 +35,7 @@ struct TimeZoneOption: ParsableArguments {
             }
             return utc.timestamp
         }
-        guard let zone = try? ReadOptions.timeZone(named: timeZone) else {
-            throw ValidationError(
-                "--time-zone: \(timeZone) is not a time zone, such as Africa/Lagos or +05:30")
-        }
+        let zone = try TimeZoneOption.zone(named: timeZone)
         do {
             return try zone.moment(of: moment.text)
         } catch {

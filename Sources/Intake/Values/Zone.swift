@@ -44,6 +44,14 @@ package struct Zone: Hashable, Sendable {
         try WrittenTime(text).moment(in: self)
     }
 
+    /// A moment on this zone's clocks, with its offset: `2026-07-01T00:00:00+05:30`.
+    package func text(of moment: Timestamp) -> String {
+        let minutes = offset(at: Int(moment.rawValue)) / 60
+        let wall = Timestamp(UInt64(clamping: Int(moment.rawValue) + minutes * 60))
+        return "\(wall)".dropLast() + (minutes < 0 ? "-" : "+")
+            + String(format: "%02d:%02d", abs(minutes) / 60, abs(minutes) % 60)
+    }
+
     /// Seconds east of UTC at a moment in seconds since 1970.
     func offset(at seconds: Int) -> Int {
         switch rules {

@@ -1,6 +1,8 @@
 """Commands of attested energy: their previews, their doubts, and what they keep."""
 
+import csv
 import datetime
+import json
 
 from harness.attested_network import AttestedNetwork
 from harness.processes import poll
@@ -109,6 +111,26 @@ class AttestedCommandTests(AttestedNetwork):
                   *self.buyer, says=f"about {(days - 30) * 200} kWh in the time that has no readings yet")
         self.drec("reservation", "show", self.last_entry(),
                   says=("Readings count if they are sent by", "at each device’s location"))
+
+    def test_a_reservation_leads_to_requests_whose_periods_do_not_overlap(self):
+        device = self.roof("IREC", "--country", "IND", "--latitude", "20", "--longitude", "75")
+        self.drec("reservation", "ask", "--devices", device, "--from", "2025-01-01", "--through", SOON, *self.buyer)
+        reservation = self.last_entry()
+        self.drec("reservation", "give", reservation, *self.owner)
+        request = ("reservation", "request", reservation, "--programme", "1", *self.buyer)
+        self.submit(self.readings("IREC", july=2_500_000))
+        self.assertRegex(self.json(*request)["requested"][0], r"-2025-1\.\.2$")
+        self.refused(*request, code=0, says="no whole EAC")
+        self.submit(self.readings("IREC", june=500_000, august=2_000_000))
+        [eacs] = self.json(*request)["requested"]
+        self.drec("eac", "export", eacs, self.path("request"), "--device-code", "D", "--recipient-account", "A",
+                  "--time-zone", "Asia/Kolkata")
+        with open(self.path("request/issue.json"), encoding="utf-8") as file:
+            issue = json.load(file)
+        self.assertEqual((issue["startDate"], issue["endDate"], issue["productionVolume"]),
+                         ("2025-08-01T05:30:00+05:30", "2025-09-01T05:30:00+05:30", "3"))
+        with open(self.path("request/meter-reads.csv"), encoding="utf-8-sig") as file:
+            self.assertEqual([row["note"] for row in csv.DictReader(file)], ["late reading", "carried over", ""])
 
     def test_the_bond_keeps_the_rest_of_the_policy(self):
         before = self.get("/v1/policies")["items"][0]["policy"]

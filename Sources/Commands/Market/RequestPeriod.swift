@@ -1,0 +1,43 @@
+import Client
+import Primitives
+
+/// The production period of a request. Registries refuse periods that overlap, so it starts where
+/// the series' earlier requests ended.
+struct RequestPeriod {
+    /// The end of the latest reading in earlier requests; nil if there are none.
+    private var previousEnd: Timestamp?
+    /// The readings that earlier requests have a part of, by device and start.
+    private var shared: [DeviceID: Set<Timestamp>] = [:]
+    private let rows: [EnergyShares.Share]
+
+    init(of eacs: DRECRange, rows: [EnergyShares.Share], _ client: NodeClient) async throws {
+        self.rows = rows
+        for item in try await client.all("/v1/eacs?series=\(eacs.series)") {
+            guard let earlier = DRECRange(item.text("range")), earlier.last < eacs.first else {
+                continue
+            }
+            for share in try await EnergyShares(of: earlier, client).shares {
+                previousEnd = max(previousEnd ?? share.end, share.end)
+                shared[share.device, default: []].insert(share.start)
+            }
+        }
+    }
+
+    /// A period that ignores earlier requests.
+    init(rows: [EnergyShares.Share]) { self.rows = rows }
+
+    var end: Timestamp? { rows.map(\.end).max() }
+
+    /// Whether all of its energy is from the time of earlier requests, so that it must overlap.
+    var overlaps: Bool { previousEnd.map { $0 >= end ?? $0 } ?? false }
+
+    var start: Timestamp? { overlaps ? first : previousEnd ?? first }
+
+    private var first: Timestamp? { rows.map(\.start).min() }
+
+    /// Why a reading starts before the end of earlier requests; empty for the others.
+    func note(on row: EnergyShares.Share) -> String {
+        guard let previousEnd, row.start < previousEnd else { return "" }
+        return shared[row.device]?.contains(row.start) == true ? "carried over" : "late reading"
+    }
+}
