@@ -15,7 +15,7 @@ import unittest
 import proof_pieces
 import verify_proofs
 from harness.processes import PATIENCE, poll
-from harness.proof_network import OPENING, STATEMENT_TYPE, ProofNetwork, honest_files
+from harness.proof_network import OPENING, STATEMENT_TYPE, ProofNetwork
 from harness.running_network import FAILED, REFUSED, USAGE
 from harness.settings import DREC, SEED
 
@@ -357,13 +357,3 @@ class ForgedFileTests(unittest.TestCase):
             # "holds" is the name of files without a defect.
             self.assertEqual(steps.get(name.split(" ")[0], "holds"),
                              "holds" if name.startswith("holds ") else "fails", name)
-
-    @unittest.skipUnless(os.path.isdir(FOLDER), "DREC_PROOFS names no folder of forged files")
-    def test_both_report_the_same_standing_of_honest_files(self):
-        for path, genesis in honest_files(self.FOLDER):
-            proof = verify_proofs.Proof(path.read_bytes(), genesis.read_bytes()).run()
-            self.assertTrue(proof.holds, (path, proof.reasons))
-            result = subprocess.run(
-                [DREC, "verify", path, "--genesis", genesis, "--json"], capture_output=True, timeout=PATIENCE)
-            statement, summary = json.loads(result.stdout)["statement"], proof.summary()
-            self.assertEqual({member: statement[member] for member in summary}, summary, path)

@@ -386,12 +386,15 @@ class VerificationPageTests(RunningNetwork):
             self.assertEqual(report["holds"], name.startswith("holds "), name)
 
     @unittest.skipUnless(os.path.isdir(FORGED), "DREC_PROOFS names no folder of forged files")
-    def test_the_headline_is_green_only_for_energy_without_a_fault(self):
+    def test_all_verifiers_give_one_standing_and_only_faultless_energy_is_green(self):
         seen = set()
         for path, genesis in proof_network.honest_files(FORGED):
             self.forget()
             self.drop(("genesis.json", genesis.read_bytes()), ("proof.json", path.read_bytes()))
             statement = self.agree(self.outcome(), self.told(path.read_bytes(), genesis=genesis), path)["statement"]
+            proof = verify_proofs.Proof(path.read_bytes(), genesis.read_bytes()).run()
+            self.assertTrue(proof.holds, (path, proof.reasons))
+            self.assertEqual({**statement, **proof.summary()}, statement, path)
             headline, tone = self.page.inner_text("#state h2"), self.page.get_attribute("#state", "class")
             if statement["standing"] in ("withdrawn", "frozen", "doubted"):
                 self.assertEqual((tone, headline.split()[-1]), ("state-faulty", statement["standing"]), path)
