@@ -20,7 +20,8 @@ package enum CSVText {
             "certifiedWattHours", "frozenKilowattHours", "withdrawnKilowattHours",
         ],
         "Verification": ["correctedRows"],
-        "Device": ["countsFrom", "predecessor", "buyer", "successor"],
+        "Device": ["countsFrom", "predecessor", "buyer", "successor", "meterClaimedUntil"],
+        "Reservation": ["localDays"],
     ]
 
     private static let standing = ["standing", "standingParts"]

@@ -32,9 +32,10 @@ extension ProtoReserve {
         let deadline = lastDay(end &+ lateSeconds)
         let sentences: [String?] = [
             frequency == .unspecified
-                ? "Readings count if they are sent by \(deadline). Other energy stays with the owner."
-                : "Readings count if they are \(frequency.label.lowercased()) or finer, and sent by "
-                    + "\(deadline). Other energy stays with the owner.",
+                ? "Readings count if they are sent by \(deadline). Other energy stays with the "
+                    + "owner."
+                : "Readings count if they are \(frequency.label.lowercased()) or finer, and sent "
+                    + "by \(deadline). Other energy stays with the owner.",
             ProtoReserve.certifiedEnergyStays,
             localDays ? "Its first and last day are those at each device’s location." : nil,
             answerBy > 0 ? "Owners can answer through \(lastDay(answerBy))." : nil,

@@ -37,8 +37,8 @@ extension ClaimGuard {
             throw ClientFailure.refused(
                 "this energy would take the place of \(hole.drecs?.description ?? ""), which wait "
                     + "for entry #\(other.text("entry")), and those readings could then be claimed "
-                    + "twice. Have that entry attested and issued first. If it will never be, issue "
-                    + "this one with drec verification issue --fill-frozen")
+                    + "twice. Have that entry attested and issued first. If it will never be, "
+                    + "issue this one with drec verification issue --fill-frozen")
         }
     }
 

@@ -69,7 +69,8 @@ extension ClaimGuard {
         else { return }
         throw refusal(
             .quorumMissing,
-            "No longer listed, active and independent of the owner: \(unfit.joined(separator: ", "))."
+            "No longer listed, active and independent of the owner: "
+                + unfit.joined(separator: ", ") + "."
         )
     }
 

@@ -13,8 +13,8 @@ package enum FrozenSeries {
             for series in project["series"]?.array ?? [] {
                 guard let energy = series.number("holeWattHours"), energy > 0 else { continue }
                 lines.append(
-                    "DREC\(series.text("id")) of \(project.text("owner")): \(energy.thousandth) kWh "
-                        + "frozen"
+                    "DREC\(series.text("id")) of \(project.text("owner")): "
+                        + "\(energy.thousandth) kWh frozen"
                         + (entries.isEmpty ? "" : "; waiting: \(entries.joined(separator: ", "))"))
             }
             return true

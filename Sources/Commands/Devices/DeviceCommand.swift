@@ -89,7 +89,8 @@ struct DeviceCommand: AsyncParsableCommand {
                 Kenya), fuelCode (ES100), deviceTypeCode (TC110 to TC150), capacity (kW), \
                 commissioningDate; and where known gridInterconnection, offTaker, \
                 deviceDescription, meterSerial, projectName, address, impactStory, countsFrom, \
-                deemedThrough, deemedCertificates, timeZone. drec device template writes a file to fill in.
+                deemedThrough, deemedCertificates, timeZone. drec device template writes a file \
+                to fill in.
 
                 Each row gets a device number or a reason with its line; a bad row never stops \
                 the others. Running the same file again changes nothing; a row that differs from \

@@ -99,8 +99,8 @@ struct AttestorCommand: AsyncParsableCommand {
             commandName: "bond",
             abstract: "Set the EDM that every attestor must hold, as the initiative.",
             discussion: """
-                An attestor needs this balance to attest, and cannot spend it until a year after its \
-                listing ends. A ban moves it to the treasury. Quorum and fees stay as they are.
+                An attestor needs this balance to attest, and cannot spend it until a year after \
+                its listing ends. A ban moves it to the treasury. Quorum and fees stay as they are.
 
                 Example: drec attestor bond 1000 --key initiative.key --account A1
                 """)
@@ -112,8 +112,8 @@ struct AttestorCommand: AsyncParsableCommand {
             var action = ProtoSetRoutePolicy()
             action.policy = try await signing.client.policy(at: .maximum)
             try question.show(
-                "The bond of every attestor changes from \(action.policy.attestorBond.millionth) to "
-                    + "\(amount.micro.millionth) EDM.")
+                "The bond of every attestor changes from \(action.policy.attestorBond.millionth) "
+                    + "to \(amount.micro.millionth) EDM.")
             action.policy.attestorBond = amount.micro
             let receipt = try await signing.submit(.setRoutePolicy(action))
             let time = receipt.event("routeChanged")?.text("effective") ?? ""
