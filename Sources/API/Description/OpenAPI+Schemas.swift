@@ -65,7 +65,7 @@ extension OpenAPI {
         VerificationRecord.fields.type, AttestorRecord.fields.type, OfferRecord.fields.type,
         CertificateRecord.fields.type, ProgrammeRecord.fields.type, GranuleRecord.fields.type,
         PolicyRecord.fields.type, BalanceRecord.fields.type, QuoteRecord.fields.type,
-        VerifiedEnergy.fields.type,
+        VerifiedEnergy.fields.type, DoubleClaimRecord.fields.type,
     ])
 
     private static let holdingSchemas: [String: Shape] = [

@@ -275,7 +275,7 @@ class ExplorerPageTests(RunningNetwork):
             self.drec("trade", f"DREC101-2022-{251 + place}", "--to", account, *self.developer)
             entry = self.json(
                 "redeem", f"DREC101-2022-{251 + place}", "--beneficiary", name[::-1], "--location",
-                "IND", "--purpose", (name * 3).encode()[:500].decode(errors="ignore"), "--from",
+                "KEN", "--purpose", (name * 3).encode()[:500].decode(errors="ignore"), "--from",
                 "2022-01-01", "--until", "2022-12-30", "--key", key, "--account",
                 account)["entry"]
             page = self.open(f"/redemptions/{entry}")

@@ -25,8 +25,9 @@ LABELS = {"redeemed": "used", "requested": "requested", "offered": "for sale", "
 LISTS = ["/v1/lots", "/v1/redemptions", "/v1/retirements", "/v1/offers", "/v1/eacs"]
 OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{id}", "/v1/eacs/{id}",
                 "/v1/drecs/{id}", "/v1/drecs/{id}/provenance"]
-#: They name D-RECs without a verdict: the history never changes, and a selection has only available ones.
-WITHOUT_STANDING = re.compile(r"/v1/(accounts/\{id\}/(matching|transactions)|transactions|entries|blocks)")
+#: They name D-RECs without a verdict: the history never changes, a selection has only available ones, and a double
+#: claim is itself the reason for a verdict.
+WITHOUT_STANDING = re.compile(r"/v1/(accounts/\{id\}/(matching|transactions)|transactions|entries|blocks|doubles)")
 
 
 def serials(name):
