@@ -119,7 +119,7 @@ struct SanctionTests {
     }
 
     @Test(
-        "An attestor needs its bond, cannot spend it for a year after its listing, and loses it by a ban"
+        "An attestor needs its bond until a year after its listing, and loses it by a ban"
     )
     func bond() throws {
         var policy = ProtoRoutePolicy.initial

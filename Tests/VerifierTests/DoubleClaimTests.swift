@@ -36,7 +36,7 @@ struct DoubleClaimTests {
     }
 
     @Test(
-        "Energy that is issued again beside its given-up certificate is doubted until that is cancelled"
+        "Energy issued again beside its given-up certificate is doubted until that is cancelled"
     )
     func givenUp() throws {
         var school = try AttestedChain(rules: 6)

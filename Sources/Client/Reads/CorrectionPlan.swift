@@ -3,8 +3,8 @@ import Ledger
 import Primitives
 import Wire
 
-/// Rows of one device and the recorded readings that they overlap. They are replaced together or not
-/// at all, so that a refused row never costs a recorded reading.
+/// Rows of one device and the recorded readings that they overlap. They are replaced together or
+/// not at all, so that a refused row never costs a recorded reading.
 struct Replacement {
     /// Ascending. Each states its window, unless it is a counter on a network before rules 7.
     var records: [Intake.ReadRecord]
@@ -74,7 +74,8 @@ struct CorrectionPlan {
     /// Adds counters. A wrong one changes the windows on both sides of it (L33).
     ///
     /// - Parameters:
-    ///   - values: the recorded counter at the end of each reading that a counter made, by that end.
+    ///   - values: the recorded counter at the end of each reading that a counter made, by that
+    /// end.
     ///   - registered: when the device was registered, which tells histories from deltas.
     mutating func add(
         counters: [Intake.ReadRecord], recorded values: [Timestamp: UInt64], registered: Timestamp

@@ -28,7 +28,8 @@ extension ReadImport {
 
     /// Replaces all rows of the evidence, and carries the unchanged ones along.
     ///
-    /// - Parameter asCounters: whether counters travel as they were submitted, as rules before 7 need.
+    /// - Parameter asCounters: whether counters travel as they were submitted, as rules before 7
+    /// need.
     private mutating func correctWhole(
         _ evidence: VerifiedReads, _ replacements: [Replacement], _ action: ProtoSubmitEvidence,
         asCounters: Bool

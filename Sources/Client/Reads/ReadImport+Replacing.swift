@@ -21,7 +21,8 @@ extension ReadImport {
         case refused(String, isTooLarge: Bool)
     }
 
-    /// - Returns: before rules 7, the rows whose old readings are withdrawn: they are still to submit.
+    /// - Returns: before rules 7, the rows whose old readings are withdrawn: they are still to
+    /// submit.
     mutating func replace(_ replacements: [Replacement]) async throws -> [Intake.ReadRecord] {
         var open = replacements.isEmpty ? [] : [replacements]
         var freed: [Intake.ReadRecord] = []

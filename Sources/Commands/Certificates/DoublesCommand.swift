@@ -7,8 +7,8 @@ struct DoublesCommand: AsyncParsableCommand {
         commandName: "doubles",
         abstract: "List energy that was claimed twice under rules before 7.",
         discussion: """
-            The later claim is doubted, and drec refuses to sell, export or redeem it, until one of \
-            the two is cancelled or withdrawn. drec device doubles looks for plants that are \
+            The later claim is doubted, and drec refuses to sell, export or redeem it, until one \
+            of the two is cancelled or withdrawn. drec device doubles looks for plants that are \
             registered twice under different meters.
             Example: drec doubles
             """)
@@ -24,14 +24,14 @@ struct DoublesCommand: AsyncParsableCommand {
         let (earlier, later) = (item.text("earlier"), item.text("later"))
         return switch item.text("cause") {
         case "withdrawnSerial":
-            "\(later) has the energy of \(earlier), which was withdrawn but is still certified by a "
-                + "registry. Its registrar ends this with drec eac cancel."
+            "\(later) has the energy of \(earlier), which was withdrawn but is still certified "
+                + "by a registry. Its registrar ends this with drec eac cancel."
         case "sharedMeter":
-            "\(later) and \(earlier) are readings of one meter for the same time. One owner ends this "
-                + "by withdrawing or correcting its readings."
+            "\(later) and \(earlier) are readings of one meter for the same time. One owner ends "
+                + "this by withdrawing or correcting its readings."
         case "respelledNumber":
-            "\(later) has the same registry numbers as \(earlier). A registrar ends this with drec eac "
-                + "cancel."
+            "\(later) has the same registry numbers as \(earlier). A registrar ends this with "
+                + "drec eac cancel."
         default: "\(later) claims the same as \(earlier)."
         }
     }

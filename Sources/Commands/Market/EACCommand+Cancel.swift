@@ -9,8 +9,8 @@ extension EACCommand {
             commandName: "cancel",
             abstract: "As a registrar: the registry has cancelled certificates that it had issued.",
             discussion: """
-                Name a whole run, as it was anchored. One account must hold it unused, unless it was \
-                withdrawn. Its D-RECs can then be corrected or requested again; the registry's \
+                Name a whole run, as it was anchored. One account must hold it unused, unless it \
+                was withdrawn. Its D-RECs can then be corrected or requested again; the registry's \
                 numbers stay used.
                 Example: drec eac cancel EAC104-2026-1..4 --document cancellation.pdf \
                 --key registrar.key --account A7

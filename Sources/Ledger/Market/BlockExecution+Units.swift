@@ -35,7 +35,7 @@ extension BlockExecution {
             let free = balance.micro - min(balance.micro, bond)
             throw Refusal(
                 .unitsMissing, "account",
-                "\(bond.millionth) EDM are its bond as an attestor; it can spend \(free.millionth).",
+                "\(bond.millionth) EDM are its attestor's bond; it can spend \(free.millionth).",
                 limit: free, excess: micro - free)
         }
         balance.micro -= micro

@@ -23,7 +23,8 @@ extension BlockExecution {
         }
     }
 
-    /// - Parameter change: gets the past, and the energy, expectation and days of one month's windows.
+    /// - Parameter change: gets the past, and the energy, expectation and days of one month's
+    /// windows.
     private mutating func changePast(
         by windows: [ReadWindow], owner: AccountID,
         _ change: (Expectation.OwnPast, UInt64, UInt64, UInt64) -> Expectation.OwnPast

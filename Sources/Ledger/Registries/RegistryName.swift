@@ -1,6 +1,7 @@
 import Primitives
 
-/// Names of registries, of their blocks of numbers and of facilities, as rules 7 compare them (L31).
+/// Names of registries, of their blocks of numbers and of facilities, as rules 7 compare them
+/// (L31).
 package enum RegistryName {
     /// ASCII letters in capitals and digits, without blanks or punctuation. Other characters, which
     /// only a registry's own name may have, are kept.
@@ -19,8 +20,8 @@ package enum RegistryName {
 }
 
 extension BlockExecution {
-    /// The keys under which a registry's block or facility may be stored. New leaves take the first;
-    /// from rules 7 on the second is the exact spelling, which older rules used.
+    /// The keys under which a registry's block or facility may be stored. New leaves take the
+    /// first; from rules 7 on the second is the exact spelling, which older rules used.
     func keys(
         _ tag: HashTag, registry: String, name: String, _ field: String
     ) throws -> (new: Digest, all: [Digest]) {

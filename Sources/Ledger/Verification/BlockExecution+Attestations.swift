@@ -117,7 +117,8 @@ extension BlockExecution {
 
     /// The role that too few stand behind some readings in; nil where the quorum is there.
     ///
-    /// - Parameter toIssue: whether attestors must still be listed. A listing ends every year, which
+    /// - Parameter toIssue: whether attestors must still be listed. A listing ends every year,
+    /// which
     ///   takes nothing from energy that was issued.
     func missingQuorum(of value: ProtoVerificationValue, toIssue: Bool) throws -> AttestorRole? {
         var counts: [AttestorRole: UInt32] = [:]

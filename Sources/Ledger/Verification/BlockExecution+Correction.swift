@@ -16,7 +16,8 @@ struct EvidenceCorrection {
         if let device = devices.first(where: { before[$0] != after[$0] }) {
             throw Refusal(
                 .correctionInvalid, "reads",
-                "The new rows of \(device) must cover exactly the time of the old ones; 0 Wh is allowed."
+                "The new rows of \(device) must cover exactly the time of the old ones; "
+                    + "0 Wh is allowed."
             )
         }
         guard project == self.project else { throw Refusal(.windowOutsideAssignment, "reads") }

@@ -17,7 +17,8 @@ struct IssuedPlaces {
 
 /// Decides where attested energy lies: on the places that it had, then by L35 (L24, L34).
 extension BlockExecution {
-    /// - Parameter awaited: the frozen places of the same evidence, or of the rows that it corrects.
+    /// - Parameter awaited: the frozen places of the same evidence, or of the rows that it
+    /// corrects.
     mutating func findPlaces(
         for years: [AttestedEnergy.Year], inheriting awaited: [ProtoAxisInterval],
         in project: ProjectID, of owner: AccountID

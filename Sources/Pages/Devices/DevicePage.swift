@@ -120,8 +120,8 @@ struct DevicePage: Sendable {
             text +=
                 " The plant was sold, and continues as \(HTML.link(DeviceID(device.successor)))."
         } else if device.buyer > 0 {
-            text +=
-                " The plant was sold to \(HTML.link(AccountID(device.buyer), named: "\(AccountID(device.buyer))"))."
+            let buyer = AccountID(device.buyer)
+            text += " The plant was sold to \(HTML.link(buyer, named: "\(buyer)"))."
         }
         return text
     }

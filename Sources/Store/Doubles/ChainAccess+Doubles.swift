@@ -155,7 +155,8 @@ extension ChainAccess {
             sql: """
                 SELECT abs(device), start, offset, (
                     SELECT max(end) FROM withdrawn
-                    WHERE withdrawn.device = abs(placement.device) AND withdrawn.start <= placement.start
+                    WHERE withdrawn.device = abs(placement.device)
+                    AND withdrawn.start <= placement.start
                     AND withdrawn.entry <= placement.entry AND end > placement.start)
                 FROM placement WHERE project = ?1 AND vintage = ?2 AND offset < ?4 AND device <> 0
                 AND offset >= ifnull((SELECT max(offset) FROM placement
@@ -185,7 +186,8 @@ extension ChainAccess {
             sql: """
                 SELECT device, start, end, wh, kind, entry, row FROM read
                 WHERE device = ?1 AND start < ?3 AND end > ?2 AND wh > 0
-                AND start >= ifnull((SELECT max(start) FROM read WHERE device = ?1 AND start <= ?2), 0)
+                AND start >= ifnull(
+                    (SELECT max(start) FROM read WHERE device = ?1 AND start <= ?2), 0)
                 """)
         return try Row.fetchAll(
             statement, arguments: [device.sql, Int64(time.lowerBound), Int64(time.upperBound)]

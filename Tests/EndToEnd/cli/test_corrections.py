@@ -72,7 +72,8 @@ class ReplacingTests(Corrections):
 
     def test_a_wrong_counter_changes_both_windows_and_the_file_is_known_afterwards(self):
         self.submit(counters(1000, 1300, 1500, 1900))
-        for right, expected in (((1000, 1300, 1600, 1900), [300, 300, 300]), ((1000, 1300, 1650, 1850), [300, 350, 200])):
+        for right, expected in (((1000, 1300, 1600, 1900), [300, 300, 300]),
+                                ((1000, 1300, 1650, 1850), [300, 350, 200])):
             self.submit(counters(*right), "--replace")
             self.assertEqual(self.recorded(), [1000 * energy for energy in expected])
             self.assertEqual(len(self.submit(counters(*right))["known"]), 4)
@@ -82,7 +83,8 @@ class ReplacingTests(Corrections):
     def test_a_replacement_of_more_rows_than_a_transaction_takes_is_refused_whole(self):
         self.submit(WINDOWS + "ROOF,2023-06-01,2023-07-01,9000000\n")
         start, step = datetime.datetime(2023, 6, 1), datetime.timedelta(minutes=5)
-        rows = "".join(f"ROOF,{start + n * step:%FT%TZ},{start + (n + 1) * step:%FT%TZ},1000\n" for n in range(30 * 288))
+        rows = "".join(f"ROOF,{start + n * step:%FT%TZ},{start + (n + 1) * step:%FT%TZ},1000\n"
+                       for n in range(30 * 288))
         size = self.log_size()
         refused = self.submit(WINDOWS + rows, "--replace", "--quiet", code=REFUSED)["refused"]
         self.assertIn("drec reads withdraw", refused[0]["reason"])
