@@ -389,6 +389,13 @@ let package = Package(
             ],
             swiftSettings: house),
         .testTarget(
+            name: "WorldTests",
+            dependencies: [
+                "Mutations", "API", "Client", "Commands", "Ledger", "Node", "Pages", "Primitives",
+                "Registry", "Store", hummingbird, lifecycle, logging, nioCore,
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ], swiftSettings: house),
+        .testTarget(
             name: "TidyTests", dependencies: ["Ledger", "Primitives"], swiftSettings: house),
     ],
     swiftLanguageModes: [.v6]

@@ -7,6 +7,12 @@ import Testing
         expectNone(ImportMatrix.drec.violations(in: Repository.sources))
     }
 
+    @Test("the physical world's model shares no code with drec")
+    func worldIsIndependent() {
+        let model = Repository.tests.filter { $0.path.hasPrefix("Tests/WorldTests/Model/") }
+        #expect(Set(model.flatMap(\.imports).map(\.module)) == ["Foundation", "Mutations"])
+    }
+
     @Test("in the table every arrow points downward, to a target that it has")
     func tableIsDownward() {
         let rows = ImportMatrix.drec.rows

@@ -1,0 +1,87 @@
+/// Everything that users do to the world. A new command that touches energy gets a case here.
+enum Action: CaseIterable, Sendable {
+    case submit, submitDeferred, submitTwice, submitInterrupted, exaggerate
+    case replace, replaceTwice, replaceInterrupted, withdraw
+    case correct, correctTwice, correctInterrupted
+    case attest, completeQuorum, issue, attestAndIssue, revoke, release, reject, mint
+    case trade, tradeAmount, giveBack, redeem, retire, giveUp
+    case request, anchor, misspellSerial, refuse, cancel, retireAtRegistry
+    case offer, withdrawOffer, buy, reserve, releaseDevice
+    case close, sell, takeOver, register, registerDeemed, handOver, replaceMeter
+    case suspend, approve, delegate, endDelegation, ban, banInterrupted
+    case switchRules
+
+    /// The actions that some sequence must get accepted, or the tests would prove nothing of them.
+    static let legitimate = allCases.filter { $0 != .misspellSerial }
+
+    /// How often it is chosen when it is possible. Actions that complete others weigh more.
+    var weight: Int {
+        switch self {
+        case .switchRules: 0
+        case .attestAndIssue, .anchor, .takeOver: 14
+        case .submit, .register, .approve, .release, .buy: 10
+        case .correct, .replace, .request, .revoke, .issue, .mint: 7
+        case .misspellSerial, .endDelegation, .giveBack, .giveUp, .cancel, .exaggerate: 4
+        case .redeem, .offer, .reserve, .withdraw, .completeQuorum, .reject: 3
+        case .close, .sell, .handOver, .ban, .banInterrupted, .retire, .delegate, .registerDeemed: 1
+        default: 2
+        }
+    }
+
+    /// Returns whether it was accepted. An action that is not possible now runs no command.
+    func perform(in world: World) throws -> Bool {
+        switch self {
+        case .submit: try world.submit()
+        case .submitDeferred: try world.submit(options: "--defer")
+        case .submitTwice: try world.submit(.repeated)
+        case .submitInterrupted: try world.submit(.interrupted)
+        case .exaggerate: try world.exaggerate()
+        case .replace: try world.replace()
+        case .replaceTwice: try world.replace(.repeated)
+        case .replaceInterrupted: try world.replace(.interrupted)
+        case .withdraw: try world.withdraw()
+        case .correct: try world.correct()
+        case .correctTwice: try world.correct(.repeated)
+        case .correctInterrupted: try world.correct(.interrupted)
+        case .attest: try world.attest()
+        case .completeQuorum: try world.completeQuorum(andIssues: false)
+        case .issue: try world.issue()
+        case .attestAndIssue: try world.completeQuorum(andIssues: true)
+        case .revoke: try world.revoke()
+        case .release: try world.release()
+        case .reject: try world.reject()
+        case .mint: try world.mint()
+        case .trade: try world.trade()
+        case .tradeAmount: try world.tradeAmount()
+        case .giveBack: try world.giveBack()
+        case .redeem: try world.redeem()
+        case .retire: try world.retire()
+        case .giveUp: try world.giveUp()
+        case .request: try world.request()
+        case .anchor: try world.anchor()
+        case .misspellSerial: try world.misspellSerial()
+        case .refuse: try world.refuse()
+        case .cancel: try world.cancel()
+        case .retireAtRegistry: try world.retireAtRegistry()
+        case .offer: try world.offer()
+        case .withdrawOffer: try world.withdrawOffer()
+        case .buy: try world.buy()
+        case .reserve: try world.reserve()
+        case .releaseDevice: try world.releaseDevice()
+        case .close: try world.close()
+        case .sell: try world.sell()
+        case .takeOver: try world.takeOver()
+        case .register: try world.register()
+        case .registerDeemed: try world.registerDeemed()
+        case .handOver: try world.handOver()
+        case .replaceMeter: try world.replaceMeter()
+        case .suspend: try world.suspend()
+        case .approve: try world.approve()
+        case .delegate: try world.delegate()
+        case .endDelegation: try world.endDelegation()
+        case .ban: try world.ban(isInterrupted: false)
+        case .banInterrupted: try world.ban(isInterrupted: true)
+        case .switchRules: try world.switchRules()
+        }
+    }
+}

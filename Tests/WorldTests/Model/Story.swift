@@ -1,0 +1,135 @@
+import Foundation
+import Mutations
+
+/// One random sequence of actions. Its seed decides the plants, the weather and every choice.
+struct Story: Sendable {
+    struct Step: Sendable {
+        let action: Action
+        let seed: UInt64
+    }
+
+    let seed: UInt64
+    /// The number of actions before the recovery.
+    var length = 40
+    /// The rules with which the network is created.
+    var rules = 7
+    /// Whether the network changes to rules 7 midway.
+    var switches = false
+    /// The actions to choose from.
+    var actions = Action.allCases
+    /// Takes the actions in their order instead, and tries each until it is accepted.
+    var isTour = false
+    /// Replaces the random choice of actions, to repeat a part of a story.
+    var steps: [Step]?
+
+    /// Two stories that have every action between them.
+    static let tours = [
+        Story(
+            seed: 100,
+            actions: [
+                .submit, .attest, .completeQuorum, .issue, .submitTwice, .submitInterrupted,
+                .attestAndIssue, .attestAndIssue, .request, .refuse, .request, .anchor, .cancel,
+                .request, .anchor, .request, .misspellSerial, .retireAtRegistry, .offer,
+                .withdrawOffer, .offer, .buy, .approve, .revoke, .attestAndIssue, .correct,
+                .correctTwice, .correctInterrupted, .suspend, .approve, .delegate, .endDelegation,
+                .banInterrupted, .ban, .replaceMeter, .sell, .takeOver,
+            ], isTour: true),
+        Story(
+            seed: 101, rules: 6,
+            actions: [
+                .exaggerate, .reject, .exaggerate, .release, .mint, .submit, .switchRules, .replace,
+                .replaceTwice, .replaceInterrupted, .withdraw, .submitDeferred, .reserve,
+                .releaseDevice,
+                .submit, .trade, .tradeAmount, .giveBack, .redeem, .retire, .giveUp,
+                .registerDeemed, .handOver, .close, .register,
+            ], isTour: true),
+    ]
+
+    /// Few plants make actions meet more often.
+    var plants: [Plant] {
+        let choices: [[Plant]] = [
+            [.roof], [.field, .north], [.roof, .annex], [.field, .shed],
+            [.roof, .annex, .field, .shed, .north],
+        ]
+        return choices[Int(seed % UInt64(choices.count))]
+    }
+
+    func play(in world: World) throws {
+        if let steps {
+            for step in steps { try perform(step, in: world) }
+        } else if isTour {
+            try tour(in: world)
+        } else {
+            try improvise(in: world)
+        }
+        world.dice = SmallRandom(seed: seed)
+        try world.recover()
+    }
+
+    private func tour(in world: World) throws {
+        var dice = SmallRandom(seed: seed)
+        for action in actions {
+            for _ in 0..<(Action.legitimate.contains(action) ? 40 : 1) {
+                if try perform(Step(action: action, seed: dice.next()), in: world) { break }
+            }
+        }
+    }
+
+    private func improvise(in world: World) throws {
+        var dice = SmallRandom(seed: seed)
+        // Each story neglects some actions and favours others, which reaches rarer states.
+        let urn = actions.flatMap { action in
+            let factor = action.weight >= 7 ? 2 : [0, 1, 2, 4][Int(dice.below(4))]
+            return repeatElement(action, count: action.weight * factor)
+        }
+        let midway = 8 + Int(dice.below(16))
+        for _ in 0..<length * 50 where world.report.steps.count < length {
+            var action = urn[Int(dice.below(UInt64(urn.count)))]
+            if switches, world.report.steps.count == midway { action = .switchRules }
+            try perform(Step(action: action, seed: dice.next()), in: world)
+        }
+    }
+
+    @discardableResult
+    private func perform(_ step: Step, in world: World) throws -> Bool {
+        let lines = world.report.transcript.count
+        world.dice = SmallRandom(seed: step.seed)
+        let isAccepted = try step.action.perform(in: world)
+        if isAccepted { world.report.accepted.insert(step.action) }
+        if world.report.transcript.count > lines { world.report.steps.append(step) }
+        return isAccepted
+    }
+}
+
+struct Finding: Sendable, CustomStringConvertible {
+    let invariant: Invariant
+    /// The same words for every instance of a fault.
+    let fault: String
+    let detail: String
+    /// The rules in force when it was first seen.
+    let rules: Int
+
+    var description: String { "\(invariant): \(fault) \(detail)" }
+}
+
+/// The record of a story.
+struct Report: Sendable {
+    /// The first instance of each fault.
+    var findings: [Finding] = []
+    var steps: [Story.Step] = []
+    var accepted: Set<Action> = []
+    /// The commands with their results, as lines of a shell script.
+    var transcript: [String] = []
+    /// The proof files that were verified.
+    var proofs: [Data] = []
+
+    /// The faults that rules 7 must prevent. Once older rules have let energy be claimed twice, the
+    /// consequences are not theirs.
+    var newFindings: [Finding] {
+        let lasting: [Invariant] = [.time, .backing, .outside, .stability]
+        let isTainted = findings.contains { $0.rules < 7 && lasting.contains($0.invariant) }
+        return findings.filter { finding in
+            finding.rules >= 7 && !(isTainted && (lasting + [.truth]).contains(finding.invariant))
+        }
+    }
+}

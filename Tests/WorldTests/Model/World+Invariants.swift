@@ -1,0 +1,115 @@
+import Foundation
+
+enum Invariant: CaseIterable, Sendable {
+    /// At most one current reading covers a meter's moment; none if it is certified elsewhere.
+    case time
+    /// Each Wh of a usable D-REC has one current reading, which backs no more than it measured.
+    case backing
+    /// Serials and redemptions take no more than a reading has, and rest on energy that is either
+    /// valid or shown as frozen.
+    case outside
+    /// A place changes its reading only if that reading was corrected.
+    case stability
+    /// Refused commands change nothing, interrupted and repeated ones end as if run once, and
+    /// corrections spare other readings.
+    case noHarm
+    /// Honest work can be finished. Then only shortfalls stay frozen, until later energy comes.
+    case recovery
+    /// Only fit judges count, suspended accounts sell nothing, and no unit of account is lost.
+    case sanctions
+    /// Proofs hold and give the node's verdict, and totals equal the sum of their parts.
+    case truth
+}
+
+/// The invariants that hold in every state. Those about one command are checked by its action.
+extension World {
+    /// Observes the ledger after a command and checks it.
+    ///
+    /// - Returns: the observation from before the command.
+    @discardableResult
+    func check(after outcome: Outcome) throws -> Observation {
+        require(outcome.code <= 1, .noHarm, "a command failed instead of refusing", outcome.text)
+        let before = seen
+        guard try logSize() != before.logSize else { return before }
+        seen = try observe()
+        for reading in seen.readings { measured[reading.id] = reading.wattHours }
+        checkTime()
+        checkBacking()
+        checkOutside()
+        checkStability()
+        if seen.lots != before.lots || seen.places != before.places
+            || seen.verdicts != before.verdicts
+        {
+            try checkTotals()
+            try checkProofs(since: before)
+        }
+        return before
+    }
+
+    private func checkTime() {
+        var covered: [String: [Row]] = [:]
+        for device in devices {
+            for reading in readings(of: device) {
+                let serial = device.meter(at: reading.start).serial
+                let other = covered[serial]?.first { $0.window.overlaps(reading.stated.window) }
+                require(
+                    other == nil, .time, "two readings cover the same time of a meter",
+                    "\(serial): \(reading.stated) and \(other?.description ?? "")")
+                require(
+                    reading.start >= device.certifiedElsewhereUntil, .time,
+                    "a reading covers time that is certified elsewhere", "\(reading.stated)")
+                covered[serial, default: []].append(reading.stated)
+            }
+        }
+    }
+
+    private func checkBacking() {
+        require(
+            seen.unbacked.isEmpty, .backing, "D-RECs have energy without a reading",
+            "\(seen.unbacked)")
+        for (id, wattHours) in seen.backing {
+            let reading = seen.readings.first { $0.id == id }
+            require(reading != nil, .backing, "D-RECs rest on a reading that is gone", "\(id)")
+            require(
+                wattHours <= reading?.wattHours ?? .max, .backing,
+                "a reading backs more than it measured", "\(id): \(wattHours) Wh")
+        }
+    }
+
+    private func checkOutside() {
+        let taken = claims.reduce(into: [:]) { $0.merge($1.shares, uniquingKeysWith: +) }
+        for (id, wattHours) in taken {
+            require(
+                wattHours <= measured[id, default: 0], .outside,
+                "claims took more from a reading than it measured", "\(id): \(wattHours) Wh")
+        }
+        // All other D-RECs are backed or frozen, so this bounds a plant's claims by its readings.
+        for claim in claims {
+            require(
+                !seen.withdrawn.contains(where: claim.span.overlaps), .outside,
+                "claimed energy was withdrawn and can be claimed again", "\(claim.span)")
+        }
+        let numbered = seen.certificates.filter { $0.issued != nil }.map(\.range)
+        for claim in claims where claim.serial != nil {
+            let known = numbered.filter(claim.span.overlaps).reduce(0) { $0 + $1.units.count }
+            require(
+                known == claim.span.units.count, .outside, "the ledger forgot a live serial",
+                "\(claim.span)")
+        }
+    }
+
+    private func checkStability() {
+        let current = Set(seen.readings.map(\.id))
+        remembered = remembered.filter { current.contains($0.reading) }
+        for place in seen.places where !remembered.contains(place) {
+            let earlier = remembered.first {
+                $0.series == place.series && $0.reading != place.reading
+                    && $0.wattHours.overlaps(place.wattHours)
+            }
+            require(
+                earlier == nil, .stability, "a place changed its reading without a correction",
+                "\(place.touched): \(earlier?.reading.description ?? ""), now \(place.reading)")
+        }
+        remembered.formUnion(seen.places)
+    }
+}

@@ -1,0 +1,107 @@
+import Foundation
+import Mutations
+import Testing
+
+private let environment = ProcessInfo.processInfo.environment
+
+/// Serialized, since each test keeps a node and its commands busy.
+@Suite("The physical world", .serialized)
+struct WorldTests {
+    private static let chosenSeeds = environment["DREC_WORLD_SEEDS"]
+    private static let isQuick = environment["DREC_TIER"] == "quick"
+
+    /// `DREC_WORLD_SEEDS` is a seed or a range, such as `1001..6000`.
+    private static func seeds() throws -> ClosedRange<UInt64> {
+        guard let chosenSeeds else { return TestTier.seeds(2) }
+        let ends = chosenSeeds.components(separatedBy: "..").map { UInt64($0) }
+        guard ends.count <= 2, let first = ends[0], let last = ends[ends.count - 1], first <= last
+        else { throw WorldError("DREC_WORLD_SEEDS must be a number or a range, such as 1..100") }
+        return first...last
+    }
+
+    @Test("Random stories keep every invariant")
+    func stories() async throws {
+        let seeds = try Self.seeds()
+        let length = Self.isQuick && Self.chosenSeeds == nil ? 15 : 40
+        let failures = try await InProcessDriver.drive { driver in
+            var run = Run(stage: Stage(driver))
+            for seed in seeds {
+                let switches = seed % 4 == 2
+                try run.play(
+                    Story(seed: seed, length: length, rules: switches ? 6 : 7, switches: switches))
+            }
+            return run.failures
+        }
+        for failure in failures { Issue.record("\(failure)") }
+    }
+
+    @Test("Every action is accepted somewhere, and keeps every invariant", .enabled(if: !isQuick))
+    func tours() async throws {
+        let (failures, missing) = try await InProcessDriver.drive { driver in
+            var run = Run(stage: Stage(driver))
+            for tour in Story.tours { try run.play(tour) }
+            return (run.failures, run.missing)
+        }
+        for failure in failures { Issue.record("\(failure)") }
+        #expect(missing == [])
+    }
+
+    @Test("A story keeps every invariant through the program itself")
+    func program() async throws {
+        let length = Self.isQuick ? 2 : 8
+        let report = try await InProcessDriver.drive {
+            try Stage($0).play(Story(seed: 11, length: length), by: ProgramDriver())
+        }
+        #expect(report.findings.isEmpty, "\(report.transcript.joined(separator: "\n"))")
+        #expect(!report.proofs.isEmpty)
+    }
+
+    @Test("Under rules 6 the world finds faults that no client can prevent")
+    func olderRules() async throws {
+        let faults = try await InProcessDriver.drive { driver in
+            let stage = Stage(driver)
+            let stories = [
+                Story(seed: 21, length: 6, rules: 6, actions: [.submit, .replace]),
+                Story(seed: 5, length: 2, rules: 6, actions: [.submit]),
+            ]
+            return try stories.flatMap { try stage.play($0).findings.map(\.fault) }
+        }
+        #expect(
+            faults == [
+                "a reading cannot be replaced although its D-RECs are with its owner",
+                "an unfinished certificate is stranded at New Year",
+            ])
+    }
+}
+
+/// Plays stories, and collects their failures and the actions that were never accepted.
+private struct Run {
+    /// The stories that leave a proof for the verifiers in Python and JavaScript.
+    private static let proofLimit = 8
+
+    let stage: Stage
+    var failures: [String] = []
+    var missing = Action.legitimate
+    var savedProofs = 0
+
+    mutating func play(_ story: Story) throws {
+        var report = try stage.play(story)
+        missing.removeAll(where: report.accepted.contains)
+        try save(report.proofs.max { $0.count < $1.count }, of: story)
+        guard let finding = report.newFindings.first else { return }
+        let attempts = environment["DREC_WORLD_SHRINK"].flatMap { Int($0) } ?? 0
+        report = try stage.shrink(story, report, to: finding.fault, attempts: attempts)
+        failures.append(
+            (["Seed \(story.seed), \(finding)"] + report.transcript).joined(separator: "\n"))
+    }
+
+    private mutating func save(_ proof: Data?, of story: Story) throws {
+        guard let root = environment["DREC_PROOFS"], let proof, savedProofs < Self.proofLimit
+        else { return }
+        savedProofs += 1
+        let folder = URL(filePath: "\(root)/honest/world \(story.seed)")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        try proof.write(to: folder.appending(path: "largest.json"))
+        try stage.genesis(rules: story.rules).write(to: folder.appending(path: "genesis.json"))
+    }
+}
