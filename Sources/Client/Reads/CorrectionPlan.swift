@@ -30,6 +30,8 @@ struct CorrectionPlan {
     private(set) var replacements: [Replacement] = []
     /// The rows of the file that the replacements stand for.
     private(set) var used: Set<Intake.ReadRecord.Place> = []
+    /// Those of them that are counters at which a replacement begins, and that stay as they are.
+    private(set) var unchanged: [Intake.ReadRecord] = []
     /// Ascending.
     private let reads: [RecordedReads.Read]
 
@@ -96,8 +98,10 @@ struct CorrectionPlan {
             let record = line.covering(
                 row, energy: NanoWattHours(WattHours(end - start)),
                 kind: row.start < registered ? .history : .delta)
-            if let first, start != before { used.insert(first.place) }
-            if let last, end != values[row.end] { used.insert(last.place) }
+            if let first, used.insert(first.place).inserted, last != nil, before ?? start == start {
+                unchanged.append(first)
+            }
+            if let last { used.insert(last.place) }
             if previous != row.start { replacements.append(Replacement(records: [], old: [])) }
             previous = row.end
             var counter = ProtoCorrectedCounter()

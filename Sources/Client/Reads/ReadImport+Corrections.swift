@@ -74,6 +74,14 @@ extension ReadImport {
                     corrections.add(lastCounters: counters, recorded: values)
                 }
             }
+            if !corrections.used.isEmpty { recorded.remember(counters, of: device.id) }
+            for record in corrections.unchanged {
+                report.recognise(
+                    record,
+                    RecordedReads.Match(
+                        isSame: true, energy: record.nanoWattHours.wattHours,
+                        read: reads.first { $0.row.end == record.end }))
+            }
             used.formUnion(corrections.used)
             for replacement in corrections.replacements {
                 if hasAllPayments(for: replacement) {

@@ -37,6 +37,8 @@ package struct RecordedReads {
     let owner: AccountID
     private var devices: [ExternalID: OwnedDevice?] = [:]
     private var entries: [LogIndex: [ReadRow]] = [:]
+    /// The batch's counters of devices that it corrects: see ``corrected(_:_:among:)``.
+    private var fileCounters: [DeviceID: [Timestamp: UInt64]] = [:]
     /// When each device was paid for; nil where the energy was measured.
     var payments: [ExternalID: Set<Timestamp>]?
     /// Whose the rows are where a file names no device at all.
@@ -53,6 +55,7 @@ package struct RecordedReads {
     /// Makes room where too many devices are remembered; none of a batch must be in use.
     package mutating func forgetDevices() {
         if devices.count > RecordedReads.deviceLimit { devices = [:] }
+        fileCounters = [:]
     }
 
     /// The device that the owner calls so, nil where there is none.
@@ -98,10 +101,7 @@ package struct RecordedReads {
         for (device, records) in wanted.sorted(by: { $0.key < $1.key }) {
             let near = try await RecordedNear(records, of: device, client)
             var counters: [Intake.ReadRecord] = []
-            let values = Dictionary(
-                records.filter { $0.kind == .aggregate }
-                    .map { ($0.end, $0.nanoWattHours.wattHours.rawValue) }
-            ) { first, _ in first }
+            let values = fileCounters[device] ?? RecordedReads.values(ofCounters: records)
             for record in records {
                 if record.kind == .aggregate {
                     matches[record.place] =
@@ -137,6 +137,18 @@ package struct RecordedReads {
             values[read.row.end] = try await submitted(read)?.energy.rawValue
         }
         return values
+    }
+
+    /// Keeps counters that a correction takes out of the batch, so that their neighbours are known.
+    mutating func remember(_ counters: [Intake.ReadRecord], of device: DeviceID) {
+        fileCounters[device] = RecordedReads.values(ofCounters: counters)
+    }
+
+    private static func values(ofCounters records: [Intake.ReadRecord]) -> [Timestamp: UInt64] {
+        Dictionary(
+            records.filter { $0.kind == .aggregate }
+                .map { ($0.end, $0.nanoWattHours.wattHours.rawValue) }
+        ) { first, _ in first }
     }
 
     /// A corrected counter is recorded as windows, so it is known by its difference to a neighbour.

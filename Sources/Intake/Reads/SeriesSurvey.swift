@@ -77,7 +77,7 @@ package struct SeriesSurvey: Sendable {
             let before = isLater ? previous : (time: axis, value: value)
             let after = isLater ? (time: axis, value: value) : previous
             shape.add(before, after)
-            rise(from: before.value, to: after.value)
+            rise(from: before.value, to: after.value, within: after.time - before.time)
         } else if previous == nil {
             restarts = value
         }
@@ -94,7 +94,7 @@ package struct SeriesSurvey: Sendable {
         return bits ^ bits >> 31
     }
 
-    private mutating func rise(from before: UInt128, to after: UInt128) {
+    private mutating func rise(from before: UInt128, to after: UInt128, within seconds: Int) {
         guard after >= before else {
             restarts &+= after
             return
@@ -105,7 +105,8 @@ package struct SeriesSurvey: Sendable {
             return
         }
         gain &+= step
-        day.gain &+= step
+        // Counters that are a month apart did not gain it all in a day.
+        day.gain &+= step / UInt128(max(1, seconds / Int(Timestamp.secondsPerDay)))
         mostLater = max(mostLater, step)
     }
 

@@ -80,6 +80,13 @@ class ReplacingTests(Corrections):
         self.submit(counters(1000, 1300, 1650, 1850, 2000))
         self.assertEqual(self.recorded()[-1], 150_000)
 
+    def test_the_unchanged_counters_of_a_corrected_file_are_known(self):
+        self.submit(counters(1000, 1300, 1500))
+        for right in ((1000, 1250, 1500), (1000, 1250, 1450), (1000, 1250, 1400)):
+            rows = self.submit(counters(*right), "--replace")
+            self.assertEqual(sorted(row["line"] for row in rows["known"] + rows["accepted"]), [2, 3, 4], right)
+        self.assertEqual(self.recorded(), [250_000, 150_000])
+
     def test_a_replacement_of_more_rows_than_a_transaction_takes_is_refused_whole(self):
         self.submit(WINDOWS + "ROOF,2023-06-01,2023-07-01,9000000\n")
         start, step = datetime.datetime(2023, 6, 1), datetime.timedelta(minutes=5)
