@@ -51,7 +51,9 @@ struct CSVTests {
         let columns = rows[0]
         for (row, item) in zip(rows.dropFirst(), items) {
             // JSON leaves these out where they are empty; a table has every column.
-            let later = ["countsFrom", "predecessor", "buyer", "successor", "correctedRows"]
+            let later = [
+                "countsFrom", "predecessor", "buyer", "successor", "correctedRows", "localDays",
+            ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }
             #expect(Set(columns) == Set(members.keys))
