@@ -121,10 +121,13 @@ class ListTests(RunningNetwork):
             self.assertTrue(text.endswith("\r\n"), name)
             rows = list(csv.reader(io.StringIO(text, newline=""), strict=True))
             self.assertEqual(len(rows), 1 + len(items), name)
+            # JSON leaves these out where they are empty; a table has every column.
+            later = ("countsFrom", "predecessor", "buyer", "successor", "meterClaimedUntil")
+            empty = dict.fromkeys(later if name == "devices" else (), "")
             for row, item in zip(rows[1:], items):
                 self.assertEqual(
                     dict(zip(rows[0], row)),
-                    {member: self.cell(value) for member, value in item.items()}, name)
+                    empty | {member: self.cell(value) for member, value in item.items()}, name)
         self.assertGreater(len(self.items("/v1/devices")), 60)
         found = self.items("/v1/redemptions?" + urllib.parse.urlencode(
             {"beneficiary": BENEFICIARY}))
