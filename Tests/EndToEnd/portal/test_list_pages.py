@@ -123,7 +123,7 @@ class ListTests(RunningNetwork):
             self.assertEqual(len(rows), 1 + len(items), name)
             # JSON leaves these out where they are empty; a table has every column.
             later = ("countsFrom", "predecessor", "buyer", "successor", "meterClaimedUntil")
-            empty = dict.fromkeys(later if name == "devices" else (), "")
+            empty = dict.fromkeys(later if "countsFrom" in rows[0] else (), "")
             for row, item in zip(rows[1:], items):
                 self.assertEqual(
                     dict(zip(rows[0], row)),
