@@ -102,9 +102,9 @@ enum ChainSchema {
                         key BLOB NOT NULL, other BLOB NOT NULL,
                         PRIMARY KEY (key, other)) STRICT, WITHOUT ROWID;
                     CREATE TABLE serial (
-                        block TEXT NOT NULL, last INTEGER NOT NULL, key BLOB NOT NULL,
-                        first INTEGER NOT NULL,
-                        PRIMARY KEY (block, last, key)) STRICT, WITHOUT ROWID;
+                        key BLOB PRIMARY KEY, block TEXT NOT NULL,
+                        first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+                    CREATE INDEX serial_by_number ON serial (block, last);
                     CREATE TABLE double_claim (
                         project INTEGER NOT NULL, vintage INTEGER NOT NULL,
                         first INTEGER NOT NULL, last INTEGER NOT NULL,
@@ -188,7 +188,7 @@ enum ChainSchema {
     static let readModels = [
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
-        "name", "standing", "registry_retirement", "claim", "double_claim",
+        "name", "standing", "registry_retirement", "claim", "suspect", "serial", "double_claim",
     ]
 
     private static let tables = [

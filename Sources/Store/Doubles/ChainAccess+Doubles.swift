@@ -46,10 +46,9 @@ extension ChainAccess {
 
     /// Finds the double claims anew: readings, withdrawals and cancellations begin and end them.
     func examineSuspects() throws {
-        let suspects = try suspects()
-        guard !suspects.isEmpty else { return }
-        try db.execute(sql: "DELETE FROM double_claim")
-        for claim in try suspects.flatMap({ try claims(of: $0) }) {
+        // The condition keeps SQLite from rewriting an empty table.
+        try run("DELETE FROM double_claim WHERE first > 0", [])
+        for claim in try suspects().flatMap({ try claims(of: $0) }) {
             for later in try parts(of: claim.later, withdrawn: false) {
                 try run(
                     "INSERT OR IGNORE INTO double_claim VALUES (?, ?, ?, ?, ?, ?)",
@@ -69,7 +68,7 @@ extension ChainAccess {
     }
 
     /// The minted D-RECs of a range that were withdrawn, or the others.
-    private func parts(of range: DRECRange, withdrawn: Bool) throws -> [DRECRange] {
+    func parts(of range: DRECRange, withdrawn: Bool) throws -> [DRECRange] {
         let reader = StandingReader(self, at: Timestamp(0))
         return try lots(meeting: range).filter { try reader.isWithdrawn($0) == withdrawn }
             .compactMap { $0.range.intersection(range) }.merged

@@ -7,7 +7,7 @@ import Wire
 
 /// The places where rules before 7 may have allowed a double claim.
 ///
-/// A suspect is noted once, when its leaf is written, and examined again as the chain goes on. Most
+/// A suspect is noted when its leaf is written, and examined again as the chain goes on. Most
 /// networks have none, and then finding double claims costs nothing.
 extension ChainAccess {
     /// A leaf that may be part of a double claim, and the other leaf if there is one.
@@ -22,7 +22,7 @@ extension ChainAccess {
         for (key, value) in block.changes {
             switch key.kind {
             case .retirement, .certificate, .device:
-                if let value { try noteSuspects(in: key, value) }
+                try noteSuspects(in: key, value)
                 mayChange = true
             case .deviceMonth, .verification, .evidence: mayChange = true
             default: continue
@@ -32,7 +32,7 @@ extension ChainAccess {
     }
 
     func indexAllDoubles() throws {
-        for kind in [StateKind.retirement, .certificate, .device] {
+        for kind in [StateKind.certificate, .device] {
             try forEachLeaf(of: kind) { try noteSuspects(in: $0, $1) }
         }
         try examineSuspects()
@@ -47,20 +47,33 @@ extension ChainAccess {
         }
     }
 
-    private func noteSuspects(in key: StateKey, _ value: Data) throws {
+    /// Suspects depend on the present state alone, so that a replay and a migration agree.
+    private func noteSuspects(in key: StateKey, _ value: Data?) throws {
         switch key.kind {
         case .retirement:
-            let retirement = try decode(ProtoRetirementValue.self, value, key)
-            guard retirement.reason == .correction else { return }
+            guard
+                let retirement = try value.map({ try decode(ProtoRetirementValue.self, $0, key) }),
+                retirement.reason == .correction
+            else { return }
             for range in retirement.ranges.compactMap({ DRECRange($0) }) {
                 for run in try certificateValues(of: range, limit: .max) {
                     try note(.certificate(range.series, first: run.first), nil)
                 }
             }
         case .certificate:
-            try noteNumbers(of: key, try decode(ProtoCertificateValue.self, value, key))
-        default: try noteMeter(of: key, try decode(ProtoDeviceValue.self, value, key))
+            try forget(key)
+            try run("DELETE FROM serial WHERE key = ?", [Data(key.bytes)])
+            guard let run = try value.map({ try decode(ProtoCertificateValue.self, $0, key) }),
+                let range = DRECRange(series: key.series, eacs: key.word2...run.last)
+            else { return }
+            try noteNumbers(of: key, run)
+            if try !parts(of: range, withdrawn: true).isEmpty { try note(key, nil) }
+        default: try noteMeters(of: key.word0)
         }
+    }
+
+    private func forget(_ key: StateKey) throws {
+        try run("DELETE FROM suspect WHERE key = ?1 OR other = ?1", [Data(key.bytes)])
     }
 
     private func note(_ key: StateKey, _ other: StateKey?) throws {
@@ -93,24 +106,27 @@ extension ChainAccess {
             try note(max(key, other), min(key, other))
         }
         try self.run(
-            "INSERT OR REPLACE INTO serial VALUES (?, ?, ?, ?)",
+            "INSERT INTO serial (block, last, key, first) VALUES (?, ?, ?, ?)",
             [block, last, Data(key.bytes), first])
     }
 
-    private func noteMeter(of key: StateKey, _ revision: ProtoDeviceValue) throws {
-        guard let meter = Digest(bytes: revision.details.meterHash) else { return }
-        let others = try Int64.fetchAll(
-            db.cachedStatement(
-                sql: "SELECT item FROM posting WHERE facet = ? AND value = ? AND item <> ?"),
-            arguments: [
-                Facet.deviceMeter.rawValue, Int64(bitPattern: meter.word0),
-                Int64(bitPattern: key.word0),
-            ]
-        ).map { unsigned($0) }
-        for other in others where try !sharedMeterTimes(key.word0, other).isEmpty {
-            try note(
-                StateKey(.device, max(key.word0, other), 0),
-                StateKey(.device, min(key.word0, other), 0))
+    private func noteMeters(of device: UInt64) throws {
+        try forget(StateKey(.device, device, 0))
+        let statement = try db.cachedStatement(
+            sql: "SELECT item FROM posting WHERE facet = ? AND value = ? AND item <> ?")
+        for meter in Set(try meterTimes(of: device).compactMap { Digest(bytes: $0.meter) }) {
+            let others = try Int64.fetchAll(
+                statement,
+                arguments: [
+                    Facet.deviceMeter.rawValue, Int64(bitPattern: meter.word0),
+                    Int64(bitPattern: device),
+                ]
+            ).map { unsigned($0) }
+            for other in others where try !sharedMeterTimes(device, other).isEmpty {
+                try note(
+                    StateKey(.device, max(device, other), 0),
+                    StateKey(.device, min(device, other), 0))
+            }
         }
     }
 

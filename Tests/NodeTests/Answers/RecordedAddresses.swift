@@ -41,6 +41,10 @@ enum RecordedAddresses {
         "mostWatts": "500000", "commissionedFrom": "1546300800", "freeFrom": "1700000000",
         "freeUntil": "1800000000", "attestor": "A6", "seller": "A2", "units": "3",
         "/v1/verifications status": "issued", "/v1/reviews status": "held",
+        "meterHash": String(repeating: "0", count: 64),
+        "likeness": String(repeating: "0", count: 64),
+        "facilityHash": String(repeating: "0", count: 64), "depth": "holdings",
+        "withCountry": "true",
     ]
 
     /// Not about the ledger, or asked in another way.
