@@ -26,6 +26,11 @@ package enum CSVText {
 
     private static let standing = ["standing", "standingParts"]
 
+    /// A project's series are one cell, whose text stays as it was released: without these.
+    private static let laterTotals: Set = [
+        "certifiedWattHours", "frozenKilowattHours", "withdrawnKilowattHours", "holeWattHours",
+    ]
+
     /// The members of a record, which are the columns.
     static func columns(of schema: String) -> [String] {
         guard case .object(let members, _)? = OpenAPI.schemas[schema] else { return [] }
@@ -39,7 +44,13 @@ package enum CSVText {
     }
 
     static func line(_ record: CanonicalJSON, _ columns: [String]) -> String {
-        let members = record.object ?? [:]
+        var members = record.object ?? [:]
+        if let series = members["series"]?.array {
+            members["series"] = .array(
+                series.map { one in
+                    one.object.map { .object($0.filter { !laterTotals.contains($0.key) }) } ?? one
+                })
+        }
         return line(columns.map { cell(members[$0] ?? .null) })
     }
 

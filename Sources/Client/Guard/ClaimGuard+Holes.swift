@@ -34,11 +34,19 @@ extension ClaimGuard {
                         && ClaimGuard.reaches($0, reads, after: ownFreeze, switched: switched)
                 })
             else { continue }
+            // The other entry would fill this one's places first, so it is refused in turn.
+            let isFirst = ownFreeze.map {
+                $0.time < switched ?? .maximum && $0.parts.contains { $0.precedes(hole) }
+            }
+            let remedy =
+                isFirst ?? false
+                ? "That entry cannot be issued first, because this one's places come before its "
+                    + "own. If none of those D-RECs was exported or redeemed,"
+                : "Have that entry attested and issued first. If it will never be,"
             throw ClientFailure.refused(
                 "this energy would take the place of \(hole.drecs?.description ?? ""), which wait "
                     + "for entry #\(other.text("entry")), and those readings could then be claimed "
-                    + "twice. Have that entry attested and issued first. If it will never be, "
-                    + "issue this one with drec verification issue --fill-frozen")
+                    + "twice. \(remedy) issue this one with drec verification issue --fill-frozen")
         }
     }
 

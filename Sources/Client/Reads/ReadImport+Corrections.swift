@@ -111,7 +111,7 @@ extension ReadImport {
     private func hasAllPayments(for replacement: Replacement) -> Bool {
         guard let record = replacement.records.first,
             let paid = recorded.payments?[record.externalID],
-            let missing = replacement.old.first(where: { !paid.contains($0.row.start) })
+            let missing = replacement.old.last(where: { !paid.contains($0.row.start) })
         else { return true }
         signer.client.note(
             "line \(record.line) replaces nothing: the file lacks the payment of "

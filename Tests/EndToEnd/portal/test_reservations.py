@@ -39,7 +39,8 @@ class ReservationWalkTests(PortalWalk):
         page.click("text=Preview the statement")
         page.click("text=Yes, sign it")
         page.click("main a[href^='/redemptions/']")
-        for words in ("Lake Foods", "50\u00a0kWh of solar energy", f"from {country}"):
+        for words in ("Lake Foods", "50\u00a0kWh of solar energy", f"generated in {country} in {year}",
+                      "outside the market of its use"):
             self.assertIn(words, page.inner_text("article"))
         self.look(page)
         return urllib.parse.urlsplit(page.url).path
