@@ -50,7 +50,9 @@ import Verifier
         table["/v1/offers/{id}/quote"] = ("/v1/offers/11/quote?units=2", forAMoment)
         table["/v1/eacs/{id}"] = ("/v1/eacs/EAC101-2021-1", forAMoment)
         table["/v1/accounts/{id}/balance"] = ("/v1/accounts/A2/balance", forAMoment)
-        for list in ["verifications", "attestors", "offers", "eacs", "programmes"] {
+        for list in [
+            "verifications", "attestors", "offers", "eacs", "programmes", "policies", "doubles",
+        ] {
             table["/v1/\(list)"] = ("/v1/\(list)", forAMoment)
         }
         table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
