@@ -22,6 +22,15 @@ struct CSVTests {
         "/v1/statistics/months", "/v1/transactions", "/v1/yields", "/v1/policies", "/v1/doubles",
     ]
 
+    /// A series with the members that its cell had in release 0.1.0.
+    private static func asReleased(_ series: CanonicalJSON) -> CanonicalJSON {
+        let statuses = ["active", "listed", "redeemed", "registryLocked", "retired"]
+        let names =
+            ["id", "owner", "vintage", "issuedWattHours", "openWattHours"]
+            + statuses.map { $0 + "KilowattHours" }
+        return .object((series.object ?? [:]).filter { names.contains($0.key) })
+    }
+
     @Test("Every list is there: what has items in JSON is here")
     func complete() async throws {
         let document = try await ask("/openapi.json").members()
@@ -59,7 +68,10 @@ struct CSVTests {
             #expect(Set(columns) == Set(members.keys))
             #expect(row.count == columns.count)
             for (column, cell) in zip(columns, row) {
-                let value = try #require(members[column])
+                var value = try #require(members[column])
+                if path == "/v1/projects", column == "series" {
+                    value = .array(try #require(value.array).map(CSVTests.asReleased))
+                }
                 #expect(cell == CSVReader.cell(value), "\(column)")
             }
         }

@@ -29,7 +29,8 @@ struct EACCommand: AsyncParsableCommand {
         func line(_ item: CanonicalJSON) -> String {
             "\(item.text("eacs"))  "
                 + (item["issued"] == .null
-                    ? "requested" : "issued as number \(item.text("number")) on")
+                    ? "requested"
+                    : "issued as number \(item.text("number")) on \(item.text("issued").prefix(10))")
                 + "  \(item.text("retirement"))" + item.standingRemark
         }
     }
