@@ -127,12 +127,17 @@ package struct DueCertificates {
                 ? project.number("programme") == programme.number("number")
                 : programme["attested"] == .boolean(false)
                     && (country.isEmpty || country == project.text("country"))
-            guard fits, programme.text("priceMode") != "deemed",
+            guard fits, DueCertificates.issuesByPeriod(programme),
                 let months = DueCertificates.months[programme.text("cadence")]
             else { return nil }
             let month = CivilMonth(time).ordinal
             return (programme, CivilMonth(ordinal: month - month % months).start)
         }
+    }
+
+    /// Whether a programme's certificates are requested for measured energy, by month or quarter.
+    package static func issuesByPeriod(_ programme: CanonicalJSON) -> Bool {
+        programme.text("priceMode") != "deemed" && months[programme.text("cadence")] != nil
     }
 
     /// How many months a period has.

@@ -27,10 +27,11 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func line(_ item: CanonicalJSON) -> String {
-            "\(item.text("eacs"))  "
+            let day = item.text("issued").prefix(10)
+            return "\(item.text("eacs"))  "
                 + (item["issued"] == .null
                     ? "requested"
-                    : "issued as number \(item.text("number")) on \(item.text("issued").prefix(10))")
+                    : "issued as number \(item.text("number")) on \(day)")
                 + "  \(item.text("retirement"))" + item.standingRemark
         }
     }

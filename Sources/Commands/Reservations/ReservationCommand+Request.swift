@@ -20,26 +20,15 @@ extension ReservationCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            let signer = try signing.signer()
-            let item = try await signer.client.json("/v1/reservations/\(reservation)")
-            let projects = Set((item["projects"]?.array ?? []).map(\.plainText))
-            let runs = try await DueCertificates(
-                of: signer.account, programme: programme, at: SystemClock.now, signer.client
-            ).runs.filter { projects.contains("\($0.series.project)") }
-            let names = runs.map { $0.series.name(of: $0.eacs) }
+            let requests = try await ReservationRequests(
+                of: reservation, programme: programme, by: try signing.signer())
+            let names = requests.names
             let list = names.joined(separator: ", ")
-            if !runs.isEmpty { try question.show("You request and lock \(list).") }
-            let actions = runs.map { run in
-                var action = ProtoRequestCertificates()
-                (action.project, action.vintage) = (run.series.project.rawValue, run.series.vintage)
-                (action.first, action.last) = (run.eacs.lowerBound, run.eacs.upperBound)
-                action.programme = programme
-                return ProtoTransactionBody.OneOf_Action.requestCertificates(action)
-            }
-            try await signer.submit(all: actions, channel: .cli)
+            if !names.isEmpty { try question.show("You request and lock \(list).") }
+            try await requests.submit(channel: .cli)
             signing.node.answer(
                 ["requested": .array(names.map { .string($0) })],
-                or: runs.isEmpty ? "no whole EAC of it is due" : "\(list) requested")
+                or: names.isEmpty ? "no whole EAC of it is due" : "\(list) requested")
         }
     }
 }

@@ -32,7 +32,9 @@ package struct OrderService: Service {
                     let due = try await entrance.store.orders(dueAt: Entrance.now)
                     // All before any is done, so that two halves are a whole. What fails here is
                     // tried and reported with its order.
-                    for order in due { _ = try? await plan(order) }
+                    for order in due where RequestOrder(order.values) == nil {
+                        _ = try? await plan(order)
+                    }
                     for order in due { try await execute(order) }
                 } catch {
                     if !Task.isCancelled { logger.error("order", metadata: ["error": "\(error)"]) }
@@ -61,11 +63,24 @@ package struct OrderService: Service {
     /// Does an order once for its month, also where the node is killed in the middle.
     private func execute(_ order: StandingOrder) async throws {
         let month = order.month
-        var next = StandingOrder.time(after: order.next)
+        let request = RequestOrder(order.values)
+        // One run requests all that is due, so missed runs are not made up.
+        var next =
+            request?.frequency.time(after: Entrance.now) ?? StandingOrder.time(after: order.next)
         var note: String
         var isDone = false
         do {
-            let done = try await act(order, month)
+            let done: String?
+            if let request {
+                done = try await request.run(by: jobs.signer(order.account, try key(of: order)))
+                // The last result stays, and nobody is told, while nothing is due.
+                if done == nil {
+                    return try await entrance.store.settle(
+                        order, next: next, note: order.hasFailed ? "" : order.note)
+                }
+            } else {
+                done = try await act(order, month)
+            }
             isDone = done != nil
             note = done ?? "The outcome is unknown: check Activity."
         } catch ClientFailure.refused(let reason) {
@@ -73,23 +88,28 @@ package struct OrderService: Service {
         } catch let failure as ClientFailure {
             logger.warning("order", metadata: ["error": "\(failure)"])
             (note, next) = (
-                "the network did not answer; it will be retried in an hour",
+                StandingOrder.unanswered,
                 Entrance.now + OrderService.retrySeconds
             )
         }
-        note = "\(month.words): \(note)"
+        let day = String(Timestamp(Entrance.now).description.prefix(10))
+        note = "\(request == nil ? month.words : day): \(note)"
         try await entrance.store.settle(order, next: next, note: note)
         // It is tried again each hour; who was told the reason hears of the end.
         guard note != order.note else { return }
-        let subject = "Your monthly order \(isDone ? "was done" : "was not done")"
+        let subject = "Your \(order.frequency) order \(isDone ? "was done" : "was not done")"
         jobs.mailer.tell(order.login, subject, "/my/orders")
+    }
+
+    private func key(of order: StandingOrder) throws -> SigningKey {
+        guard let key = entrance.signingKey(order.seed, at: StandingOrder.place(order.publicKey))
+        else { throw ClientFailure.refused("its key is no longer available; make it again") }
+        return key
     }
 
     /// What was done, in words; nil where it was signed before and the ledger does not have it.
     private func act(_ order: StandingOrder, _ month: CivilMonth) async throws -> String? {
-        let place = StandingOrder.place(order.publicKey)
-        guard let key = entrance.signingKey(order.seed, at: place)
-        else { throw ClientFailure.refused("its key is no longer available; make it again") }
+        let key = try key(of: order)
         let (amount, nonce) = try await plan(order)
         // Its key signs nothing else, so this shows what became of an answer that was lost.
         guard try await entrance.client.nextNonce(of: order.publicKey) <= nonce else {

@@ -4,7 +4,7 @@ import GRDB
 import Ledger
 import Primitives
 
-/// What is done with an account's certificates each month, while nobody looks.
+/// What is done with an account's certificates at regular times, while nobody looks.
 struct StandingOrder: Sendable {
     /// The day of the month on which it is done: readings of the month before are there by then.
     static let day = 5
@@ -25,6 +25,12 @@ struct StandingOrder: Sendable {
 
     static let refused = "not done."
     var wasRefused: Bool { note.drop { $0 != ":" }.hasPrefix(": \(StandingOrder.refused)") }
+
+    static let unanswered = "the network did not answer; it will be retried in an hour"
+    var hasFailed: Bool { wasRefused || note.hasSuffix(StandingOrder.unanswered) }
+
+    /// `monthly`, unless it requests certificates at another frequency.
+    var frequency: String { (RequestOrder(values)?.frequency ?? .monthly).rawValue }
 
     static func place(_ key: PublicKey) -> Seal.Place { Seal.Place(table: "order", id: key.hex) }
 

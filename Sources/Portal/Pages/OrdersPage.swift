@@ -17,7 +17,7 @@ struct OrdersPage: VisitorPage {
     ]
     private static let shares = [("100", "all"), ("75", "75 %"), ("50", "half"), ("25", "25 %")]
     /// Administrators do, and those whom the account lets trade for it.
-    private var mayAdd: Bool {
+    var mayAdd: Bool {
         visitor.roles.contains(visitor.account == visitor.own ? .admin : .trading)
     }
 
@@ -25,7 +25,10 @@ struct OrdersPage: VisitorPage {
     func news(refused: Bool) async throws -> [HTML] {
         try await routes.store.orders(of: visitor.account)
             .filter { !$0.note.isEmpty && $0.wasRefused == refused }
-            .map { "<a href=\"/my/orders\">Monthly order</a>, \(user: $0.note)." }
+            .map { order in
+                let name = order.frequency.beginningSentence
+                return "<a href=\"/my/orders\">\(name) order</a>, \(user: order.note)."
+            }
     }
 
     private static let names = [
@@ -40,10 +43,17 @@ struct OrdersPage: VisitorPage {
         let orders = try await routes.store.orders(of: visitor.account)
         var items: [HTML] = []
         for order in orders {
+            let summary: HTML
+            if let request = RequestOrder(order.values) {
+                summary = request.summary
+            } else {
+                summary =
+                    "Each month, " + (try await OrderWords(order.values, routes.client).summary)
+            }
             items.append(
                 HTML.item(
                     order.wasRefused ? .cross : .document, tone: order.wasRefused ? "bad" : .empty,
-                    "Each month, " + (try await OrderWords(order.values, routes.client).summary),
+                    summary,
                     ["Next: \(HTML.day(Timestamp(order.next)))", HTML(order.note)],
                     HTML.button("End it", "/my/orders", ["end": order.publicKey.hex])))
         }
@@ -194,8 +204,8 @@ extension Entrance {
         let own = PersonKey(
             publicKey: key.publicKey, account: account,
             seed: Seal.close(key.seed, nodeKey, at: StandingOrder.place(key.publicKey)))
-        try await store.add(
-            terms, own, login: login, next: StandingOrder.time(after: Entrance.now))
+        let frequency = RequestOrder(terms)?.frequency ?? .monthly
+        try await store.add(terms, own, login: login, next: frequency.time(after: Entrance.now))
         return try await grantKept(key, .trading, by: signer) != nil
     }
 }

@@ -29,7 +29,7 @@ struct ReservationsPage: VisitorPage {
                         ? "<p>No buyer is currently asking for your devices’ energy.</p>\n" : .empty
                     : HTML.section("What buyers ask of your devices", table(asked)))\
                 \(own.isEmpty ? .empty : HTML.section("What you have asked for", table(own)))\
-                \(isTrader ? form(values, problems) : .empty)
+                \(isTrader ? try await form(values, problems) : .empty)
                 """)
     }
 
@@ -104,13 +104,19 @@ struct ReservationsPage: VisitorPage {
         return String(Timestamp(end - 1).description.prefix(10))
     }
 
-    private func form(_ values: FormValues, _ problems: [String: String]) -> HTML {
+    private func issuance() async throws -> IssuanceChoice {
+        try await IssuanceChoice(
+            isAllowed: OrdersPage(routes: routes, visitor: visitor).mayAdd, routes.client)
+    }
+
+    private func form(_ values: FormValues, _ problems: [String: String]) async throws -> HTML {
+        let fields = try await ReservationWish.fields + issuance().fields
         let form: HTML = """
             <p class="note">Say which solar energy you want. Its owners decide; what they then
             generate becomes yours automatically.</p>
             \(HTML.form(
                 "/my/reservations/review", "Find devices", isQuestion: true,
-                PortalRoutes.number + values.html(ReservationWish.fields, problems)))
+                PortalRoutes.number + values.html(fields, problems)))
             """
         // Who generates mostly answers buyers, and asks for nothing himself.
         guard visitor.ownKind.mayOwnDevices else {
@@ -126,30 +132,65 @@ struct ReservationsPage: VisitorPage {
 
     func review(_ values: FormValues) async throws -> PortalAnswer {
         let wish = try await ReservationWish(values, of: visitor.account, routes.client)
-        guard let terms = wish.terms else { return try await page(values, problems: wish.problems) }
-        let again = values.address("/my/reservations", ReservationWish.names)
-        let fields = ReservationWish.names.map { HTML.hidden($0, values[$0]) }
+        var problems = wish.problems
+        let requests = try await issuance().chosen(in: values, &problems)
+        guard let terms = wish.terms, problems.isEmpty else {
+            return try await page(values, problems: problems)
+        }
+        let names = ReservationWish.names + IssuanceChoice.names
+        let again = values.address("/my/reservations", names)
+        let fields = names.map { HTML.hidden($0, values[$0]) }
+        let order: HTML? = requests.map {
+            """
+            <p>\($0.frequency.words), the whole MWh that are due are requested as \
+            \(user: $0.programme.text("code")) certificates. They are locked until the registry \
+            answers.</p>
+            """
+        }
         return LastLook.review(
             """
             <p class="lead">\(wish.sentence)</p>
-            <p>\(terms.conditions.joined(separator: " "))</p>
+            <p>\(terms.conditions.joined(separator: " "))</p>\(order ?? .empty)
             """, values, sending: fields, to: "/my/reservations", "Yes, ask for it",
             place: "/my/reservations", back: again)
     }
 
     func ask(_ values: FormValues) async throws -> PortalAnswer {
         let wish = try await ReservationWish(values, of: visitor.account, routes.client)
-        guard let terms = wish.terms else { return try await page(values, problems: wish.problems) }
+        var problems = wish.problems
+        let requests = try await issuance().chosen(in: values, &problems)
+        guard let terms = wish.terms, problems.isEmpty else {
+            return try await page(values, problems: problems)
+        }
         do {
             let notice = try await routes.once(values) {
                 let receipt = try await signed(.reserve(terms))
                 let entry = receipt.index.rawValue
                 let link = HTML.link("/my/reservations/\(entry)", "reservation \(entry)")
-                return .done("The owners are asked: \(link).")
+                guard let requests, let programme = requests.programme.number("number") else {
+                    return .done("The owners are asked: \(link).")
+                }
+                let order = RequestOrder(
+                    reservation: entry, programme: programme, frequency: requests.frequency)
+                return .done("The owners are asked: \(link). \(try await create(order))")
             }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["from": reason])
+        }
+    }
+
+    /// The reservation stands whatever becomes of its order, so a failure is only reported.
+    private func create(_ order: RequestOrder) async throws -> HTML {
+        do {
+            _ = try await routes.entrance.makeOrder(
+                order.terms, for: visitor.account, login: visitor.login, by: ownSigner)
+            return "An <a href=\"/my/orders\">order</a> requests its certificates."
+        } catch let failure as ClientFailure {
+            return """
+                But the <a href="/my/orders">order</a> for its certificates failed: \
+                \(user: "\(failure)")
+                """
         }
     }
 }
