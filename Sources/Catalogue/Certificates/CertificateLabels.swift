@@ -32,7 +32,7 @@ extension ProtoLotsAction: Labelled {
         case .withdrawOffer: "Taken off the market"
         case .sell: "Sold"
         case .request: "Requested from a registry"
-        case .release: "Refused by the registry"
+        case .release: "Refused or cancelled by the registry"
         case .unspecified, .UNRECOGNIZED: "Unknown"
         }
     }

@@ -15,6 +15,8 @@ package struct DeviceImport {
     let acceptsDoubts: Bool
     /// Whether devices that differ from the file are changed.
     let updates: Bool
+    /// Shows a doubt about a single device, and throws if the user does not want to go on.
+    package var confirm: ((String) throws -> Void)?
     private let report: RowReport
     private var registered = 0
     private var known = 0
@@ -99,10 +101,14 @@ package struct DeviceImport {
         }
         if !acceptsDoubts {
             var doubts = row.doubts
-            if let twin = try await twins.twin(of: row.details) {
+            let twin = try await twins.twin(of: row.details)
+            let wasSold = twin.map { !$0.json.text("buyer").isEmpty } ?? false
+            if let twin {
                 doubts.append(
                     "\(twin.id) of \(twin.json.text("owner")) has the same place, size and first "
-                        + "day: one plant is registered once")
+                        + "day: one plant is registered once"
+                        + (wasSold ? ". It was sold, and its buyer uses drec device take-over" : "")
+                )
             }
             if twins.isRepeated(row.details) {
                 signer.client.note(
@@ -111,12 +117,13 @@ package struct DeviceImport {
             }
             if !doubts.isEmpty {
                 let sentence = doubts.joined(separator: "; ")
-                guard channel == .cli else {
+                guard channel == .cli, !wasSold else {
                     refuse(row, sentence + DeviceImport.acceptance)
                     return nil
                 }
                 // Who types one device sees it, and can change it.
-                signer.client.note("\(row.externalID): \(sentence)?")
+                let question = "\(row.externalID): \(sentence)?"
+                if let confirm { try confirm(question) } else { signer.client.note(question) }
             }
         }
         let fields = row.profile.map {

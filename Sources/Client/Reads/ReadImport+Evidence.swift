@@ -7,7 +7,15 @@ import Wire
 extension ReadImport {
     mutating func correctEvidence(_ replacements: [Replacement]) async throws {
         guard let entry = plan.corrects, !replacements.isEmpty else { return }
-        if plan.isDryRun { return report.permit(whole(replacements.flatMap(\.records)).reads) }
+        if plan.isDryRun {
+            let old = replacements.flatMap(\.old)
+            let energy = old.reduce(UInt64(0)) { $0 + $1.row.energy.rawValue }
+            signer.client.note(
+                "would correct \(ReadSummary.count(old.count, "reading")) of "
+                    + "\(energy.thousandth) kWh and freeze their D-RECs until that is issued"
+            )
+            return report.permit(whole(replacements.flatMap(\.records)).reads)
+        }
         let evidence = try await VerifiedReads(entry, signer.client)
         var action = ProtoSubmitEvidence()
         action.corrects = entry.rawValue

@@ -48,6 +48,7 @@ extension ReadImport {
                     let rest = try withoutRefused(part, wrong, among: reads)
                     if !rest.isEmpty { open.append(rest) }
                 } else if plan.isDryRun {
+                    try announce(part)
                     report.permit(reads)
                 } else if !held.isEmpty, devices.count > 1 {
                     // A reviewer judges each device's readings in an entry of their own.
@@ -149,13 +150,22 @@ extension ReadImport {
         return rest
     }
 
-    private func announce(_ part: [Replacement], _ remark: String = "") {
+    private func announce(_ part: [Replacement], _ remark: String = "") throws {
         let old = part.flatMap(\.old)
         let energy = old.reduce(UInt64(0)) { $0 + $1.row.energy.rawValue }
         guard energy > 0 else { return }
-        signer.client.note(
-            "replacing \(ReadSummary.count(old.count, "reading")) of \(energy.thousandth) kWh; "
-                + "the D-RECs of that energy are withdrawn\(remark)")
+        let rows = part.flatMap(\.records)
+        let new = rows.reduce(UInt64(0)) { $0 &+ $1.nanoWattHours.wattHours.rawValue }
+        let sentence =
+            "\(plan.isDryRun ? "would replace" : "replacing") "
+            + "\(ReadSummary.count(old.count, "reading")) of \(energy.thousandth) kWh"
+            + (rows.contains { $0.kind == .aggregate } ? "" : " with \(new.thousandth) kWh")
+            + "; the D-RECs of the old energy are withdrawn\(remark)."
+        if let confirm, !plan.isDryRun {
+            try confirm(sentence)
+        } else {
+            signer.client.note(sentence)
+        }
     }
 
     private mutating func submit(
@@ -165,7 +175,7 @@ extension ReadImport {
         action.deferMint = plan.isDeferred || mayBeHeld
         action.replaces = replaced
         action.counters = part.counters
-        announce(part)
+        try announce(part)
         guard let (reads, receipt) = try await submit(part, as: .submitReads(action)) else {
             return
         }
@@ -211,7 +221,7 @@ extension ReadImport {
         _ part: [Replacement], _ replaced: [ProtoReplacedReads],
         _ sources: [LogIndex: ReadWithdrawal]
     ) async throws -> [Intake.ReadRecord] {
-        announce(
+        try announce(
             part,
             ". Before rules 7 this takes two steps: if the import stops between them, run it again")
         do {

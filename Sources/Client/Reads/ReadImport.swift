@@ -44,6 +44,8 @@ package struct ReadImport {
     let plan: Plan
     var carryFile: CarryFile
     var recorded: RecordedReads
+    /// Shows what a replacement withdraws, and throws if the user does not want that.
+    package var confirm: ((String) throws -> Void)?
     var meters = ForgottenMeters()
     package internal(set) var report: ReadReport
     /// Records that the sun does not explain.

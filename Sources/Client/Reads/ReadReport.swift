@@ -146,7 +146,7 @@ package struct ReadReport {
             record.line, record.externalID,
             "line \(record.line), \(record.externalID): \(code.rawValue) \(code.sentence) "
                 + "Already recorded: \(energy) Wh in entry \(read.entry). "
-                + "Attested readings are replaced with --corrects.",
+                + "Attested readings are replaced with --corrects \(read.entry.rawValue).",
             ["refusal": .integer(Int64(code.rawValue)), "recordedWattHours": .unsigned(energy)],
             hasRemedy: true)
     }

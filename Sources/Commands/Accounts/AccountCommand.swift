@@ -102,9 +102,17 @@ struct AccountCommand: AsyncParsableCommand {
             let sum = balance.reduce(0) { $0 + $1.kilowattHours }
             let years = balance.map { "\($0.kilowattHours) of \($0.vintage)" }
             let faults = holdings.withheld.amounts.map { "; \($1) kWh more are \($0.rawValue)" }
+            var others: [String] = []
+            for (kind, words) in [(HoldingKind.offered, "offered"), (.official, "with a registry")]
+            {
+                let count = try await node.client.parts(of: id, kind).reduce(0) {
+                    $0 + $1.range.count
+                }
+                if count > 0 { others.append("; \(count) kWh more are \(words)") }
+            }
             Output.line(
                 "holds \(sum) kWh" + (years.isEmpty ? "" : ": \(years.joined(separator: ", "))")
-                    + faults.joined()
+                    + (faults + others).joined()
             )
         }
     }

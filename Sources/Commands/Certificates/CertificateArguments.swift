@@ -49,9 +49,20 @@ struct CertificateArguments: ParsableArguments {
     }
 
     /// The same for a transfer or a redemption, which must not take frozen or doubted D-RECs.
+    ///
+    /// - Parameter country: where an amount is taken from, if the account holds enough from there
+    ///   and no origin is given.
     func usableRanges(
-        _ signing: SigningOptions, vintage: UInt32? = nil
+        _ signing: SigningOptions, vintage: UInt32? = nil, preferring country: CountryCode? = nil
     ) async throws -> [DRECRange] {
+        if let country, madeIn == nil, madeFor == nil, madeBy == nil,
+            let count = try CertificateArguments.count(drecs),
+            let local = try? await Holdings(
+                of: signing.account(), vintage: vintage, country: country, signing.client
+            ).take(count)
+        {
+            return local
+        }
         let ranges = try await ranges(signing, vintage: vintage)
         // An amount takes only available D-RECs.
         if try CertificateArguments.count(drecs) == nil {

@@ -48,7 +48,7 @@ struct RedeemCommand: AsyncParsableCommand {
     @OptionGroup var signing: SigningOptions
     @OptionGroup var certificates: CertificateArguments
     @Option(help: "On whose behalf.") var beneficiary: String
-    @Option(help: "Where the energy is claimed, ISO 3166-1 alpha-3.") var location: String
+    @Option(help: "Where the energy is claimed, such as KEN or Kenya.") var location: String
     @Option(help: "What for.") var purpose: String
     @OptionGroup var period: ClaimedPeriod
     @OptionGroup var question: Question
@@ -56,7 +56,13 @@ struct RedeemCommand: AsyncParsableCommand {
     func run() async throws {
         let period = try period.moments()
         var action = ProtoRedeem()
-        let ranges = try await certificates.usableRanges(signing, vintage: self.period.year?.value)
+        // The ledger takes any three letters, so a typo would stay for ever.
+        guard let country = Country.named(self.location) else {
+            throw ClientFailure.refused("--location: there is no country \(self.location)")
+        }
+        let location = country.code.description
+        let ranges = try await certificates.usableRanges(
+            signing, vintage: self.period.year?.value, preferring: country.code)
         action.ranges = ranges.map { ProtoRange($0) }
         action.beneficiary = beneficiary
         action.location = location
@@ -71,7 +77,8 @@ struct RedeemCommand: AsyncParsableCommand {
         if let warning = scope.warning { Output.note("warning: \(warning)") }
         let years = scope.years.map { "\($0)" }
         try question.ask(
-            "\(count) kWh generated in \(years.joined(separator: ", ")) are used for "
+            "\(count) kWh generated in \(countries.map(\.name).joined(separator: ", ")) in "
+                + "\(years.joined(separator: ", ")) are used for "
                 + "\(beneficiary) in \(location), \(purpose), \(ClaimedPeriod.words(period)). "
                 + "This is public and permanent.", mustBeAnswered: false)
         try await signing.submit(
@@ -94,9 +101,12 @@ struct RetireCommand: AsyncParsableCommand {
     func run() async throws {
         var action = ProtoRetire()
         action.reason = try Choice.named(reason, "--reason")
-        action.ranges = try await certificates.ranges(signing).map { ProtoRange($0) }
+        let ranges = try await certificates.ranges(signing)
+        action.ranges = ranges.map { ProtoRange($0) }
+        let named = ranges.prefix(3).map { "\($0)" }.joined(separator: ", ")
         try question.ask(
-            "\(action.ranges.kilowattHours) kWh will be permanently taken out of circulation.",
+            "\(action.ranges.kilowattHours) kWh will be permanently taken out of circulation: "
+                + named + (ranges.count > 3 ? " and \(ranges.count - 3) more ranges." : "."),
             mustBeAnswered: false)
         try await signing.submit(
             .retire(action), saying: "\(action.ranges.kilowattHours) kWh retired")

@@ -61,8 +61,14 @@ extension DeviceCommand {
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
         @OptionGroup var zone: TimeZoneOption
+        @OptionGroup var question: Question
 
-        func run() async throws { try await submit(try filledAction(in: zone)) }
+        func run() async throws {
+            let action = try filledAction(in: zone)
+            try question.ask(
+                "\(DeviceID(action.device)) will be closed permanently.", mustBeAnswered: false)
+            try await submit(action)
+        }
 
         func sentence(_ action: ProtoCloseDevice, _ receipt: FinalReceipt) -> String {
             let time = receipt.event("deviceChanged")?.text("effective") ?? ""

@@ -13,8 +13,8 @@ extension DeviceCommand {
             discussion: """
                 They have the same place, size and first day; where their energy is the same too, \
                 it is most likely certified twice. Home systems and lanterns, which are sold by \
-                the thousand, are left out. Closed devices count from 10 kW up, unless they were \
-                sold and taken over.
+                the thousand, are left out. Closed devices count from 10 kW up; a sold device and \
+                its successor count as one.
 
                 Example: drec device doubles --country KEN
                 """)
@@ -29,13 +29,14 @@ extension DeviceCommand {
                 if let details = ProtoDeviceDetails(item), let likeness = PlantLikeness(details),
                     item.text("status") == "active"
                         || details.capacityWatts >= PlantLikeness.distinctWatts
-                            && item.text("successor").isEmpty
                 {
                     groups[likeness, default: []].append(item)
                 }
                 return true
             }
-            let doubles = groups.values.filter { $0.count > 1 }
+            // A sold plant and its successor are one registration.
+            let doubles = groups.values
+                .filter { group in group.count { $0.text("successor").isEmpty } > 1 }
                 .sorted { ($0[0].text("id")) < ($1[0].text("id")) }
             if node.json {
                 return Output.json(["items": .array(doubles.map { .array($0) })])

@@ -58,6 +58,7 @@ struct DeviceCommand: AsyncParsableCommand {
         @Option(help: "The numbers of those certificates, for the device's profile.")
         var deemedCertificates: String?
         @OptionGroup var zone: TimeZoneOption
+        @Flag(help: "Register it even if its data looks implausible.") var acceptDoubts = false
 
         func run() async throws {
             let row = try DeviceArguments.row([
@@ -73,7 +74,9 @@ struct DeviceCommand: AsyncParsableCommand {
             ])
             let signer = try signing.signer()
             var importer = DeviceImport(
-                signer, channel: .cli, tell: RowReport(isJSON: signing.node.json))
+                signer, channel: .cli, acceptsDoubts: acceptDoubts,
+                tell: RowReport(isJSON: signing.node.json))
+            importer.confirm = { try Question.show($0, isAnswered: false) }
             try await KeptProfiles.deliverEarlier(signer)
             try await importer.register([.success(row)])
             guard importer.finish() else { throw ExitCode(1) }

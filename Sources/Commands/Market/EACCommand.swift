@@ -27,12 +27,12 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func line(_ item: CanonicalJSON) -> String {
-            let day = item.text("issued").prefix(10)
+            let (day, retirement) = (item.text("issued").prefix(10), item.text("retirement"))
             return "\(item.text("eacs"))  "
                 + (item["issued"] == .null
                     ? "requested"
                     : "issued as number \(item.text("number")) on \(day)")
-                + "  \(item.text("retirement"))" + item.standingRemark
+                + (retirement.isEmpty ? "" : "  retired as \(retirement)") + item.standingRemark
         }
     }
 
@@ -76,6 +76,7 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "Whole EACs, such as EAC104-2026-1..4.") var eacs: EACArgument
         @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64
+        @OptionGroup var question: Question
 
         func run() async throws {
             var action = ProtoRequestCertificates()
@@ -83,6 +84,7 @@ struct EACCommand: AsyncParsableCommand {
             (action.first, action.last) = (eacs.first, eacs.last)
             action.programme = programme
             try await signing.client.requireUsable([eacs.range])
+            try question.show("\(eacs.amount) will be locked until the registry answers.")
             try await signing.submit(.requestCertificates(action), saying: "\(eacs.text) requested")
         }
     }
@@ -111,6 +113,9 @@ struct EACCommand: AsyncParsableCommand {
             action.block = block
             action.issued = issued.timestamp.rawValue
             action.document = try EACArgument.hash(document)
+            if let doubt = try eacs.doubt(about: issued, "--issued") {
+                try question.show("The day of issue is permanent.\(doubt)")
+            }
             signing.report(
                 try await signing.submit(.anchorCertificates(action), asking: question),
                 "\(eacs.text) are the registry's from number \(number) on")
@@ -146,6 +151,7 @@ struct EACCommand: AsyncParsableCommand {
         @Option(help: "The registry's id of the retirement.") var id: String
         @Option(help: "Its day.") var on: Moment
         @Option(help: "The registry's document, whose hash is recorded.") var document: String
+        @OptionGroup var question: Question
 
         func run() async throws {
             var action = ProtoAnchorRetirement()
@@ -154,8 +160,11 @@ struct EACCommand: AsyncParsableCommand {
             action.id = id
             action.retired = on.timestamp.rawValue
             action.document = try EACArgument.hash(document)
+            try question.show(
+                "\(eacs.amount) will be retired permanently, whoever holds it."
+                    + (try eacs.doubt(about: on, "--on") ?? ""))
             try await signing.submit(
-                .anchorRetirement(action), saying: "\(eacs.text) are retired at the registry")
+                .anchorRetirement(action), saying: "\(eacs.text) retired at the registry")
         }
     }
 }
@@ -175,6 +184,21 @@ struct EACArgument: ExpressibleByArgument {
     var first: UInt64 { eacs.lowerBound }
     var last: UInt64 { eacs.upperBound }
     var text: String { range.shortName }
+
+    /// `EAC104-2026-1..4, 4 MWh,`
+    var amount: String { "\(text), \(eacs.count) MWh," }
+
+    /// A warning about a registry's date that lies before the vintage; nil for a plausible one.
+    ///
+    /// - Throws: for a date in the future.
+    func doubt(about day: Moment, _ option: String) throws -> String? {
+        // A day more, because the registry may be east of UTC.
+        guard day.timestamp.rawValue <= SystemClock.now.rawValue + Timestamp.secondsPerDay else {
+            throw ClientFailure.refused("\(option): \(day.timestamp) is in the future")
+        }
+        return CivilDay(day.timestamp).year < Int(vintage)
+            ? " Check \(option): it lies before \(vintage), the year of this energy." : nil
+    }
 
     var anchor: ProtoAnchorCertificates {
         var action = ProtoAnchorCertificates()

@@ -54,6 +54,7 @@ struct ReadsCommand: AsyncParsableCommand {
         var refused: String?
         @Flag(help: "Do not list rows that were accepted or recorded before.")
         var quiet = false
+        @OptionGroup var question: Question
 
         func run() async throws {
             let signer = try signing.signer()
@@ -72,6 +73,12 @@ struct ReadsCommand: AsyncParsableCommand {
                     isQuiet: quiet, corrects: corrects),
                 carries: carry ?? signing.key + ".carry",
                 tell: RowReport(isJSON: signing.node.json))
+            importer.confirm = { [question] sentence in
+                do { try question.show(sentence) } catch {
+                    // Earlier batches may be recorded by now.
+                    throw ClientFailure.refused("these readings stay, and the import stops here")
+                }
+            }
             var bar = ProgressBar("reads", isShown: !signing.node.json)
             while let batch = try rows.nextBatch() {
                 try await importer.submit(batch)

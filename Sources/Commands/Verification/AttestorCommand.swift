@@ -62,7 +62,7 @@ struct AttestorCommand: AsyncParsableCommand {
 
         func run() async throws {
             try question.ask(
-                "\(id) can never attest again, and energy that relies on its word alone is frozen.",
+                "\(id) can never attest again, and energy that needs its attestation is frozen.",
                 mustBeAnswered: true)
             let isBanned = try await signing.client.all("/v1/attestors").contains {
                 $0.text("account") == "\(id)" && $0["bannedByEntry"] != .null

@@ -95,8 +95,12 @@ struct VerificationCommand: AsyncParsableCommand {
             action.attestor = try attestor?.rawValue ?? signing.account().rawValue
             action.verifications = [entry.rawValue]
             action.reason = try Choice.named(reason, "--reason")
+            let energy = try await signing.client.jsonIfPresent(
+                "/v1/verifications/\(entry.rawValue)")?
+                .number("wattHours")
             try question.ask(
-                "Certificates that depend on entry \(entry) may be frozen, whoever owns them.",
+                "Certificates that depend on entry \(entry) may be frozen, whoever owns them"
+                    + (energy.map { ": up to \($0.thousandth) kWh." } ?? "."),
                 mustBeAnswered: true)
             let receipt = try await signing.submit(.revokeAttestation(action))
             let isFrozen = receipt.event("energyFrozen") != nil

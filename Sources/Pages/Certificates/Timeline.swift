@@ -99,6 +99,12 @@ struct Timeline {
             let whose = use.map { HTML(user: $0.value.beneficiary) } ?? owner
             let purpose = use.map { "“\(user: $0.value.purpose)” · " as HTML } ?? .empty
             return told("<strong>Used</strong> by \(whose)", .document, "spent", purpose)
+        case .moved(.release):
+            let label = ProtoLotsAction.release.label
+            return told("<strong>\(label)</strong>, and back with \(owner)", .transfer)
+        case .moved(.retire) where step.account != step.to:
+            let registrar = try await names.link(step.account)
+            return told("<strong>Retired</strong> at \(registrar) for \(owner)", .cross, "waiting")
         case .moved(let action):
             let sentence: HTML = "<strong>\(action.label)</strong> by \(owner)"
             return action == .retire ? told(sentence, .cross, "waiting") : told(sentence, .transfer)

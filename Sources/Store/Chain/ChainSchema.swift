@@ -114,6 +114,9 @@ enum ChainSchema {
                     """)
             try ChainAccess(db).indexAllDoubles()
         }
+        migrator.registerMigration("deliveries without withdrawn energy") {
+            try countDeliveries($0)
+        }
     }
 
     private static func countDeliveries(_ db: Database) throws {

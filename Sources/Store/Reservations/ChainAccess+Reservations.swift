@@ -3,6 +3,7 @@ import Foundation
 import GRDB
 import Ledger
 package import Primitives
+import SwiftProtobuf
 import Wire
 
 /// What came to reservations, and which devices they ask for.
@@ -12,6 +13,11 @@ extension ChainAccess {
 
     /// Adds what a block placed for buyers who had reserved it, before its state is written.
     func countReserved(by block: FinalBlock, in tallies: inout TallyChanges) throws {
+        let withdrawals = block.transactions.flatMap(\.withdrawals)
+        if !withdrawals.isEmpty {
+            let changes = Dictionary(block.changes.map { ($0.key, $0.value) }) { $1 }
+            for one in withdrawals { try subtract(one, changes, from: &tallies) }
+        }
         var reservations: [UInt64: StateKey] = [:]
         for applied in block.transactions {
             for case .energyPlaced(let placed)? in applied.receipt.events.lazy.map(\.event) {
@@ -39,6 +45,35 @@ extension ChainAccess {
         }
     }
 
+    /// Takes withdrawn energy out of the months that it was delivered in.
+    private func subtract(
+        _ withdrawal: Withdrawal, _ changes: [StateKey: Data?], from tallies: inout TallyChanges
+    ) throws {
+        func current<Value: SwiftProtobuf.Message>(_ key: StateKey) throws -> Value? {
+            guard case let value?? = changes[key] else {
+                return try message(Value.self, for: key)
+            }
+            return try decode(Value.self, value, key)
+        }
+        for (id, parts) in Dictionary(grouping: withdrawal.placements, by: \.series.project) {
+            guard let project: ProtoProjectValue = try current(.project(id)),
+                project.reservation > 0,
+                let reservation: ProtoReservationValue = try current(
+                    .reservation(LogIndex(project.reservation - 1)))
+            else { continue }
+            // Nil for energy from before this node's snapshot, which has no month here.
+            let time = try lineageEntry(at: withdrawal.entry, meeting: [])?.time
+            for part in parts {
+                let month = time == nil ? 0 : UInt64(CivilMonth(part.start).ordinal)
+                let key = ChainAccess.key(id.rawValue, month)
+                tallies.add(.reservedByMonth, key, 0 &- part.length)
+                if let time, time.rawValue > reservation.terms.end {
+                    tallies.add(.lateByMonth, key, 0 &- part.length)
+                }
+            }
+        }
+    }
+
     /// Makes the same sums anew from the placements that are here.
     func countAllReserved(in tallies: inout TallyChanges) throws {
         var ends: [UInt64: UInt64] = [:]
@@ -52,13 +87,15 @@ extension ChainAccess {
                 try self.project(ProjectID(project))?.series
                 .reduce(0) { $0 &+ $1.value.issuedWattHours } ?? 0
             let rows = try Row.fetchCursor(
-                db, sql: "SELECT start, length, entry FROM placement WHERE project = ?",
+                db, sql: "SELECT start, length, entry, device FROM placement WHERE project = ?",
                 arguments: [Int64(bitPattern: project)])
             while let row = try rows.next() {
                 let (start, length) = (unsigned(row[0]), unsigned(row[1]))
+                missing &-= length
+                // Withdrawn energy has a device below 0, and energy that nobody generated has none.
+                guard row[3] as Int64 > 0 else { continue }
                 let month = UInt64(CivilMonth(Timestamp(start)).ordinal)
                 tallies.add(.reservedByMonth, ChainAccess.key(project, month), length)
-                missing &-= length
                 let index = LogIndex(unsigned(row[2]))
                 if entry?.index != index { entry = try lineageEntry(at: index, meeting: []) }
                 if let entry, entry.time.rawValue > end {

@@ -28,6 +28,20 @@ class AttestedCommandTests(AttestedNetwork):
         for output in (result.stderr, result.stdout):
             self.assertIn("2 MWh at 85 EDM per MWh, 173.4 EDM in all", output)
 
+    def test_a_registrar_is_shown_amounts_and_odd_dates_and_the_history_names_the_registry(self):
+        project, _ = self.project("DATES")
+        self.issued(self.readings("DATES", june=2_000_000))
+        eacs = f"EAC{project}-2025-1..2"
+        self.drec("eac", "request", eacs, "--programme", "3", *self.owner, says="2 MWh, will be locked")
+        self.anchor(eacs, 9_001)
+        retired = ("eac", "retired", f"EAC{project}-2025-2", "--id", "R-9", "--document", self.programmes,
+                   *self.registrar)
+        self.refused(*retired, "--on", SOON, says="is in the future")
+        self.drec(*retired, "--on", "2020-09-01", says=("1 MWh, will be retired", "lies before 2025"))
+        self.drec("eac", "list", says="retired as R-9")
+        self.drec("account", "show", self.owner[3], says="kWh more are with a registry")
+        self.assertIn(b"<strong>Retired</strong> at", self.network.get(f"/drecs/DREC{project}-2025-1001")[1])
+
     def test_a_ban_that_stopped_early_is_finished(self):
         auditor = self.account("auditor")
         self.drec("attestor", "allow", auditor[3], *self.initiative)

@@ -1,6 +1,7 @@
 """Corrections of ordinary and attested readings, and the sale of a plant, by the commands that users run."""
 
 import datetime
+import json
 import os
 
 from harness.running_network import REFUSED, RunningNetwork
@@ -118,6 +119,49 @@ class ReplacingTests(Corrections):
         self.assertEqual({row["refusal"] for row in buyers["refused"]}, {420})
         for one, other in ((self.roof, successor), (successor, self.roof)):
             self.assertIn(f'href="/devices/{other}"'.encode(), self.network.get(f"/devices/{one}")[1])
+
+    def test_a_sold_plant_is_not_registered_again_under_another_meter(self):
+        _, seller = self.register("developer")
+        buyer, options = self.register("developer")
+        sold = self.device(seller, "SOLD", "--capacity-kw", "77", "--meter", "M-1")
+        self.drec("device", "sell", sold, "--to", buyer, *seller)
+        successor = self.drec("device", "take-over", sold, "--external-id", "NEW", *options).stdout.split()[0]
+        self.assertNotIn(f"{sold} of", self.drec("device", "doubles").stdout)
+        self.drec("device", "register", "--external-id", "AGAIN", "--capacity-kw", "77", "--country", "KEN",
+                  "--commissioned", "2021-03-01", "--latitude", "-1.28", "--longitude", "36.82", "--kind",
+                  "Rooftop Solar", "--meter", "M1", *options, code=REFUSED, says="drec device take-over")
+        again = self.device(options, "AGAIN", "--capacity-kw", "77", "--accept-doubts")
+        self.drec("device", "doubles", says=[f"{device} of" for device in (sold, successor, again)])
+
+    def test_a_replacement_shows_both_amounts_and_asks(self):
+        self.submit(WINDOWS + days("ROOF", "2023-06-01", 1, 200_000))
+        replace = ("reads", "submit", self.write("typo.csv", WINDOWS + days("ROOF", "2023-06-01", 1, 2_000)),
+                   "--replace", *self.owner)
+        self.drec(*replace, "--dry-run", says="would replace 1 reading of 200 kWh with 2 kWh")
+        for answer, code, left in (b"n\n", REFUSED, 200_000), (b"y\n", 0, 2_000):
+            self.assertIn("of 200 kWh with 2 kWh", self.on_terminal(*replace, answer=answer, code=code)[0])
+            self.assertEqual(self.recorded(), [left])
+
+    def test_a_reservation_counts_only_the_corrected_energy_in_its_months(self):
+        through = str(datetime.date.today() + datetime.timedelta(30))
+        entry = str(self.json("reservation", "ask", "--devices", self.roof, "--from", "2023-01-01", "--through",
+                              through, *self.buyer)["entry"])
+        self.drec("reservation", "give", entry, *self.owner)
+        minted = self.submit(WINDOWS + days("ROOF", "2023-06-30", 2, 300_000))["minted"][0]["range"]
+        self.drec("trade", minted, "--to", self.account, *self.buyer)
+        self.submit(WINDOWS + days("ROOF", "2023-06-30", 1, 200_500) + days("ROOF", "2023-07-01", 1, 0), "--replace")
+        months = json.loads(self.network.get(f"/v1/reservations/{entry}/months")[1])["items"]
+        self.assertEqual([(month["month"], month["wattHours"]) for month in months], [("2023-06", 200_500)])
+
+    def test_a_redemption_needs_a_real_country_and_prefers_its_energy(self):
+        self.submit(WINDOWS + days("ROOF", "2023-06-01", 1, 300_000))
+        self.device(self.owner, "KENYA")
+        kenyan = self.submit(WINDOWS + days("KENYA", "2023-06-01", 1, 9_000))["minted"][0]["range"]
+        redeem = ("redeem", "9kWh", "--year", "2023", "--beneficiary", "Acme", "--purpose", "Report", *self.owner)
+        self.drec(*redeem, "--location", "KEM", code=REFUSED, says="no country KEM")
+        action = self.json(*redeem, "--location", "Kenya")["action"]
+        self.assertEqual((action["location"], action["ranges"]), ("KEN", [kenyan]))
+        self.drec(*redeem, "--location", "KEN", says="outside the market")
 
 
 class AttestedCorrectionTests(Corrections):

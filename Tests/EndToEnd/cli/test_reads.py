@@ -1,14 +1,9 @@
 """A developer's month by the command line: files as they are, what stays open, and what was wrong."""
 
 import csv
-import os
-import pty
 import time
 
-from harness import processes
-from harness.processes import PATIENCE
 from harness.running_network import REFUSED, USAGE, RunningNetwork
-from harness.settings import DREC
 
 METER = "id,timestamp,value,unit\n"
 
@@ -298,21 +293,6 @@ class UseTests(RunningNetwork):
     def asked(self, claim):
         """On a terminal it is asked, with the period's last day."""
         for answer, code, text in ((b"n\n", REFUSED, "nothing was done"), (b"y\n", 0, "redeemed")):
-            ours, theirs = pty.openpty()
-            process = processes.start(
-                [DREC, "redeem", "1kWh", *claim], stdin=theirs, stdout=theirs, stderr=theirs,
-                env=self.network.environment())
-            os.close(theirs)
-            said = b""
-            while b"[y/N]" not in said:
-                said += os.read(ours, 1_000)
-            self.assertIn(b"2025-01-01 to 2025-12-30, both days", said)
-            os.write(ours, answer)
-            while True:
-                try:
-                    said += os.read(ours, 1_000)
-                except OSError:  # the terminal's other end is closed
-                    break
-            self.assertEqual(process.wait(PATIENCE), code)
-            self.assertIn(text, said.decode())
-            os.close(ours)
+            question, said = self.on_terminal("redeem", "1kWh", *claim, answer=answer, code=code)
+            self.assertIn("2025-01-01 to 2025-12-30, both days", question)
+            self.assertIn(text, said)

@@ -1,8 +1,10 @@
 """The base class for tests of commands against a running node, and the exit codes of commands."""
 
 import collections
+import contextlib
 import json
 import os
+import pty
 import shutil
 import unittest
 
@@ -69,6 +71,23 @@ class RunningNetwork(unittest.TestCase):
         if code == FAILED:
             self.assertEqual(len(result.stderr.splitlines()), 1, told)
         return result
+
+    def on_terminal(self, *arguments, answer, code):
+        """Runs a verb that asks; gives what it said up to its question, and after the answer."""
+        ours, theirs = pty.openpty()
+        process = processes.start([DREC, *arguments], stdin=theirs, stdout=theirs, stderr=theirs,
+                                  env=self.network.environment())
+        os.close(theirs)
+        question, said = b"", b""
+        while b"[y/N]" not in question:
+            question += os.read(ours, 1_000)
+        os.write(ours, answer)
+        with contextlib.suppress(OSError):  # the terminal's other end is closed
+            while True:
+                said += os.read(ours, 1_000)
+        self.assertEqual(process.wait(processes.PATIENCE), code)
+        os.close(ours)
+        return question.decode(), said.decode()
 
     def json(self, *arguments, code=0):
         return json.loads(self.drec(*arguments, "--json", code=code).stdout)

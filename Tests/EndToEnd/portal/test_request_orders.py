@@ -4,6 +4,7 @@ import contextlib
 import datetime
 import os
 import sqlite3
+from urllib.parse import urlencode
 
 from harness import processes
 from harness.portal_client import PortalNetwork
@@ -41,14 +42,14 @@ class RequestOrderTests(PortalNetwork):
         for change, says in (({"issuance": "daily"}, "Choose weekly"),
                              ({"issuance": "weekly", "programme": "3"}, "for this programme")):
             self.assertIn(says, person.ask("POST", "/my/reservations", {**wish, **change})[2])
-        self.assertEqual(self.get("/v1/reservations")["items"], [])
+        self.assertEqual(self.json("reservation", "list")["items"], [])
 
         self.assertIn("Each Monday, the whole MWh",
-                      person.ask("POST", "/my/reservations/review", {**wish, "issuance": "weekly"})[2])
+                      person.ask("GET", "/my/reservations/review?issuance=weekly&" + urlencode(wish))[2])
         for frequency in "weekly", "quarterly":
             self.assertIn("requests its certificates",
                           person.ask("POST", "/my/reservations", {**wish, "issuance": frequency})[2])
-        weekly = min(item["entry"] for item in self.get("/v1/reservations")["items"])
+        weekly = min(item["entry"] for item in self.json("reservation", "list")["items"])
         self.drec("reservation", "give", str(weekly), *owner)
 
         now = datetime.datetime.now(datetime.UTC)
@@ -61,4 +62,4 @@ class RequestOrderTests(PortalNetwork):
             words = f"-{YEAR - 1}-{requested} requested"
             processes.poll(words, lambda words=words: words in person.ask("GET", "/my/orders")[2])
             processes.poll("both have run", lambda: "2023" not in person.ask("GET", "/my/orders")[2])
-        self.assertEqual([item["eacs"].split("-")[-1] for item in self.get("/v1/eacs")["items"]], ["1..2", "3"])
+        self.assertEqual([item["eacs"].split("-")[-1] for item in self.json("eac", "list")["items"]], ["1..2", "3"])
