@@ -84,17 +84,38 @@ struct CorrectionPlan {
     ) {
         let file = Dictionary(counters.map { ($0.end, $0) }) { first, _ in first }
         var previous: Timestamp?
+        // The rows that the latest replacement stands for.
+        var places: Set<Intake.ReadRecord.Place> = []
+        // By how much that replacement changes the counter at its end.
+        var shift: Int128 = 0
         for read in reads {
             let row = read.row
             let before = values[row.end].map { $0 - min($0, row.energy.rawValue) }
             // At a hand-over two meters have a counter, and the file's is the old meter's.
             let isNewMeter = before != nil && values[row.start].map { $0 != before } ?? false
             let (first, last) = (isNewMeter ? nil : file[row.start], file[row.end])
-            guard let line = last ?? first,
-                let start = first?.nanoWattHours.wattHours.rawValue ?? before,
-                let end = last?.nanoWattHours.wattHours.rawValue ?? values[row.end],
-                start <= end, end - start != row.energy.rawValue
-            else { continue }
+            guard let line = last ?? first else { continue }
+            let follows = previous == row.start && first != nil && shift != 0
+            guard let start = first?.nanoWattHours.wattHours.rawValue ?? before,
+                let end = last?.nanoWattHours.wattHours.rawValue ?? values[row.end], start <= end
+            else {
+                // Without this window, the one before it would count the difference a second time.
+                if follows {
+                    replacements.removeLast()
+                    used.subtract(places)
+                    unchanged.removeAll { places.contains($0.place) }
+                    previous = nil
+                }
+                continue
+            }
+            // A window that only moves with its counters is replaced too, or the baseline would
+            // stay.
+            guard end - start != row.energy.rawValue || follows else { continue }
+            if previous != row.start { (places, shift) = ([], 0) }
+            shift =
+                values[row.end].map { Int128(end) - Int128($0) }
+                ?? shift + Int128(end - start) - Int128(row.energy.rawValue)
+            places.formUnion([first, last].compactMap { $0?.place }.filter { !used.contains($0) })
             let record = line.covering(
                 row, energy: NanoWattHours(WattHours(end - start)),
                 kind: row.start < registered ? .history : .delta)

@@ -57,14 +57,17 @@ extension ReadImport {
         for records in ReadImport.byDevice(records) {
             guard let name = records.first?.externalID, let device = try await recorded.device(name)
             else { continue }
+            let counters = records.filter { $0.kind == .aggregate }
             var reads: [RecordedReads.Read] = []
             for read in try await recorded.around(records, of: device.id) {
-                guard !ofEmptyOnly || read.row.energy == .zero else { continue }
+                // A counter also bounds the next window, whatever its energy.
+                guard !ofEmptyOnly || read.row.energy == .zero || !counters.isEmpty else {
+                    continue
+                }
                 if try await mayCorrect(read.entry, unasked: ofEmptyOnly) { reads.append(read) }
             }
             var corrections = CorrectionPlan(reads)
             corrections.add(windows: records.filter { $0.kind != .aggregate })
-            let counters = records.filter { $0.kind == .aggregate }
             if !counters.isEmpty {
                 let values = try await recorded.counters(of: reads)
                 if try await hasRules7() {
@@ -74,6 +77,8 @@ extension ReadImport {
                     corrections.add(lastCounters: counters, recorded: values)
                 }
             }
+            let old = corrections.replacements.flatMap(\.old)
+            if ofEmptyOnly, old.contains(where: { $0.row.energy != .zero }) { continue }
             if !corrections.used.isEmpty { recorded.remember(counters, of: device.id) }
             for record in corrections.unchanged {
                 report.recognise(

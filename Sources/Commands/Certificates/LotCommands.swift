@@ -88,7 +88,7 @@ struct RedeemCommand: AsyncParsableCommand {
 
 struct RetireCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "retire", abstract: "Withdraw D-RECs without a claim.",
+        commandName: "retire", abstract: "Retire D-RECs without a claim.",
         discussion: """
             Example: drec retire DREC101-2021-251..260 --reason voluntary --key developer.key \
             --account A2

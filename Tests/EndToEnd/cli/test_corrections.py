@@ -81,6 +81,16 @@ class ReplacingTests(Corrections):
         self.submit(counters(1000, 1300, 1650, 1850, 2000))
         self.assertEqual(self.recorded()[-1], 150_000)
 
+    def test_a_counter_is_not_corrected_where_the_next_window_cannot_follow(self):
+        self.submit(counters(1000, 1300, 1500))
+        self.submit(counters(1000, 1600), "--replace", code=REFUSED)
+        self.assertEqual(self.recorded(), [300_000, 200_000])
+        self.submit(counters(1000, 1350, 1550), "--replace")
+        # The last counter is recorded as a window by now, so the file must have it.
+        self.submit(counters(1000, 1400), "--replace", code=REFUSED)
+        self.submit(counters(1000, 1350, 1550, 1600))
+        self.assertEqual(self.recorded(), [350_000, 200_000, 50_000])
+
     def test_the_unchanged_counters_of_a_corrected_file_are_known(self):
         self.submit(counters(1000, 1300, 1500))
         for right in ((1000, 1250, 1500), (1000, 1250, 1450), (1000, 1250, 1400)):

@@ -49,7 +49,7 @@ class ProofNetwork(RunningNetwork):
         deferred = self.submit(
             "later.csv", day.format("two", "2022-05-03", 3700), "--defer")
         self.submit("year.csv", "device,start,end,wh\n"
-                    "one,2022-12-31T22:00:00Z,2023-01-01T02:00:00Z,8003\n")
+                    "one,2022-12-31T06:00:00Z,2023-01-01T18:00:00Z,8003\n")
         self.drec("mint", str(deferred["deferred"][0]["entry"]), *self.delegate)
         self.trade("1..6", self.developer, "A3")
         self.trade("3", self.buyer, "A4")

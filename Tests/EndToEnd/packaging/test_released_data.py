@@ -94,7 +94,9 @@ def test_a_stored_chain_gives_the_recorded_responses_and_replays(version, folder
     node.start()
     poll(node.said, node.status)
     for path, recorded in json.loads((RELEASED / version / "responses.json").read_text()).items():
-        assert without_additions(node.ask(path), recorded) == recorded, path
+        # A result that was wrong must have changed, and every other one must not.
+        is_corrected = version == "0.6.0" and f"GET {path} :: " in (RELEASED / "corrected.txt").read_text()
+        assert (without_additions(node.ask(path), recorded) == recorded) != is_corrected, path
     assert node.stop() == 0, node.said()
     assert "all tables are equal" in network.drec("node", "inspect", "--config", node.configuration, "--replay")
 

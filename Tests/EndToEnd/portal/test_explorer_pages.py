@@ -224,7 +224,7 @@ class ExplorerPageTests(RunningNetwork):
                     ("/drecs/DREC101-2022-1..250", "Sources as CSV", "device,shareWattHours,"),
                     ("/projects/P101", "Its series as CSV", "vintage,issuedWattHours,"),
                     ("/network", "All epochs’ authorities as CSV", "\ufeffepoch,status,"),
-                    (self.statement, "CSV", "drecs,kilowattHours,vintage\r\n"),
+                    (self.statement, "CSV", "drecs,kilowattHours,vintage,standing\r\n"),
                     (self.statement, "tlog-proof", "c2sp.org/tlog-proof@v1\n")):
                 page = self.open(path, java_script_enabled=script)
                 # What is folded in what is folded is seen later.

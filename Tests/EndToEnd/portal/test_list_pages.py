@@ -125,6 +125,10 @@ class ListTests(RunningNetwork):
             later = ("countsFrom", "predecessor", "buyer", "successor", "meterClaimedUntil")
             empty = dict.fromkeys(later if "countsFrom" in rows[0] else (), "")
             for row, item in zip(rows[1:], items):
+                # A project's series are one cell, which keeps its released text.
+                for series in item["series"] if name == "projects" else ():
+                    for total in "certifiedWattHours", "frozenKilowattHours", "withdrawnKilowattHours", "holeWattHours":
+                        del series[total]
                 self.assertEqual(
                     dict(zip(rows[0], row)),
                     empty | {member: self.cell(value) for member, value in item.items()}, name)

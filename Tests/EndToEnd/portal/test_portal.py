@@ -227,7 +227,7 @@ class PortalWalkTests(PortalWalk):
         page.click("nav >> text=Devices")
         device = f"CLINIC-{number}"
         self.fill(page, externalId=device, countryCode="Kenya", latitude="-1.28",
-                  longitude="36.82", capacity="12.5", commissioningDate="2021-05-31",
+                  longitude=f"36.{82 + number}", capacity="12.5", commissioningDate="2021-05-31",
                   deviceDescription="Rooftop Solar", offTaker="Health Facility",
                   gridInterconnection="true")
         page.click("main button:has-text('Register')")

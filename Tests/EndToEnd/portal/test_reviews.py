@@ -44,12 +44,12 @@ class PortalReviewTests(PortalNetwork):
                        lambda: self.active(account) == 62 * 30 + 6 * 45 + 150)
         self.assertIn("become certificates", owner.ask("GET", place)[2])
 
-        # By the command line, and taken back this time.
-        more = self.write("more.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 150_000)]))
+        # By the command line, and taken back this time. The released day has raised the line.
+        more = self.write("more.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 180_000)]))
         row = self.rows("reads", "submit", more, *developer)["held"][0]
         self.assertIn(str(row["entry"]), self.drec("reads", "review").stdout)
         self.drec("reads", "submit", more, "--replace", *developer,
-                  says=("still held for a review: 1 row already recorded (150000 Wh)", f"'#{row['entry']}' --free"))
+                  says=("still held for a review: 1 row already recorded (180000 Wh)", f"'#{row['entry']}' --free"))
         self.drec("reads", "review", str(row["entry"]), "--free", *developer)
         self.assertIn("are held again", owner.ask("GET", f"/my/reviews/{row['entry']}")[2])
         self.drec("mint", str(row["entry"]), *developer, code=1, says="no such")
@@ -58,7 +58,7 @@ class PortalReviewTests(PortalNetwork):
         self.assertEqual(len(self.rows("reads", "submit", right, *developer)["accepted"]), 1)
 
         # A reviewer says no: the owner is told, until other readings are there.
-        more = self.write("again.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [70], 150_000)]))
+        more = self.write("again.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [70], 180_000)]))
         row = self.rows("reads", "submit", more, *developer)["held"][0]
         self.assertNotIn("were rejected", owner.ask("GET", "/my")[2])
         self.drec("reads", "review", str(row["entry"]), "--free", *auditor)
