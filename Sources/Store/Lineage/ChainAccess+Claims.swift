@@ -26,11 +26,13 @@ extension ChainAccess {
     }
 
     private func indexClaims(_ windows: [ReadWindow], by entry: LogIndex) throws {
-        let network = try networkHash()
-        for window in windows where window.start < window.end {
-            try run(
-                "INSERT OR IGNORE INTO claim VALUES (?, ?)",
-                [window.claimID(network: network).head, entry.sql])
+        let ids = ReadWindow.claimIDs(
+            of: windows.filter { $0.start < $0.end }, network: try networkHash())
+        let insert = try direct(.insertClaim)
+        for id in ids {
+            insert.bind(1, id.head)
+            insert.bind(2, entry.rawValue)
+            try insert.run()
         }
     }
 
