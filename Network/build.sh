@@ -11,8 +11,6 @@ build() {
     shift
     # Line tables are enough for backtraces and profiles, and are quicker to write and to link.
     if [ "$configuration" = debug ]; then flags=(-Xswiftc -gline-tables-only -Xcc -gline-tables-only); fi
-    # Only editors read the index.
-    flags+=(--disable-index-store)
     mkdir -p -- "$root/.build"
     log=$root/.build/build.log
     : >"$log"
