@@ -7,6 +7,8 @@ import Wire
 extension ClaimGuard {
     /// The places that an entry's readings held, and when they were frozen.
     private struct Freeze {
+        /// The readings that were issued; several corrections may each inherit some of their rows.
+        let entry: UInt64?
         let parts: [AxisPart]
         let time: Timestamp
     }
@@ -28,7 +30,7 @@ extension ClaimGuard {
         for other in try await FrozenSeries.waiting(of: own.text("account"), client)
         where other["project"] == own["project"] && other["entry"] != own["entry"] {
             guard let freeze = try await freeze(awaiting: other),
-                freeze.time < switched ?? .maximum,
+                freeze.time < switched ?? .maximum, freeze.entry != ownFreeze?.entry,
                 let hole = freeze.parts.first(where: {
                     withHoles.contains("\($0.series)")
                         && ClaimGuard.reaches($0, reads, after: ownFreeze, switched: switched)
@@ -83,6 +85,7 @@ extension ClaimGuard {
                 })
             else { continue }
             return Freeze(
+                entry: issued.number("entry"),
                 parts: (event["intervals"]?.array ?? []).compactMap(AxisPart.init), time: time)
         }
         return nil
