@@ -9,17 +9,13 @@ struct AxisPart {
     init?(_ json: CanonicalJSON) {
         guard let series = SeriesID(json.text("series")),
             let offset = json.number("offsetWattHours"),
-            let length = json.number("wattHours"), length > 0
+            let length = json.number("wattHours"), length > 0, length <= .max - offset
         else { return nil }
         (self.series, self.offset, self.length) = (series, offset, length)
     }
 
     /// The D-RECs that it touches.
-    var drecs: DRECRange? {
-        DRECRange(
-            series: series, first: DRECSerial(offset / WattHours.perDREC + 1),
-            last: DRECSerial((offset &+ length &- 1) / WattHours.perDREC + 1))
-    }
+    var drecs: DRECRange? { DRECRange(series: series, touching: offset..<offset + length) }
 
     func precedes(_ other: AxisPart) -> Bool {
         (series.vintage, offset) < (other.series.vintage, other.offset)

@@ -52,11 +52,7 @@ extension ClaimGuard {
         }) {
             for item in try await client.all("/v1/eacs?series=\(series)") {
                 guard let run = DRECRange(item.text("range")) else { continue }
-                parts += ranges.compactMap {
-                    DRECRange(
-                        series: series, first: max($0.first, run.first),
-                        last: min($0.last, run.last))
-                }
+                parts += ranges.compactMap { $0.intersection(run) }
             }
         }
         return parts

@@ -87,7 +87,7 @@ extension Entrance {
 
     /// Whose key it is on the ledger; nil for one that it does not know.
     private func account(of key: PublicKey) async throws -> AccountID? {
-        let record = try await client.record("/v1/keys/\(key)")
+        let record = try await client.jsonIfPresent("/v1/keys/\(key)")
         return record.flatMap { AccountID(argument: $0.text("account")) }
     }
 
@@ -165,7 +165,7 @@ extension Entrance {
         _ account: AccountID, with code: [UInt8], as credentials: Credentials, path: String
     ) async throws -> String {
         guard let takeover = SigningKey(seed: code),
-            let found = try await client.record("/v1/accounts/\(account)"),
+            let found = try await client.jsonIfPresent("/v1/accounts/\(account)"),
             found.text("takeoverKey") == takeover.publicKey.hex
         else { throw Refusal.codeUnknown }
         let (key, next) = (try KeyFile.random(), try KeyFile.random())

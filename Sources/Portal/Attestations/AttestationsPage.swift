@@ -131,7 +131,7 @@ struct AttestationsPage: VisitorPage {
         of id: String, problem: String? = nil, notice: HTML = .empty
     ) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let item = try await routes.client.record("/v1/verifications/\(entry)")
+            let item = try await routes.client.jsonIfPresent("/v1/verifications/\(entry)")
         else {
             return .problem("No such readings", "<p>No plant has sent them.</p>", .notFound)
         }

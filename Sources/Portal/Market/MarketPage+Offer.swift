@@ -13,7 +13,7 @@ extension MarketPage {
         -> PortalAnswer
     {
         guard let entry = UInt64(decimal: id),
-            let offer = try await routes.client.record("/v1/offers/\(entry)")
+            let offer = try await routes.client.jsonIfPresent("/v1/offers/\(entry)")
         else {
             return .problem("This offer has ended", "<p>It was sold or withdrawn.</p>", .notFound)
         }
@@ -140,7 +140,7 @@ extension MarketPage {
                 try await signed(.withdrawOffer(.with { $0.offer = entry }))
                 return "The offer has ended."
             }
-            let offer = try await routes.client.record("/v1/offers/\(entry)")
+            let offer = try await routes.client.jsonIfPresent("/v1/offers/\(entry)")
             try await routes.client.requireUsable(offer?.standingParts.map(\.range) ?? [])
             let receipt = try await signed(
                 .buy(

@@ -97,7 +97,7 @@ struct RegistrarPage: VisitorPage {
         guard programmes[certificate.number("programme") ?? 0] != nil else {
             return RegistrarPage.stranger
         }
-        let parts = try await routes.client.record("/v1/drecs/\(range)")?.standingParts ?? []
+        let parts = try await routes.client.jsonIfPresent("/v1/drecs/\(range)")?.standingParts ?? []
         let forms = RegistryForms(range: range, values: values, problems: problems)
         return .page(
             title: range.shortName, place: RegistrarPage.place, problems: problems,
@@ -112,7 +112,7 @@ struct RegistrarPage: VisitorPage {
     /// What was asked for or issued together with the certificates.
     private func certificate(_ id: String) async throws -> CanonicalJSON? {
         guard let range = DRECRange(id), range.eacs != nil else { return nil }
-        let found = try await routes.client.record("/v1/eacs/\(range.shortName)")
+        let found = try await routes.client.jsonIfPresent("/v1/eacs/\(range.shortName)")
         return found?["verified"]?["certificates"]?.array?.first
     }
 

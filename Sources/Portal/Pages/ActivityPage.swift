@@ -84,7 +84,7 @@ struct ActivityPage: VisitorPage {
                 names[key] = HTML(user: name)
                 continue
             }
-            guard let record = try await routes.client.record("/v1/keys/\(key)") else {
+            guard let record = try await routes.client.jsonIfPresent("/v1/keys/\(key)") else {
                 // A takeover key signs once, and is none of the account's keys.
                 names[key] = "The recovery sheet"
                 continue

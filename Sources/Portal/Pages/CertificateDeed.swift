@@ -124,7 +124,7 @@ struct CertificateDeed {
             problems["to"] = "That is your own account."
             return
         }
-        guard let found = try await client.record("/v1/accounts/\(to)") else {
+        guard let found = try await client.jsonIfPresent("/v1/accounts/\(to)") else {
             problems["to"] = "There is no account \(to)."
             return
         }

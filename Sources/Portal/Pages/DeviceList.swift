@@ -45,7 +45,7 @@ struct DeviceList: Sendable {
         guard !wanted.isEmpty else { return [] }
         let all = "/v1/devices?owner=\(account)"
         if let id = DeviceID(argument: wanted),
-            let device = try await client.record("/v1/devices/\(id)"),
+            let device = try await client.jsonIfPresent("/v1/devices/\(id)"),
             device.text("owner") == "\(account)"
         {
             return [device]

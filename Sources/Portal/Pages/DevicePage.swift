@@ -17,7 +17,7 @@ struct DevicePage: VisitorPage {
     /// Nil where it is not one of the account.
     private func device(_ id: String) async throws -> (id: DeviceID, record: CanonicalJSON)? {
         guard let id = DeviceID(argument: id),
-            let record = try await routes.client.record("/v1/devices/\(id)")
+            let record = try await routes.client.jsonIfPresent("/v1/devices/\(id)")
         else { return nil }
         return record.text("owner") == "\(visitor.account)" ? (id, record) : nil
     }

@@ -2,14 +2,9 @@ import Client
 import Primitives
 
 extension NodeClient {
-    /// A record of the ledger; nil where there is none.
-    func record(_ path: String) async throws -> CanonicalJSON? {
-        try await find(path).map { try NodeClient.json($0, path) }
-    }
-
     /// The record of a key that the ledger has now; nil for one that is unknown or was removed.
     func validKey(_ hex: String) async throws -> CanonicalJSON? {
-        let key = try await record("/v1/keys/\(hex)")
+        let key = try await jsonIfPresent("/v1/keys/\(hex)")
         return key?["validUntilEntry"] == .null ? key : nil
     }
 }

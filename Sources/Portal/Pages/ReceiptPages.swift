@@ -14,7 +14,7 @@ struct ReceiptPages: VisitorPage {
     /// - Parameter isOld: whether the same form was signed before, so that this time nothing was.
     func receipt(_ id: String, isOld: Bool) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let answer = try await routes.client.record("/v1/entries/\(entry)")
+            let answer = try await routes.client.jsonIfPresent("/v1/entries/\(entry)")
         else {
             return .problem("No such receipt", "<p>It is not on the ledger.</p>", .notFound)
         }
@@ -39,7 +39,8 @@ struct ReceiptPages: VisitorPage {
     /// Of what was signed and not final in time; tells it by itself as soon as it is.
     func sent(_ id: String) async throws -> PortalAnswer {
         guard let transaction = Digest(hex: id) else { return .redirect("/my") }
-        guard let answer = try await routes.client.record("/v1/transactions/\(transaction)") else {
+        guard let answer = try await routes.client.jsonIfPresent("/v1/transactions/\(transaction)")
+        else {
             return page(
                 "Not found on the ledger",
                 """

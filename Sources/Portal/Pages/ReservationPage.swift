@@ -19,7 +19,7 @@ struct ReservationPage: VisitorPage {
 
     func page(of id: String, notice: HTML = .empty) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let item = try await routes.client.record("/v1/reservations/\(entry)")
+            let item = try await routes.client.jsonIfPresent("/v1/reservations/\(entry)")
         else {
             return .problem("No such reservation", "<p>It is not on the ledger.</p>", .notFound)
         }

@@ -36,7 +36,9 @@ package struct MintService: Service {
 
     private func look(at held: HeldReads) async throws {
         // One that the node does not know must not keep the others from their certificates.
-        guard let review = try await entrance.client.record("/v1/reviews/\(held.entry.rawValue)"),
+        guard
+            let review = try await entrance.client.jsonIfPresent(
+                "/v1/reviews/\(held.entry.rawValue)"),
             review.text("status") != "held"
         else { return }
         if review.text("status") == "released", review["mintedByEntry"] == .null,

@@ -131,7 +131,7 @@ struct ReviewsPage: VisitorPage {
 
     func page(of id: String, notice: HTML = .empty) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
-            let item = try await routes.client.record("/v1/reviews/\(entry)")
+            let item = try await routes.client.jsonIfPresent("/v1/reviews/\(entry)")
         else {
             return .problem("No such review", "<p>It is not on the ledger.</p>", .notFound)
         }
