@@ -88,6 +88,45 @@ class OldRulesTests(AttestedNetwork):
         for entry in (correction, july):
             self.drec("verification", "issue", entry, *self.owner)
 
+    def waiting_for_each_other(self, name):
+        """Returns a project whose June is corrected upwards while July is revoked, and the two entries."""
+        project, _ = self.project(name)
+        file = self.readings(name, july=11_000_000)
+        june, july = self.issued(self.readings(name, june=12_000_000)), self.issued(file)
+        self.drec("verification", "revoke", july, "--reason", "clerical", "--yes", *self.auditor)
+        self.drec("verification", "attest", july, "--from", file, *self.auditor)
+        june = self.corrected(name, june, 12_500_000)
+        self.refused("verification", "issue", july, *self.owner, says=f"entry #{june}")
+        self.refused("verification", "issue", june, *self.owner, says="cannot be issued first")
+        return project, june, july
+
+    def corrected(self, name, entry, energy):
+        file = self.readings(name, june=energy)
+        self.drec("reads", "submit", file, "--corrects", entry, *self.owner)
+        correction = self.last_entry()
+        for attestor in (self.auditor, self.operator):
+            self.drec("verification", "attest", correction, "--from", file, *attestor)
+        return correction
+
+    def entries_behind(self, project, serials):
+        return {str(s["entry"]) for s in self.get(f"/v1/drecs/DREC{project}-2025-{serials}/provenance")["sources"]}
+
+    def test_two_months_that_wait_for_each_other_are_freed_by_filling(self):
+        project, june, july = self.waiting_for_each_other("FILLED")
+        self.drec("verification", "issue", june, "--fill-frozen", *self.owner)
+        self.drec("verification", "issue", july, *self.owner)
+        self.assertEqual(self.entries_behind(project, "12501..23500"), {str(july)})
+
+    def test_two_months_that_wait_for_each_other_can_keep_their_places(self):
+        project, june, july = self.waiting_for_each_other("KEPT")
+        june = self.corrected("KEPT", june, 12_000_000)
+        for entry in (june, july):
+            self.drec("verification", "issue", entry, *self.owner)
+        june = self.corrected("KEPT", june, 12_500_000)
+        self.drec("verification", "issue", june, *self.owner)
+        self.assertEqual(self.entries_behind(project, "12001..23000"), {str(july)})
+        self.assertEqual(self.entries_behind(project, "23001..23500"), {str(june)})
+
     def test_what_needs_rules_7_says_so(self):
         self.drec("node", "status", says="drec parameters set --rules 7")
         self.refused("yield", "import", self.programmes.replace("programmes", "yields"), *self.initiative,

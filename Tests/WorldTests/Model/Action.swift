@@ -9,10 +9,11 @@ enum Action: CaseIterable, Sendable {
     case offer, withdrawOffer, buy, reserve, releaseDevice
     case close, sell, takeOver, register, registerDeemed, handOver, replaceMeter
     case suspend, approve, delegate, endDelegation, ban, banInterrupted
+    case pay, assignKit, setBond, spendBond
     case switchRules
 
     /// The actions that some sequence must get accepted, or the tests would prove nothing of them.
-    static let legitimate = allCases.filter { $0 != .misspellSerial }
+    static let legitimate = allCases.filter { ![.misspellSerial, .assignKit].contains($0) }
 
     /// How often it is chosen when it is possible. Actions that complete others weigh more.
     var weight: Int {
@@ -22,7 +23,8 @@ enum Action: CaseIterable, Sendable {
         case .submit, .register, .approve, .release, .buy: 10
         case .correct, .replace, .request, .revoke, .issue, .mint: 7
         case .misspellSerial, .endDelegation, .giveBack, .giveUp, .cancel, .exaggerate: 4
-        case .redeem, .offer, .reserve, .withdraw, .completeQuorum, .reject: 3
+        case .redeem, .offer, .reserve, .withdraw, .completeQuorum, .reject, .pay: 3
+        case .setBond, .assignKit: 1
         case .close, .sell, .handOver, .ban, .banInterrupted, .retire, .delegate, .registerDeemed: 1
         default: 2
         }
@@ -81,6 +83,10 @@ enum Action: CaseIterable, Sendable {
         case .endDelegation: try world.endDelegation()
         case .ban: try world.ban(isInterrupted: false)
         case .banInterrupted: try world.ban(isInterrupted: true)
+        case .pay: try world.pay()
+        case .assignKit: try world.assignKit()
+        case .setBond: try world.setBond()
+        case .spendBond: try world.spendBond()
         case .switchRules: try world.switchRules()
         }
     }

@@ -27,6 +27,8 @@ struct Plant: Equatable {
     static let north = Plant("north", "DEU", 53.5, 10, 1, kilowatts: 140, dailyYield: 850)
     /// Has no meter until another plant gives one up.
     static let barn = Plant("barn", "USA", 40.8, -74.8, -5, kilowatts: 70, dailyYield: 1_600)
+    /// Its energy is derived from payments.
+    static let kit = Plant("kit", "KEN", -1, 37, 3, kilowatts: 9, dailyYield: 1_200)
 
     /// The year in which the story begins. It ends in the next one, which is over.
     static let year = (calendar.dateComponents([.year], from: Date()).year ?? 0) - 2
@@ -46,6 +48,14 @@ struct Plant: Equatable {
     func midnight(month: Int, day: Int) -> Date {
         let date = Self.calendar.date(from: DateComponents(year: Self.year, month: month, day: day))
         return (date ?? .distantPast) - offsetHours * 3_600
+    }
+
+    /// The local years that a window touches.
+    func years(of window: Window) -> ClosedRange<Int> {
+        let ends = [window.lowerBound, window.upperBound - 1].map {
+            Self.calendar.component(.year, from: $0 + offsetHours * 3_600)
+        }
+        return ends[0]...ends[1]
     }
 
     /// The Wh generated in the hour from `start`, under the weather that `seed` brings.

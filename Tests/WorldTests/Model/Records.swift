@@ -20,6 +20,7 @@ struct Span: Hashable, Decodable, CustomStringConvertible {
     }
 
     var description: String { "DREC\(series)-\(units.lowerBound + 1)..\(units.upperBound)" }
+    var vintage: Int { Int(series.suffix(4)) ?? 0 }
     var wattHours: Range<Int> { units.lowerBound * 1_000..<units.upperBound * 1_000 }
     /// The whole megawatt-hours in it, counted from 0.
     var eacs: Range<Int> {
@@ -88,6 +89,7 @@ struct Verdict: Decodable, Equatable {
     let range: Span
     let standing: String
     let use: String
+    let notes: [String]
 }
 
 struct Provenance: Decodable {

@@ -32,7 +32,7 @@ struct Story: Sendable {
                 .request, .anchor, .request, .misspellSerial, .retireAtRegistry, .offer,
                 .withdrawOffer, .offer, .buy, .approve, .revoke, .attestAndIssue, .correct,
                 .correctTwice, .correctInterrupted, .suspend, .approve, .delegate, .endDelegation,
-                .banInterrupted, .ban, .replaceMeter, .sell, .takeOver,
+                .setBond, .spendBond, .banInterrupted, .ban, .replaceMeter, .sell, .takeOver,
             ], isTour: true),
         Story(
             seed: 101, rules: 6,
@@ -41,7 +41,7 @@ struct Story: Sendable {
                 .replaceTwice, .replaceInterrupted, .withdraw, .submitDeferred, .reserve,
                 .releaseDevice,
                 .submit, .trade, .tradeAmount, .giveBack, .redeem, .retire, .giveUp,
-                .registerDeemed, .handOver, .close, .register,
+                .registerDeemed, .handOver, .close, .register, .pay, .assignKit,
             ], isTour: true),
     ]
 

@@ -108,11 +108,14 @@ extension World {
     }
 
     func checkBalances() throws {
-        struct Balance: Decodable { let amount: String }
-        let held = try Cast.all.reduce(0) {
-            $0 + Self.millionths((try get("/v1/accounts/\($1)/balance") as Balance).amount)
-        }
+        let held = try Cast.all.map(balance).reduce(0, +)
         require(held + burnt == Cast.supply, .sanctions, "units of account appeared or vanished")
+    }
+
+    /// In millionths of an EDM.
+    func balance(of account: String) throws -> Int {
+        struct Balance: Decodable { let amount: String }
+        return Self.millionths((try get("/v1/accounts/\(account)/balance") as Balance).amount)
     }
 
     private static func millionths(_ amount: String) -> Int {

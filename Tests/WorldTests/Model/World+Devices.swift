@@ -109,7 +109,7 @@ extension World {
         try deliver(Sheet(device: device, rows: [row]), "", .once)
     }
 
-    private func nextDevice(_ owner: String, _ plant: Plant, _ meter: Meter) throws -> Device {
+    func nextDevice(_ owner: String, _ plant: Plant, _ meter: Meter) throws -> Device {
         struct Totals: Decodable { let devices: Int }
         let number = (try get("/v1/totals") as Totals).devices + 1
         return Device(

@@ -35,6 +35,7 @@ extension World {
         for reading in seen.readings { measured[reading.id] = reading.wattHours }
         checkTime()
         checkBacking()
+        checkVintages()
         checkOutside()
         checkStability()
         if seen.lots != before.lots || seen.places != before.places
@@ -73,6 +74,23 @@ extension World {
             require(
                 wattHours <= reading?.wattHours ?? .max, .backing,
                 "a reading backs more than it measured", "\(id): \(wattHours) Wh")
+        }
+    }
+
+    /// Attested energy may finish a certificate of an earlier year; other energy keeps its own.
+    private func checkVintages() {
+        for reading in seen.readings where reading.entry >= switchEntry {
+            guard let years = device(reading.device)?.plant.years(of: reading.stated.window) else {
+                continue
+            }
+            for place in seen.places where place.reading == reading.id {
+                let vintage = place.touched.vintage
+                require(
+                    seen.isAttested(reading)
+                        ? vintage <= years.upperBound : years.contains(vintage), .backing,
+                    "energy lies in a year in which it was not generated",
+                    "\(reading.stated) in \(place.touched)")
+            }
         }
     }
 

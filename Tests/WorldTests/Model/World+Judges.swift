@@ -18,7 +18,7 @@ extension World {
 
     func issue() throws -> Bool {
         let attested = seen.verifications.filter { $0.awaitsIssue && $0.attestors.count > 1 }
-        return try pick(attested).map(issue) ?? false
+        return try pick(attested).map { try issue($0) } ?? false
     }
 
     /// Collects the missing attestations of some evidence; `andIssues` also issues it.
@@ -32,7 +32,7 @@ extension World {
         try [Cast.auditors, Cast.operators].allSatisfy { colleagues in
             let fit = colleagues.filter { isFit($0, for: evidence.account) }
             if fit.contains(where: evidence.attestors.contains) { return true }
-            return try fit.first.map { try attest(evidence, as: $0) } ?? false
+            return try fit.first(where: canAffordBond).map { try attest(evidence, as: $0) } ?? false
         }
     }
 
@@ -41,23 +41,27 @@ extension World {
         let devices = seen.readings.filter { $0.entry == evidence.entry }.map(\.device)
         let rows = seen.readings.filter { devices.contains($0.device) }.map { "\($0.stated)" }
         try write("own.csv", ["device,start,end,wh"] + rows)
+        let bond = bond
         let outcome = try sign(
             "verification attest \(evidence.entry) --from @own.csv", as: attestor)
         // Attestations are frequent. Any other effect of one shows after the next command.
         if outcome.isAccepted {
             seen.verifications = try list("/v1/verifications").reversed()
             seen.logSize += 1
+            require(
+                try bond == 0 || balance(of: attestor) >= bond, .sanctions,
+                "an attestor without its bond attested", attestor)
         } else {
             try check(after: outcome)
         }
         return outcome.isAccepted
     }
 
-    func issue(_ evidence: Verification) throws -> Bool {
+    func issue(_ evidence: Verification, options: String = "") throws -> Bool {
         let attestors = seen.verifications.first { $0.entry == evidence.entry }?.attestors ?? []
         let fit = attestors.filter { isFit($0, for: evidence.account) }
         let issued = seen.lots.count
-        return try run("verification issue \(evidence.entry)", as: Cast.registrar) {
+        return try run("verification issue \(evidence.entry) \(options)", as: Cast.registrar) {
             require(
                 fit.contains(where: Cast.auditors.contains)
                     && fit.contains(where: Cast.operators.contains), .sanctions,
@@ -135,6 +139,7 @@ extension World {
             return false
         }
         let line = "attestor ban \(attestor) --yes"
+        let keeps = max(try balance(of: attestor) - bond, 0)
         if isInterrupted { try interrupt(line, as: Cast.initiative) }
         banned.append(attestor)
         let isAccepted = try run(line, as: Cast.initiative)
@@ -143,6 +148,7 @@ extension World {
         }
         require(
             relying.isEmpty, .noHarm, "a ban left attestations standing", "\(relying.map(\.entry))")
+        require(try balance(of: attestor) <= keeps, .sanctions, "a banned attestor kept its bond")
         try checkBalances()
         return isAccepted
     }
@@ -152,6 +158,7 @@ extension World {
         guard rules < 7 else { return false }
         return try run("parameters set --rules 7", as: Cast.initiative) {
             rules = 7
+            switchEntry = seen.logSize
             // Old rules did not record whose the frozen places were, so their readings may move.
             remembered.formIntersection(seen.places)
             let moving = seen.readings.filter { reading in

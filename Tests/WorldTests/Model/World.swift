@@ -60,17 +60,24 @@ final class World {
     /// The Wh by which attested readings were corrected downwards.
     var correctedAway = 0
     var burnt = 0
+    /// The days paid for at each payment.
+    var payments: [Date: Int] = [:]
+    var bondStart = Date.distantFuture
+    /// The first entry under rules 7.
+    var switchEntry: Int
 
     var seen = Observation()
     /// Every place that a current reading has had.
     var remembered: Set<Observation.Place> = []
     /// The energy of every reading that was ever recorded.
     var measured: [Reading.ID: Int] = [:]
+    var lastOutcome = Outcome()
     var report = Report()
 
     init(driver: any Driver, folder: String, port: Int, seed: UInt64, rules: Int) throws {
         (self.driver, self.folder, self.port) = (driver, folder, port)
         (self.seed, self.rules) = (seed, rules)
+        switchEntry = rules < 7 ? .max : 0
         connection = try Connection(port: port)
         decoder.dateDecodingStrategy = .iso8601
     }
@@ -106,6 +113,7 @@ final class World {
             $0.hasPrefix("@") ? "\(folder)/\($0.dropFirst())" : String($0)
         }
         let outcome = try driver.run(words + addresses)
+        lastOutcome = outcome
         let last = outcome.text.split(separator: "\n").suffix(outcome.isAccepted ? 1 : 3)
         report.transcript.append(
             "drec \(line.replacing("@", with: ""))  # \(outcome.code): "
