@@ -64,6 +64,24 @@ struct DeviceChartTests {
         #expect(!page.body.contains("<rect class=\"bar\" x=\"-"))
     }
 
+    @Test("Months without readings keep their place on the axis")
+    func gap() async throws {
+        var gateway = try MemoryGateway.sample()
+        gateway.monthRecords = [UInt32(11), 3, 2].map {
+            DeviceMonthRecord(
+                month: CivilMonth(ordinal: 12 * 2021 + $0), days: [900], dayLimit: 1_000,
+                monthLimit: 1_500)
+        }
+        let page = try await fetch("/devices/D1", from: gateway)
+        let monthly = try #require(
+            try matches("(?s)aria-labelledby=\"months-title.*?</svg>", in: page.body).first)
+        let starts = try matches("<rect class=\"bar\" x=\"[0-9]+", in: monthly)
+            .compactMap { $0.split(separator: "\"").last.flatMap { Int($0) } }
+        try #require(starts.count == 3)
+        #expect(starts[2] - starts[1] > 7 * (starts[1] - starts[0]))
+        #expect(page.body.contains("Bars for the energy of each day, December 2021,"))
+    }
+
     @Test("A ceiling far above what was generated is told, and leaves the bars their height")
     func farCeiling() async throws {
         var gateway = try MemoryGateway.sample()

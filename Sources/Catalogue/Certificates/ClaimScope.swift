@@ -5,7 +5,8 @@ package import Primitives
 /// The ledger accepts every redemption. Clients warn with this type before they sign, and
 /// statements word their sentence by it.
 package struct ClaimScope: Sendable {
-    /// Markets of several countries. Every other country is a market of its own.
+    /// Markets of several countries, as RE100's technical criteria of 2022 draw them. Every other
+    /// country is a market of its own.
     private static let sharedMarkets: [Set<String>] = [
         ["CAN", "USA"],
         [
@@ -14,9 +15,20 @@ package struct ClaimScope: Sendable {
         ],
     ]
 
+    /// The most that a local clock differs from UTC.
+    package static let zoneSeconds: UInt64 = 14 * 3_600
+
+    /// The year in which a reading begins. Within ``zoneSeconds`` of New Year it is the old year,
+    /// unless the reading reaches well into the new one.
+    package static func earliestYear(from start: Timestamp, to end: Timestamp) -> UInt32 {
+        let latestStart = start.rawValue + zoneSeconds
+        let earliestEnd = max(end.rawValue, zoneSeconds + 1) - zoneSeconds - 1
+        return UInt32(CivilDay(Timestamp(min(latestStart, earliestEnd))).year)
+    }
+
     package let isOutsideMarket: Bool
     package let isOutsidePeriod: Bool
-    /// The vintages, ascending.
+    /// The vintages and the later years of generation, ascending.
     package let years: [UInt32]
 
     /// - Parameters:
@@ -24,13 +36,14 @@ package struct ClaimScope: Sendable {
     ///   - location: where it is used.
     ///   - end: the first moment after the period of use. A vintage is inside the period if the
     ///     period touches that year.
+    ///   - laterYears: years after their vintages from which some D-RECs got energy.
     package init(
         of ranges: [DRECRange], generatedIn countries: [String], usedIn location: String,
-        from start: Timestamp, to end: Timestamp
+        from start: Timestamp, to end: Timestamp, laterYears: Set<UInt32> = []
     ) {
         let market = ClaimScope.sharedMarkets.first { $0.contains(location) } ?? [location]
         isOutsideMarket = !market.isSuperset(of: countries)
-        years = Set(ranges.map(\.series.vintage)).sorted()
+        years = laterYears.union(ranges.map(\.series.vintage)).sorted()
         let last = end > start ? Timestamp(end.rawValue - 1) : start
         let period = CivilDay(start).year...CivilDay(last).year
         isOutsidePeriod = years.contains { !period.contains(Int($0)) }

@@ -4,6 +4,8 @@ package import Primitives
 package struct GenerationSummary: Sendable {
     /// From the start of the first reading to the end of the last; nil if no reading is known.
     package var period: Range<Timestamp>?
+    /// Years after their vintages from which attested D-RECs got energy (L35).
+    package var laterYears: Set<UInt32> = []
     /// Ascending.
     package var devices: [DeviceID] = []
     /// Whether some of the energy was derived from payments.

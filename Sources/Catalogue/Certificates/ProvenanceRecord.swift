@@ -162,5 +162,21 @@ package struct ProvenanceStep: Sendable {
 extension ProvenanceRecord {
     package var standing: Standing { Standing(of: range, facts: lots.flatMap(\.facts) + history) }
 
+    package var freezes: [FreezeRecord] { verified?.freezes ?? [] }
+
+    package var cancellations: [CancellationRecord] { verified?.cancellations ?? [] }
+
+    /// The devices behind valid and frozen energy, ascending.
+    package var devices: [DeviceID] {
+        Set(sources.map(\.device) + freezes.flatMap(\.devices)).sorted()
+    }
+
+    /// Whether the sources and the freezes name the origin of all of the energy.
+    package var isOriginComplete: Bool {
+        let known = freezes.filter { $0.period != nil }.reduce(0) { $0 + $1.wattHours }
+        return truncation.isDisjoint(with: [.sources, .history])
+            && known >= verified?.frozenWattHours ?? 0
+    }
+
     package var hasDerivedEnergy: Bool { sources.contains(where: \.isDerived) }
 }

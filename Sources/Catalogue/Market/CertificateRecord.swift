@@ -108,7 +108,7 @@ extension ProgrammeRecord: Described {
 
 /// What stands behind some energy.
 package struct VerifiedEnergy: Described {
-    /// Verifications, and certificates, of one answer.
+    /// The most items of each list in one answer.
     package static let limit = 100
 
     package let isAttested: Bool
@@ -116,15 +116,25 @@ package struct VerifiedEnergy: Described {
     /// Wh that lack standing evidence.
     package let frozenWattHours: UInt64
     package let certificates: [CertificateRecord]
+    /// In the order of the axis.
+    package let freezes: [FreezeRecord]
+    /// The latest first.
+    package let cancellations: [CancellationRecord]
+    /// Whether there are more freezes or cancellations than the limit.
+    package let isTruncated: Bool
 
     package init(
         isAttested: Bool, verifications: [VerificationRecord], frozenWattHours: UInt64,
-        certificates: [CertificateRecord]
+        certificates: [CertificateRecord], freezes: [FreezeRecord] = [],
+        cancellations: [CancellationRecord] = []
     ) {
         self.isAttested = isAttested
         self.verifications = verifications
         self.frozenWattHours = frozenWattHours
         self.certificates = certificates
+        self.freezes = Array(freezes.prefix(VerifiedEnergy.limit))
+        self.cancellations = Array(cancellations.prefix(VerifiedEnergy.limit))
+        isTruncated = max(freezes.count, cancellations.count) > VerifiedEnergy.limit
     }
 
     package static let fields = Fields<VerifiedEnergy>("VerifiedEnergy") {
@@ -136,5 +146,10 @@ package struct VerifiedEnergy: Described {
         Field("certificates", "Certificates", .list(.record(CertificateRecord.fields))) {
             $0.certificates
         }
+        Field("freezes", "Frozen", .list(.record(FreezeRecord.fields))) { $0.freezes }
+        Field("cancellations", "Cancelled", .list(.record(CancellationRecord.fields))) {
+            $0.cancellations
+        }
+        Field("truncated", "More freezes or cancellations", .flag) { $0.isTruncated }
     }
 }

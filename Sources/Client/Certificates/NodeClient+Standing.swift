@@ -70,6 +70,12 @@ extension NodeClient {
                 + ". \(first.verdict.explanation ?? "")")
     }
 
+    /// The same for the D-RECs of an offer. One that has ended is left for the ledger to refuse.
+    package func requireUsable(offer entry: UInt64) async throws {
+        let offer = try await jsonIfPresent("/v1/offers/\(entry)")
+        try await requireUsable(offer?.standingParts.map(\.range) ?? [])
+    }
+
     /// Asks for the span of ascending ranges of one series, so that hundreds of them take one
     /// request. A span in too many lots is halved.
     private func faults(in ranges: [DRECRange]) async throws -> [Standing.Part] {

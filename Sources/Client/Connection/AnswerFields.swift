@@ -13,6 +13,11 @@ extension CanonicalJSON {
 
     package func number(_ name: String) -> UInt64? { self[name]?.unsigned }
 
+    /// A member's number with its noun: `1 read`, `3 reads`.
+    package func counted(_ name: String, _ one: String) -> String {
+        (number(name) ?? 0).counted(one)
+    }
+
     /// A member that is a time.
     func time(_ name: String) -> Timestamp? { Moment(argument: text(name))?.timestamp }
 

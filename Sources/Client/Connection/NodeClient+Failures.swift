@@ -80,10 +80,27 @@ extension NodeClient {
         let detail = told == title ? "" : " " + told
         let isRefusal = (400..<500).contains(answer.status)
         guard namesCodes || !isRefusal else { return .refused(title + detail) }
-        let fields = answer.pointers.joined(separator: ", ")
+        let fields = answer.pointers.map(NodeClient.words(ofPointer:)).filter { !$0.isEmpty }
+            .joined(separator: "; ")
         let code = NodeClient.number(problem["refusal"]).map { "\($0) " } ?? ""
         let text = "\(code)\(title)\(detail)" + (fields.isEmpty ? "" : " (\(fields))")
         return isRefusal ? .refused(text) : .failed("\(path): \(text)")
+    }
+
+    /// A JSON pointer for people: `#/devices/12/details/capacityWatts` is
+    /// `device 13, capacity watts`.
+    static func words(ofPointer pointer: String) -> String {
+        var parts: [String] = []
+        for name in pointer.split(separator: "/") {
+            if let index = UInt32(name), let list = parts.popLast() {
+                let item = list.hasSuffix("s") ? String(list.dropLast()) : list
+                parts.append("\(item) \(UInt64(index) + 1)")
+            } else if !["#", "details", "first", "last"].contains(name) {
+                // The ends of a range are one argument, and details are only a wrapper.
+                parts.append(name.map { $0.isUppercase ? " " + $0.lowercased() : "\($0)" }.joined())
+            }
+        }
+        return parts.joined(separator: ", ")
     }
 
     /// A number that is a number or, where it is large, a string of digits.
@@ -94,7 +111,7 @@ extension NodeClient {
 }
 
 extension NodeClient.Answer {
-    /// The fields that a problem names: `devices[12].details.capacity_watts`.
+    /// The fields that a problem names: `#/devices/12/details/capacityWatts`.
     fileprivate var pointers: [String] {
         (object["errors"] as? [[String: Any]] ?? []).compactMap { $0["pointer"] as? String }
     }

@@ -104,7 +104,9 @@ package struct KeptProfiles {
             return signer.client.note("\(path): \(error)")
         }
         let given = taken.withLock { $0 }
-        if given > 0 { signer.client.note("\(given) profiles of an earlier run given to the node") }
+        if given > 0 {
+            signer.client.note("\(given.counted("profile")) of an earlier run given to the node")
+        }
         let isOver = until < SystemClock.now.rawValue
         if given == profiles.count || isOver { remove() }
     }

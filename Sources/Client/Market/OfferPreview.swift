@@ -9,7 +9,7 @@ package struct OfferPreview {
     package let isByMegawattHour: Bool
     /// µEDM for all of it; nil if that exceeds 64 bits.
     package let total: UInt64?
-    /// The programme's price band as a sentence; nil if it has none.
+    /// The programme's price band, and a warning if the price is far from it; nil if it has none.
     package let band: String?
     private let range: DRECRange
     private let price: UInt64
@@ -37,7 +37,7 @@ package struct OfferPreview {
         let units = isByMegawattHour ? range.count / WattHours.drecsPerEAC : range.count
         let (sum, overflow) = units.multipliedReportingOverflow(by: price)
         total = overflow ? nil : sum
-        band = try await client.priceBand(of: project)
+        band = try await client.priceBand(of: project, price, isByMegawattHour: isByMegawattHour)
     }
 
     /// `2000 kWh at 85 EDM per MWh, 170 EDM in all`
@@ -48,20 +48,36 @@ package struct OfferPreview {
 }
 
 extension NodeClient {
-    /// The indicative prices of the programme behind an offer, as a sentence.
+    /// A price this many times above or below the band probably confuses kWh and MWh.
+    private static let implausibleFactor: UInt128 = 100
+
+    /// The indicative prices of the programme behind an offer, and a warning if its price is far
+    /// from them.
     package func priceBand(ofOffer offer: CanonicalJSON) async throws -> String? {
         guard let project = DRECRange(offer.text("range"))?.series.project else { return nil }
-        return try await priceBand(of: try await jsonIfPresent("/v1/projects/\(project)"))
+        return try await priceBand(
+            of: try await jsonIfPresent("/v1/projects/\(project)"),
+            UInt64(millionth: offer.text("price")) ?? 0,
+            isByMegawattHour: offer.text("unit") == "EAC")
     }
 
-    fileprivate func priceBand(of project: CanonicalJSON?) async throws -> String? {
+    fileprivate func priceBand(
+        of project: CanonicalJSON?, _ price: UInt64, isByMegawattHour: Bool
+    ) async throws -> String? {
         guard let number = project?.number("programme"),
             let programme = try await programme(number),
             let low = programme.number("lowMicroPerMegawattHour"),
             let high = programme.number("highMicroPerMegawattHour"), high > 0
         else { return nil }
         let prices = low == high ? low.millionth : "\(low.millionth) to \(high.millionth)"
-        return "The indicative price of \(programme.text("code")) is \(prices) "
+        let band =
+            "The indicative price of \(programme.text("code")) is \(prices) "
             + "\(programme.text("currency")) per MWh."
+        let perMWh = UInt128(price) * UInt128(isByMegawattHour ? 1 : WattHours.drecsPerEAC)
+        let isAbove = perMWh >= UInt128(high) * NodeClient.implausibleFactor
+        guard isAbove || perMWh * NodeClient.implausibleFactor < UInt128(low) else { return band }
+        let unit = isByMegawattHour ? "MWh" : "kWh"
+        return band + " Check the price: \(price.millionth) EDM for each \(unit) is far "
+            + "\(isAbove ? "above" : "below") that."
     }
 }

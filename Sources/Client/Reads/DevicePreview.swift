@@ -67,7 +67,7 @@ package struct DevicePreview {
     }
 
     package var sentence: String {
-        var text = "\(id)  \(device.map { "\($0.id)" } ?? "unknown")  \(series.rows) rows"
+        var text = "\(id)  \(device.map { "\($0.id)" } ?? "unknown")  \(series.rows.counted("row"))"
         text += "  \(energy.thousandth) kWh"
         if let tenths {
             text += "  best day \(best.thousandth) kWh, "

@@ -11,7 +11,7 @@ extension ReadImport {
             let old = replacements.flatMap(\.old)
             let energy = old.reduce(UInt64(0)) { $0 + $1.row.energy.rawValue }
             signer.client.note(
-                "would correct \(ReadSummary.count(old.count, "reading")) of "
+                "would correct \(old.count.counted("reading")) of "
                     + "\(energy.thousandth) kWh and freeze their D-RECs until that is issued"
             )
             return report.permit(whole(replacements.flatMap(\.records)).reads)
@@ -62,7 +62,7 @@ extension ReadImport {
         let old = part.flatMap(\.old)
         let energy = (old.map(\.row) + others).reduce(UInt64(0)) { $0 + $1.energy.rawValue }
         signer.client.note(
-            "correcting \(ReadSummary.count(old.count + others.count, "reading")) of entry "
+            "correcting \((old.count + others.count).counted("reading")) of entry "
                 + "\(LogIndex(action.corrects))"
                 + (others.isEmpty
                     ? " with \(energy.thousandth) kWh" : ", the unchanged ones included")

@@ -158,7 +158,7 @@ extension ReadImport {
         let new = rows.reduce(UInt64(0)) { $0 &+ $1.nanoWattHours.wattHours.rawValue }
         let sentence =
             "\(plan.isDryRun ? "would replace" : "replacing") "
-            + "\(ReadSummary.count(old.count, "reading")) of \(energy.thousandth) kWh"
+            + "\(old.count.counted("reading")) of \(energy.thousandth) kWh"
             + (rows.contains { $0.kind == .aggregate } ? "" : " with \(new.thousandth) kWh")
             + "; the D-RECs of the old energy are withdrawn\(remark)."
         if let confirm, !plan.isDryRun {

@@ -239,6 +239,8 @@ package struct ReadImport {
                 return match.read?.row.energy == .zero && replaced.insert(record.place).inserted
             }
             let (done, freed) = try await replaceEmpty(by: empty)
+            let windows = try await recorded.windows(
+                at: repeated.filter { $0.kind == .aggregate && matches[$0.place]?.isSame != true })
             let watched = Set(attested.map(\.externalID))
             for (record, refusal) in refused
             where !freed.contains(record.place) && !done.contains(record.place) {
@@ -253,7 +255,7 @@ package struct ReadImport {
                     // It goes on from a row that only evidence can bring.
                     evidence.append(record)
                 } else {
-                    report.refuse(record, refusal, insteadOf: match)
+                    report.refuse(record, refusal, insteadOf: match, at: windows[record.place])
                 }
             }
             let places = Set(refused.map(\.record.place)).subtracting(freed)

@@ -49,7 +49,7 @@ package struct ReadReport {
         tell.issues(of: receipt)
         if isDeferred {
             tell.row(
-                "recorded  \(reads.count) reads, not minted  (entry \(receipt.entry)); "
+                "recorded  \(reads.count.counted("read")), not minted  (entry \(receipt.entry)); "
                     + "mint them with: drec mint '\(receipt.entry)' FILE",
                 [
                     "status": "deferred", "reads": .integer(Int64(reads.count)),
@@ -87,7 +87,7 @@ package struct ReadReport {
             knownOfBatch[read.entry, default: (0, 0)].wattHours &+= read.row.energy.rawValue
         }
         guard !quiet else { return }
-        let place = match.read.map { "entry \($0.entry)" } ?? "the counter's first value"
+        let place = match.read.map { "entry \($0.entry)" } ?? "as the counter's value"
         say(
             record.line,
             "line \(record.line)  \(record.externalID)  already recorded  \(place)",
@@ -113,9 +113,13 @@ package struct ReadReport {
 
     /// A row that the node refused, by its answer.
     ///
-    /// - Parameter match: what is recorded in the row's place, where that is something else.
+    /// - Parameters:
+    ///   - match: what is recorded in the row's place, where that is something else.
+    ///   - window: the recorded reading that a refused counter ends or begins.
     mutating func refuse(
-        _ record: Intake.ReadRecord, _ refusal: [String: Any], insteadOf match: RecordedReads.Match?
+        _ record: Intake.ReadRecord, _ refusal: [String: Any],
+        insteadOf match: RecordedReads.Match?,
+        at window: RecordedReads.Read? = nil
     ) {
         let code = NodeClient.number(refusal["refusal"]) ?? 0
         var reason = "\(code) \(refusal.text("title")) \(refusal.text("detail"))"
@@ -133,10 +137,15 @@ package struct ReadReport {
             let place = match.read.map { " in entry \($0.entry)" } ?? ""
             reason += " Already recorded: \(match.energy.rawValue) Wh\(place)."
             members["recordedWattHours"] = .unsigned(match.energy.rawValue)
+        } else if let window {
+            reason +=
+                " Already recorded: \(window.row.energy.rawValue) Wh from \(window.row.start) to "
+                + "\(window.row.end), in entry \(window.entry)."
         }
         refuse(
             record.line, record.externalID,
-            "line \(record.line), \(record.externalID): \(reason)", members)
+            "line \(record.line), \(record.externalID): \(reason)", members,
+            remedyOf: window == nil ? nil : .windowsOverlap)
     }
 
     /// A row of an attested device for whose window other energy is recorded.
@@ -151,16 +160,20 @@ package struct ReadReport {
             hasRemedy: true)
     }
 
-    /// - Parameter hasRemedy: whether the reason says what to do.
+    /// - Parameters:
+    ///   - hasRemedy: whether the reason says what to do.
+    ///   - similar: a refusal whose remedy applies instead of that of the row's own.
     mutating func refuse(
         _ line: Int, _ device: ExternalID?, _ reason: String,
-        _ members: [String: CanonicalJSON] = [:], hasRemedy: Bool = false
+        _ members: [String: CanonicalJSON] = [:], hasRemedy: Bool = false,
+        remedyOf similar: RefusalCode? = nil
     ) {
         refused += 1
         let code = members["refusal"]?.unsigned ?? 0
         // Lines have other numbers in the file that goes back.
         let start = reason.hasPrefix("line ") ? reason.range(of: ": ")?.upperBound : nil
-        let cause = hasRemedy ? nil : UInt16(exactly: code).flatMap { RefusalCode(rawValue: $0) }
+        let own = UInt16(exactly: code).flatMap { RefusalCode(rawValue: $0) }
+        let cause = hasRemedy ? nil : similar ?? own
         if cause == .windowsOverlap { hasReplaceable = true }
         let remedy = cause?.remedy
         reasons[line] = reason[(start ?? reason.startIndex)...] + (remedy.map { " \($0)" } ?? "")
@@ -223,7 +236,7 @@ package struct ReadReport {
             let entry = LogIndex(NodeClient.number(event["entry"]) ?? 0)
             let lost = event.text("lostWattHours")
             tell.row(
-                "took back \(count) read\(count == 1 ? "" : "s") of entry \(entry)"
+                "took back \(count.counted("read")) of entry \(entry)"
                     + (lost == "0" ? "" : "; \(lost) Wh of other reads went with them")
                     + "  (entry \(receipt.entry))",
                 [
@@ -253,8 +266,10 @@ package struct ReadReport {
         let blankRows = file.blankRows
         var text =
             "\(accepted) accepted (\(wattHours) Wh), \(known) already recorded, \(refused) refused"
-        if held > unattested { text += ", \(held - unattested) wait for a review" }
-        if unattested > 0 { text += ", \(unattested) wait for attestors" }
+        if held > unattested {
+            text += ", \((held - unattested).counted("waits", "wait")) for a review"
+        }
+        if unattested > 0 { text += ", \(unattested.counted("waits", "wait")) for attestors" }
         if blankRows > 0 { text += ", \(blankRows) \(file.blankWords)" }
         if codes.count > 1 {
             for (code, count) in codes.sorted(by: { ($1.value, $0.key) < ($0.value, $1.key) }) {
@@ -267,13 +282,13 @@ package struct ReadReport {
         }
         for (entry, part) in stillHeld.sorted(by: { $0.key < $1.key }) {
             text +=
-                "\nstill held for a review: \(ReadSummary.count(part.rows, "row")) already "
+                "\nstill held for a review: \(part.rows.counted("row")) already "
                 + "recorded (\(part.wattHours) Wh). Wait for a reviewer, or take them back and "
                 + "submit again: drec reads review '\(entry)' --free"
         }
         if stillUnattested > 0 {
             text +=
-                "\nstill waiting for attestors: \(ReadSummary.count(stillUnattested, "row")) "
+                "\nstill waiting for attestors: \(stillUnattested.counted("row")) "
                 + "already recorded"
         }
         var summary: [String: CanonicalJSON] = [

@@ -16,36 +16,36 @@ package struct ReadSummary {
     }
 
     package var sentence: String {
-        let names = reads.energyColumns.prefix(3)
+        let names = reads.energyColumns.prefix(3).map { "“\($0)”" }
+        let columns = (names.count == 1 ? "column " : "columns ") + names.joined(separator: ", ")
         var parts = [
-            Self.count(rows, "row") + " of " + Self.count(reads.series.count, "device")
+            rows.counted("row") + " of " + reads.series.count.counted("device")
         ]
         if let period { parts.append(period) }
-        let source =
-            reads.isDerived ? "derived from payments" : "in \(names.joined(separator: ", "))"
-        parts.append("\(energy.thousandth) kWh \(source)")
+        let amount = "\(energy.thousandth) kWh"
         switch reads.kind {
         case .energy:
+            parts.append(amount + (reads.isDerived ? " derived from payments" : " in \(columns)"))
             if let length = reads.windowLength { parts.append("each row \(length)") }
-        case .counter: parts.append("a counter")
-        case .counterOfDay: parts.append("a counter that starts again each day")
+        case .counter:
+            // A device's only value has nothing to rise from.
+            let rise = rows > reads.series.count ? " that rises by \(amount)" : ""
+            parts.append("a counter in \(columns)\(rise)")
+        case .counterOfDay:
+            parts.append("\(amount) in \(columns), a counter that starts again each day")
         }
         if reads.assumedRows > 0 {
-            let rows = Self.count(reads.assumedRows, "row")
+            let rows = reads.assumedRows.counted("row")
             parts.append("\(PaymentFile.usualDays) days assumed for \(rows) without paidDays")
         }
         if reads.blankRows > 0 {
-            parts.append(Self.count(reads.blankRows, "row") + " " + reads.blankWords)
+            parts.append(reads.blankRows.counted("row") + " " + reads.blankWords)
         }
         if reads.problemRows > 0 {
             let reason = reads.firstProblem.map { " (\($0))" } ?? ""
-            parts.append(Self.count(reads.problemRows, "row") + " that cannot be read" + reason)
+            parts.append(reads.problemRows.counted("row") + " that cannot be read" + reason)
         }
         return parts.joined(separator: ", ")
-    }
-
-    static func count(_ number: Int, _ thing: String) -> String {
-        "\(number) \(thing)\(number == 1 ? "" : "s")"
     }
 
     /// Devices whose energy is unlikely, some of them.

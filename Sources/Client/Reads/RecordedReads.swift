@@ -120,6 +120,22 @@ package struct RecordedReads {
         return matches
     }
 
+    /// The recorded window that each counter ends, or else begins. After a correction that is all
+    /// that the ledger knows of a counter.
+    func windows(
+        at counters: [Intake.ReadRecord]
+    ) async throws -> [Intake.ReadRecord.Place: Read] {
+        var found: [Intake.ReadRecord.Place: Read] = [:]
+        for records in ReadImport.byDevice(counters) {
+            guard let device = records.first.flatMap({ known($0.externalID) }) else { continue }
+            let near = try await RecordedNear(records, of: device, client)
+            for record in records {
+                found[record.place] = near.ending[record.end] ?? near.starting[record.end]
+            }
+        }
+        return found
+    }
+
     /// The reads from the first to the last of a device's records, and those that touch them.
     func around(_ records: [Intake.ReadRecord], of device: DeviceID) async throws -> [Read] {
         guard let start = records.map({ $0.start ?? $0.end }).min(),

@@ -136,7 +136,8 @@ extension AuthorityCommand {
         let event = receipt.event("authorityChangeMoved")
         let status = event?.text("status") ?? ""
         let count = "\(event?.text("approvals") ?? "") of \(event?.text("quorum") ?? "")"
-        let progress = "  \(count) approvals, not before \(event?.text("effective") ?? "")"
+        let noun = event?.text("quorum") == "1" ? "approval" : "approvals"
+        let progress = "  \(count) \(noun), not before \(event?.text("effective") ?? "")"
         signing.report(receipt, "change #\(event?.text("change") ?? "")  \(status)\(progress)")
     }
 }

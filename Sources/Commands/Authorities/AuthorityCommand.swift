@@ -32,7 +32,8 @@ struct AuthorityCommand: AsyncParsableCommand {
             }
             if node.json { return Output.json(set) }
             Output.line(
-                "epoch \(set.text("epoch"))  \(set.text("quorum")) votes decide  "
+                "epoch \(set.text("epoch"))  "
+                    + "\((set.number("quorum") ?? 0).counted("vote decides", "votes decide"))  "
                     + "hash \(set.text("hash"))")
             for seat in set["authorities"]?.array ?? [] {
                 Output.line(AuthorityCommand.line(seat: seat))

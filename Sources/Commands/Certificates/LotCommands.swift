@@ -73,7 +73,8 @@ struct RedeemCommand: AsyncParsableCommand {
         let countries = try await Origins(signing.client).countries(of: ranges)
         let scope = ClaimScope(
             of: ranges, generatedIn: countries.map(\.code.description), usedIn: location,
-            from: period.start, to: period.end)
+            from: period.start, to: period.end,
+            laterYears: try await signing.client.laterYears(of: ranges))
         if let warning = scope.warning { Output.note("warning: \(warning)") }
         let years = scope.years.map { "\($0)" }
         try question.ask(
@@ -106,7 +107,8 @@ struct RetireCommand: AsyncParsableCommand {
         let named = ranges.prefix(3).map { "\($0)" }.joined(separator: ", ")
         try question.ask(
             "\(action.ranges.kilowattHours) kWh will be permanently taken out of circulation: "
-                + named + (ranges.count > 3 ? " and \(ranges.count - 3) more ranges." : "."),
+                + named
+                + (ranges.count > 3 ? " and \((ranges.count - 3).counted("more range"))." : "."),
             mustBeAnswered: false)
         try await signing.submit(
             .retire(action), saying: "\(action.ranges.kilowattHours) kWh retired")

@@ -26,7 +26,7 @@ struct MintCommand: AsyncParsableCommand {
         let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles()
         guard evidence.count == UInt64(rows.count) else {
             throw ClientFailure.refused(
-                "entry \(entry) recorded \(evidence.count) reads; "
+                "entry \(entry) recorded \(evidence.count.counted("read")); "
                     + "\(rows.count) of them are here")
         }
         guard evidence.holds(rows) else {
@@ -35,7 +35,7 @@ struct MintCommand: AsyncParsableCommand {
         let receipt = try await evidence.mint(try signing.signer(), rows: rows, channel: .cli)
         if signing.node.json { return Output.raw(receipt.bytes) }
         RowReport(isJSON: false).issues(of: receipt)
-        signing.report(receipt, "\(rows.count) reads of entry \(entry) minted")
+        signing.report(receipt, "\(rows.count.counted("read")) of entry \(entry) minted")
     }
 
     /// The rows of the files that the entry recorded, in the entry's order.

@@ -63,6 +63,10 @@ extension DeviceCommand {
                 throw ValidationError("--external-id: that is not a valid id of a device")
             }
             let sold = try await signing.client.json("/v1/devices/\(id)")
+            // The ledger would first object to the id and the meter, which the successor has.
+            if let successor = sold["successor"]?.string {
+                throw ClientFailure.refused("\(id) was already taken over, as \(successor)")
+            }
             guard let details = ProtoDeviceDetails(sold) else {
                 throw ClientFailure.failed(
                     "the node's device is not in a format that this program knows")

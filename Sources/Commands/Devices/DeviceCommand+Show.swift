@@ -39,7 +39,7 @@ extension DeviceCommand {
             "\(item.text("id"))  \(item.text("owner"))  \(item.text("status"))  "
                 + "\(item.text("country"))  \(item.text("kind"))  "
                 + "\(item.text("capacityWatts")) W  \(item.text("wattHours")) Wh in "
-                + "\(item.text("readCount")) reads"
+                + "\(item.counted("readCount", "read"))"
         }
 
         func address(of query: inout ListQuery<Item>) throws -> ListAddress {

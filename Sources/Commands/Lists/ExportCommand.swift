@@ -100,14 +100,16 @@ struct ExportCommand: AsyncParsableCommand {
             ])
         }
         Output.line(
-            "\(directory): a log of \(log.size) entries, \(log.added) of them new; "
-                + "\(proofs.written + proofs.kept) proofs as of block \(mark.height) or later, "
+            "\(directory): a log of \(log.size.counted("entry", "entries")), "
+                + "\(log.added) of them new; "
+                + "\((proofs.written + proofs.kept).counted("proof")) "
+                + "as of block \(mark.height) or later, "
                 + "\(proofs.written) of them new")
         if proofs.missing > 0 {
             Output.note(
                 """
-                \(proofs.missing) proofs could not be fetched from this node: it does not hold the \
-                history, or they are too large
+                \(proofs.missing.counted("proof")) could not be fetched from this node: it \
+                does not hold the history, or they are too large
                 """)
         }
     }

@@ -61,7 +61,8 @@ struct ProjectCommand: AsyncParsableCommand {
                     let count = series.number(word + "KilowattHours") ?? 0
                     return count > 0 ? "\(count) of them \(word), " : nil
                 }
-                return "\(series.text("vintage")): \(issued / WattHours.perDREC) D-RECs, "
+                return
+                    "\(series.text("vintage")): \((issued / WattHours.perDREC).counted("D-REC")), "
                     + faults.joined()
                     + "\(series.text("openWattHours")) Wh open"
             }
@@ -125,7 +126,7 @@ struct BlockCommand: AsyncParsableCommand {
         func run() async throws {
             try await Listing.show("/v1/blocks", options) { item in
                 "\(item.text("height"))  \(item.text("time"))  "
-                    + "\(item.text("transactionCount")) transactions  \(item.text("hash"))"
+                    + "\(item.counted("transactionCount", "transaction"))  \(item.text("hash"))"
             }
         }
     }

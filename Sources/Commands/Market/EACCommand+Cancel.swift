@@ -13,7 +13,7 @@ extension EACCommand {
                 was withdrawn. Its D-RECs can then be corrected or requested again; the registry's \
                 numbers stay used.
                 Example: drec eac cancel EAC104-2026-1..4 --document cancellation.pdf \
-                --key registrar.key --account A7
+                --key registrar.key --account A6
                 """)
 
         @OptionGroup var signing: SigningOptions
@@ -25,10 +25,31 @@ extension EACCommand {
             var action = eacs.anchor
             action.refused = true
             action.document = try EACArgument.hash(document)
+            try await requireIssued()
             try question.ask(
-                "\(eacs.text), \(eacs.last - eacs.first + 1) MWh, lose their registry numbers, and "
-                    + "their energy can be certified again.", mustBeAnswered: false)
+                "The registry's numbers of \(eacs.amount) are cancelled, and the energy can be "
+                    + "certified again.", mustBeAnswered: false)
             try await signing.submit(.anchorCertificates(action), saying: "\(eacs.text) cancelled")
+        }
+
+        /// The ledger would take the cancellation of a mere request as its refusal.
+        private func requireIssued() async throws {
+            let first = eacs.range.series.name(of: eacs.first...eacs.first)
+            guard let answer = try await signing.client.jsonIfPresent("/v1/eacs/\(first)") else {
+                return
+            }
+            let run = answer["verified"]?["certificates"]?.array?.first
+            guard run?.number("number") == nil else { return }
+            var reason =
+                run == nil
+                ? "\(first) has no registry number to cancel."
+                : "\(first) is only requested; drec eac refuse ends a request."
+            if let earlier = answer["verified"]?["cancellations"]?.array?.first {
+                reason +=
+                    " Its number \(earlier.text("number")) was already cancelled by entry "
+                    + "#\(earlier.text("entry"))."
+            }
+            throw ClientFailure.refused(reason)
         }
     }
 }

@@ -145,7 +145,7 @@ extension EACCommand {
             }
             Output.line(
                 "\(directory): \(written.sorted().joined(separator: ", ")) for \(eacs.text), "
-                    + "made of \(files.rows.count) readings")
+                    + "made of \(files.rows.count.counted("reading"))")
         }
     }
 }

@@ -73,6 +73,12 @@ struct MarketCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
 
+        func run() async throws {
+            let action = try filledAction()
+            try await signing.client.requireUsable(offer: action.offer)
+            try await submit(action)
+        }
+
         func sentence(_ action: ProtoExtendOffer, _ receipt: FinalReceipt) -> String {
             "offer #\(action.offer) ends \(Timestamp(action.until))"
         }

@@ -1,5 +1,6 @@
 import Client
 import Foundation
+import Primitives
 import UnixSignals
 
 /// Runs the nodes of a local network, each as a process of its own, and stops them with itself.
@@ -43,7 +44,7 @@ struct NodeProcesses {
         for (index, node) in nodes.enumerated() {
             processes.append(try start(node) { report(.ended(index)) })
         }
-        Output.line("\(nodes.count) nodes were started; stop them with Ctrl-C")
+        Output.line("\(nodes.count.counted("node was", "nodes were")) started; stop with Ctrl-C")
         var signalsSeen = 0
         var running = nodes.count
         var failed: [String] = []

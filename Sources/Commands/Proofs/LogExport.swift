@@ -40,7 +40,9 @@ struct LogExport {
         let first = older?.size ?? 0
         guard newest.size >= first else {
             throw ClientFailure.failed(
-                "the node's log of \(newest.size) entries is behind what was exported, \(first)")
+                "the node's log of \(newest.size.counted("entry", "entries")) "
+                    + "is behind what was exported, \(first)"
+            )
         }
         let tiles = TileExport(
             client: client, directory: directory, size: newest.size, root: newest.root)

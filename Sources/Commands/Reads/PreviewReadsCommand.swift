@@ -59,7 +59,7 @@ struct PreviewReadsCommand: AsyncParsableCommand {
         guard !member.node.json else { return }
         guard summary.rows > 0 else { return Output.line("There is nothing to record.") }
         if devices.count > Self.shownDevices {
-            Output.line("and \(devices.count - Self.shownDevices) more devices")
+            Output.line("and \((devices.count - Self.shownDevices).counted("more device"))")
         }
         let command = "\(reads.submitCommand(for: file)) --account \(account) --key KEYFILE"
         Output.line("Nothing was recorded. To record it: \(command)")

@@ -97,7 +97,8 @@ struct ReadsCommand: AsyncParsableCommand {
                 reads.isDerived
                 ? "Correct them in the file of all payments, and submit that again."
                 : "When they are right: \(reads.submitCommand(for: path))"
-            Output.note("\(count) refused rows are in \(path). \(next)")
+            Output.note(
+                "\(count.counted("refused row is", "refused rows are")) in \(path). \(next)")
         }
     }
 
@@ -125,7 +126,7 @@ struct ReadsCommand: AsyncParsableCommand {
             ) { item in
                 let mint = item.text("mintedByEntry")
                 return "#\(item.text("entry"))  \(item.text("account"))  "
-                    + "\(item.text("readsCount")) reads  "
+                    + "\(item.counted("readsCount", "read"))  "
                     + (mint.isEmpty ? "not minted" : "minted by #\(mint)")
             }
         }

@@ -19,7 +19,7 @@ struct ReviewCommand: AsyncParsableCommand {
 
         func line(_ item: CanonicalJSON) -> String {
             "#\(item.text("entry"))  \(item.text("submitted"))  \(item.text("account"))  "
-                + "\(item.text("readsCount")) reads  \(item.text("status"))"
+                + "\(item.counted("readsCount", "read"))  \(item.text("status"))"
         }
     }
 }

@@ -36,7 +36,7 @@ struct ReviewReadsCommand: AsyncParsableCommand {
             signing.node.answer(
                 item,
                 or: "#\(item.text("entry"))  \(item.text("account"))  "
-                    + "\(item.text("readsCount")) reads  \(item.text("submitted"))")
+                    + "\(item.counted("readsCount", "read"))  \(item.text("submitted"))")
         }
     }
 }

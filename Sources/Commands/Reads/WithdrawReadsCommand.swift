@@ -30,12 +30,13 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
         }
         let energy = chosen.reduce(UInt64(0)) { $0 + recorded[$1].energy.rawValue }
         try question.ask(
-            "\(chosen.count) reads with \(energy) Wh of entry \(entry) are taken back, and the "
+            "\(chosen.count.counted("read")) with \(energy) Wh of entry \(entry) "
+                + "\(chosen.count == 1 ? "is" : "are") taken back, and the "
                 + "D-RECs that this energy is in are retired.", mustBeAnswered: true)
         let receipt = try await withdrawal.submit(rows: rows?.numbers, signer, channel: .cli)
         let lost = receipt.event("readsWithdrawn")?.text("lostWattHours") ?? "0"
         let rest = lost == "0" ? "" : "; \(lost) Wh of other reads went with them"
-        signing.report(receipt, "\(chosen.count) reads taken back\(rest)")
+        signing.report(receipt, "\(chosen.count.counted("read")) taken back\(rest)")
     }
 }
 

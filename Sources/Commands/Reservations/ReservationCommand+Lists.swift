@@ -50,6 +50,6 @@ extension ReservationCommand {
         return "\(item.text("entry"))  \(item.text("buyer"))  "
             + "\(item.text("completedKilowattHours")) of \(target == "0" ? "all" : target) kWh  "
             + "\(item.text("start").prefix(10)) to \(last.prefix(10))  "
-            + "\(item.text("givenDevices")) of \(item.text("askedDevices")) devices given"
+            + "\(item.text("givenDevices")) of \(item.counted("askedDevices", "device")) given"
     }
 }

@@ -62,7 +62,7 @@ struct ChainInspector {
             say("begins      after block \(base.height), \(base.hash), with a snapshot")
             say("            history before block \(base.header.height &+ 1) is not held")
         }
-        say("log         \(head.frontier.size) entries  \(head.frontier.root)")
+        say("log         \(head.frontier.size.counted("entry", "entries"))  \(head.frontier.root)")
         say("state       \(tree.leafCount) leaves  \(tree.root)")
         return [
             "network": .string(genesis.hash.hex), "height": .unsigned(head.height.rawValue),
@@ -145,8 +145,11 @@ struct ChainInspector {
         let seconds = max((ContinuousClock.now - started) / .seconds(1), 0.001)
         let entries = target.replica.head.frontier.size - (store.base?.header.logSize ?? 0)
         let rate = (Double(entries) / seconds).rounded()
-        say("executed    \(entries) entries in \(Int(seconds * 1_000)) ms, \(Int(rate))/s")
+        say(
+            "executed    \(entries.counted("entry", "entries")) "
+                + "in \(Int(seconds * 1_000)) ms, \(Int(rate))/s"
+        )
         let place = first == 1 ? "genesis" : "the snapshot"
-        return "\(last - (first - 1)) blocks from \(place)"
+        return "\((last - (first - 1)).counted("block")) from \(place)"
     }
 }

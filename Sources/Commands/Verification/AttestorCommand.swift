@@ -90,7 +90,10 @@ struct AttestorCommand: AsyncParsableCommand {
                     or: "\(id) is banned already, and no attestation is left to revoke")
             }
             signing.report(
-                receipt, "\(id) is banned; \(entries.count) attestations were revoked")
+                receipt,
+                "\(id) is banned; "
+                    + "\(entries.count.counted("attestation was", "attestations were")) revoked"
+            )
         }
     }
 

@@ -40,7 +40,7 @@ struct ProgrammeCommand: AsyncParsableCommand {
                 are known. A programme keeps its registrars unless you name others, and its terms \
                 for every column that the table lacks.
 
-                Example: drec programme set Genesis/programmes.csv --only 3 --registrar A7 \
+                Example: drec programme set Genesis/programmes.csv --only 3 --registrar A6 \
                 --key initiative.key --account A1
                 """)
         @OptionGroup var signing: SigningOptions

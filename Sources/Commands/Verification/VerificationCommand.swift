@@ -64,7 +64,8 @@ struct VerificationCommand: AsyncParsableCommand {
             guard compared.differing.isEmpty else {
                 for row in compared.differing.prefix(20) { Output.note(row.sentence) }
                 throw ClientFailure.refused(
-                    "\(compared.differing.count) of \(reads.recorded.count) readings differ: "
+                    "\(compared.differing.count) of \(reads.recorded.count.counted("reading")) "
+                        + (compared.differing.count == 1 ? "differs: " : "differ: ")
                         + "nothing was signed")
             }
             let count = UInt64(reads.recorded.count)

@@ -182,7 +182,9 @@ extension NodeCommand.Webhook {
                 }
                 let place = state.place?.text ?? "not begun"
                 let fault = state.givenUpBecause.map { "  given up: \($0)" }
-                let failing = state.lastFailure.map { "  \(state.failures) failures: \($0)" }
+                let failing = state.lastFailure.map {
+                    "  \(state.failures.counted("failure")): \($0)"
+                }
                 Output.line("\(target.id)  \(target.url.text)  \(place)\(fault ?? failing ?? "")")
             }
         }

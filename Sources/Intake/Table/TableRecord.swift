@@ -1,3 +1,5 @@
+import Primitives
+
 /// One row of a table as its file has it.
 package struct TableRecord: Hashable, Sendable {
     /// Line in the file on which the row begins, from 1; in a workbook the row's number.
@@ -22,7 +24,8 @@ package struct TableRecord: Hashable, Sendable {
         let extra = fields.dropFirst(columns)
         guard fields.count >= columns, extra.allSatisfy({ $0.trimmed.isEmpty }) else {
             throw RowProblem(
-                line: line, message: "\(fields.count) columns where the header has \(columns)")
+                line: line,
+                message: "\(fields.count.counted("column")) where the header has \(columns)")
         }
     }
 

@@ -124,12 +124,15 @@ extension BlockExecution {
         _ piece: Piece, _ movement: LotMovement, _ range: DRECRange, from serial: UInt64
     ) throws {
         let isIssued = piece.status == .registryLocked && movement.takesIssued
+        func part() -> DRECRange {
+            let last = min(DRECSerial(piece.last), range.last)
+            return DRECRange(series: piece.series, first: DRECSerial(serial), last: last) ?? range
+        }
         guard piece.status == movement.before || isIssued else {
-            throw Refusal(.spent, "", "From serial \(serial) on: \(piece.status.name).")
+            throw Refusal(.spent, "", "\(part()): \(piece.status.name).")
         }
         guard piece.owner == movement.owner.rawValue else {
-            throw Refusal(
-                .notOwner, "", "From serial \(serial) on it belongs to \(AccountID(piece.owner)).")
+            throw Refusal(.notOwner, "", "\(AccountID(piece.owner)) holds \(part()).")
         }
         if isIssued {
             try requireIssued(piece.series, from: serial, to: min(piece.last, range.last.rawValue))

@@ -28,12 +28,15 @@ extension BlockExecution {
 
     func checkBuyer(_ buyer: AccountID, seller: AccountID) throws {
         try requireRules7("buyer")
-        guard buyer != seller, let account = try state.account(buyer), account.status == .active,
+        guard buyer != seller else {
+            throw Refusal(.saleInvalid, "buyer", "\(seller) owns it already.")
+        }
+        guard let account = try state.account(buyer), account.status == .active,
             account.kind.mayOwnDevices
         else {
             throw Refusal(
                 .saleInvalid, "buyer",
-                "\(buyer) must be another active account that may own devices."
+                "\(buyer) must be an active account that may own devices."
             )
         }
     }

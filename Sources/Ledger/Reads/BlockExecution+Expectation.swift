@@ -40,7 +40,7 @@ extension BlockExecution {
         guard intake.isDeferred else {
             throw Refusal(
                 .aboveExpected, "watt_hours",
-                "\(total.thousandth) kWh in \(count) days of "
+                "\(total.thousandth) kWh in \(count.counted("day")) of "
                     + "\(month.month.start.description.prefix(7)), "
                     + "at most \(line.thousandth) kWh without a review.", limit: line,
                 excess: total - line)

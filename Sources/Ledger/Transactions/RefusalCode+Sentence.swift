@@ -77,7 +77,7 @@ extension RefusalCode {
         case .positionInvalid: "The position must lie within 90 and 180 degrees."
         case .positionTooExact: "Homes and devices below 10 kW are placed to half a degree."
         case .externalIDInUse: "The owner has a device with this external id."
-        case .saleInvalid: "Only the buyer of a sold device can take it over, and only once."
+        case .saleInvalid: "The device cannot be sold or taken over in this way."
         case .meterInUse: "The meter belongs to another active device."
         case .effectiveDateInvalid: "The effective date is before an accepted read or a revision."
         case .ownershipFixed: "Owner and country of a device cannot change."

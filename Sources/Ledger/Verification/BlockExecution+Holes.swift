@@ -8,8 +8,8 @@ extension BlockExecution {
         guard let hole = try hole(of: range.series, before: range.energy.upperBound)?.place,
             hole.upperBound > range.energy.lowerBound
         else { return }
-        let first = max(hole.lowerBound, range.energy.lowerBound) / WattHours.perDREC + 1
-        throw Refusal(.frozen, "", "From serial \(first) on.")
+        let part = DRECRange(series: range.series, touching: hole.clamped(to: range.energy))
+        throw Refusal(.frozen, "", "It concerns \(part ?? range).")
     }
 
     /// A frozen leaf.

@@ -29,12 +29,7 @@ struct DRECPage: Sendable {
         }
         var names = AccountNames(gateway)
         let project = try await gateway.project(range.series.project)
-        let origin = Story.origin(
-            energy: range.count * WattHours.perDREC, sources: record.sources,
-            // Frozen energy has no readings, so those of the rest do not date the whole.
-            isComplete: record.truncation.isDisjoint(with: [.sources, .history])
-                && record.standing.count(of: .frozen) == 0,
-            country: project?.value.country)
+        let origin = Story.origin(of: record, country: project?.value.country)
         let isOne = range.count == 1
         let verdict = try await Verdict(record, names: &names)
         let life = try await Timeline([record]).list(names: &names)
@@ -68,8 +63,7 @@ struct DRECPage: Sendable {
         _ record: ProvenanceRecord, _ project: ProjectRecord?, _ names: inout AccountNames
     ) async throws -> HTML {
         let range = record.range
-        let devices = Set(record.sources.map(\.device)).sorted()
-        let isCut = !record.truncation.isDisjoint(with: [.sources, .history])
+        let (devices, isCut) = (record.devices, !record.isOriginComplete)
         var device = HTML(
             (isCut ? "at least " : "") + Digits.count(UInt64(devices.count), "device", "devices"))
         if let only = devices.first, devices.count == 1, !isCut,
@@ -83,9 +77,9 @@ struct DRECPage: Sendable {
         }
         let owner = try await names.owner(of: record.lots)
         let isOfficial = record.verified?.certificates.isEmpty == false
-        let programmes = isOfficial ? try await gateway.programmes() : []
+        let numbers = DRECPage.registry(record)
+        let programmes = !numbers.isEmpty ? try await gateway.programmes() : []
         let registry = programmes.first { $0.number == project?.value.programme }?.value.registry
-        let numbers = DRECPage.registry(record.verified?.certificates ?? [], of: range)
         let pairs: [(name: HTML, value: HTML)] = [
             ("Energy", "\(Words.energy(range.count * WattHours.perDREC)), solar"),
             (
@@ -98,7 +92,7 @@ struct DRECPage: Sendable {
             ("Evidence", try await DRECPage.evidence(record, &names)),
             ("Notes", HTML.lines(HTML.notes(record.standing.parts))),
             ("Official name", isOfficial ? DRECPage.officialName(of: range) : .empty),
-            ("Registry", isOfficial ? "\(user: registry ?? "") \(numbers)" : .empty),
+            ("Registry", numbers.isEmpty ? .empty : "\(user: registry ?? "") \(numbers)"),
         ]
         let rows = pairs.filter { !$0.value.isEmpty }.map { pair -> HTML in
             "<div><dt>\(pair.name)</dt><dd>\(pair.value)</dd></div>\n"
@@ -115,8 +109,12 @@ struct DRECPage: Sendable {
         switch parts.worst {
         case .withdrawn: return HTML.badge(parts)
         case .frozen:
-            return
-                "\(HTML.badge(parts)) An attestation was revoked, or the readings were corrected."
+            let causes = FreezeRecord.Cause.allCases.filter {
+                record.freezes.map(\.cause).contains($0)
+            }
+            let reasons = causes.map { $0.reason.beginningSentence + "." }.joined(separator: " ")
+            let unknown = "An attestation was revoked, or the readings were corrected."
+            return "\(HTML.badge(parts)) \(causes.isEmpty ? unknown : reasons)"
         case .doubted:
             return "\(HTML.badge(parts)) An attestor was banned, or the energy was claimed before."
         case .redeemed, .retired, .requested, .offered, .available: break
@@ -138,14 +136,18 @@ struct DRECPage: Sendable {
     }
 
     /// What an official registry said of it.
-    static func registry(_ certificates: [CertificateRecord], of range: DRECRange) -> HTML {
+    static func registry(_ record: ProvenanceRecord) -> HTML {
+        let (certificates, range) = (record.verified?.certificates ?? [], record.range)
+        let cancelled = record.cancellations.map { one -> HTML in
+            "\(Words.serials(one.numbers)) cancelled on \(HTML.date(one.time))"
+        }
         let runs = certificates.map { certificate -> HTML in
             guard let numbers = certificate.numbers(within: range) else { return "requested" }
             let retired = certificate.retired.map { ", retired there as \(user: $0.id)" as HTML }
             return "\(Words.serials(numbers))\(retired ?? .empty)"
         }
         let rest: HTML = certificates.count < VerifiedEnergy.limit ? .empty : "; and perhaps more"
-        return runs.joined(by: "; ") + rest
+        return (runs + cancelled).joined(by: "; ") + rest
     }
 
     private func facts(
@@ -249,6 +251,13 @@ struct DRECPage: Sendable {
             notes += """
                 <p><strong>This list is not complete:</strong> there are more \(lists) than fit in \
                 one response. Ask for a smaller range to see the rest.</p>
+
+                """
+        }
+        if record.verified?.isTruncated == true {
+            notes += """
+                <p><strong>This list is not complete:</strong> there are more freezes or \
+                cancellations than fit in one response. Ask for a smaller range.</p>
 
                 """
         }

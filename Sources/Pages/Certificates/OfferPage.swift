@@ -28,8 +28,9 @@ struct OfferPage: Sendable {
         let portal = site.isInPortal ? "" : site.portal
         let parts = offer.parts
         let obstacles = HTML.notes(parts).map { "<p class=\"notice bad\">\($0).</p>\n" as HTML }
+        let isOpen = parts.faults.isEmpty && obstacles.isEmpty
         let buy: HTML =
-            (parts.faults.isEmpty && obstacles.isEmpty ? portal : nil).map {
+            (isOpen ? portal : nil).map {
                 """
                 <p><a class="button" href="\($0)/my/market/\(number)">Buy in your account</a></p>
 
@@ -43,13 +44,16 @@ struct OfferPage: Sendable {
         return Page(
             title: "Offer \(number)",
             heading: """
-                \(grouped: offer.kilowattHours) kWh from \(CountryNames.name(of: country)) for sale
+                \(grouped: offer.kilowattHours) kWh from \(CountryNames.name(of: country))\
+                \(isOpen ? " for sale" : ", not for sale now")
                 """,
             body: """
-                <p class="lead">\(try await names.link(AccountID(offer.value.seller))) sells \
-                \(goods), until \(HTML.date(Timestamp(terms.until))).</p>
+                <p class="lead">\(try await names.link(AccountID(offer.value.seller))) \
+                \(isOpen ? "sells" : "offered") \(goods), \
+                until \(HTML.date(Timestamp(terms.until))).</p>
                 \(HTML.warning(parts))\(obstacles)\
-                \(buy)\(HTML.section("What is sold", HTML.facts(what)))
+                \(buy)\
+                \(HTML.section(isOpen ? "What is sold" : "What was offered", HTML.facts(what)))
                 \(claims.html(all: "/v1/drecs/\(range)/provenance"))\
                 \(HTML.folded("The offer in the ledger", all))
                 """,
@@ -108,7 +112,7 @@ struct OfferPage: Sendable {
             ("Evidence", evidence),
             ("Notes", HTML.lines(HTML.notes(Standing(of: range, facts: generation.history).parts))),
             ("Readings, with their hash", readings.joined(by: ", ")),
-            ("Issued there", DRECPage.registry(known?.verified?.certificates ?? [], of: range)),
+            ("Issued there", known.map(DRECPage.registry) ?? .empty),
         ]
     }
 }

@@ -48,7 +48,7 @@ struct RedemptionPage: Sendable {
             body: """
                 <article class="statement\(try await density(record, generation, &names))">
                 \(HTML.warning(record.parts))\(RedemptionPage.permalink(
-                    address.map { $0.text + path }, whom(record, countries)))\
+                    address.map { $0.text + path }, whom(record, generation, countries)))\
                 \(try await facts(record, generation, countries, &names))\
                 \(try await rangeTable(record, generation))
                 <p class="note">These certificates are permanently used: nobody can sell or claim \
@@ -111,11 +111,13 @@ struct RedemptionPage: Sendable {
     }
 
     /// Who used how much of what, as the largest words of the sheet.
-    private func whom(_ record: RedemptionRecord, _ countries: [String]) -> HTML {
+    private func whom(
+        _ record: RedemptionRecord, _ generation: GenerationSummary, _ countries: [String]
+    ) -> HTML {
         let places = Words.list(countries.map { CountryNames.name(of: $0) })
         let amount: HTML =
             "<strong>\(Words.energy(record.count &* WattHours.perDREC)) of solar energy</strong>"
-        let scope = record.scope(generatedIn: countries)
+        let scope = record.scope(of: generation, in: countries)
         let years = Words.list(scope.years.map { String($0) })
         let origin = places.isEmpty ? "" : " in \(places)"
         let sentence: HTML =
@@ -194,10 +196,11 @@ struct RedemptionPage: Sendable {
 }
 
 extension RedemptionRecord {
-    func scope(generatedIn countries: [String]) -> ClaimScope {
+    func scope(of generation: GenerationSummary, in countries: [String]) -> ClaimScope {
         ClaimScope(
             of: ranges, generatedIn: countries, usedIn: value.location,
-            from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd))
+            from: Timestamp(value.periodStart), to: Timestamp(value.periodEnd),
+            laterYears: generation.laterYears)
     }
 }
 

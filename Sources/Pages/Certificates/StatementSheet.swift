@@ -33,6 +33,10 @@ struct StatementSheet: Sendable {
             }
             records.append(record)
         }
+        var generations: [GenerationSummary] = []
+        for record in records {
+            generations.append(try await gateway.generation(of: record.ranges))
+        }
         let path = "/redemptions/\(numbers.map(String.init).joined(separator: ","))"
         let address = site.address(askedAt: asked.host).map { $0.text + path }
         let sum = records.reduce(0) { $0 + $1.count }
@@ -48,11 +52,11 @@ struct StatementSheet: Sendable {
             body: """
                 <article class="statement\(records.count > 12 ? " densest" : " dense")">
                 \(HTML.warning(records.flatMap(\.parts)))\
-                \(RedemptionPage.permalink(address, words))\(try await table(records))
+                \(RedemptionPage.permalink(address, words))\(try await table(records, generations))
                 <p class="note">These certificates are permanently used: nobody can sell or claim \
                 them
-                again.\(try await derived(records)) Each statement has a page of its own, with its \
-                proof.</p></article>
+                again.\(derived(records, generations)) Each statement has a page of its own, with \
+                its proof.</p></article>
                 <p class="screen downloads"><button type="button" data-print hidden>Print, or save
                 as PDF</button></p>
 
@@ -69,10 +73,11 @@ struct StatementSheet: Sendable {
     }
 
     /// Which of them have energy that was not measured.
-    private func derived(_ records: [RedemptionRecord]) async throws -> String {
+    private func derived(_ records: [RedemptionRecord], _ generations: [GenerationSummary])
+        -> String
+    {
         var entries: [Bool?: [String]] = [:]
-        for record in records {
-            let generation = try await gateway.generation(of: record.ranges)
+        for (record, generation) in zip(records, generations) {
             let found: Bool? = generation.isEstimated ? true : generation.isComplete ? false : nil
             entries[found, default: []].append(record.entry.description)
         }
@@ -83,11 +88,13 @@ struct StatementSheet: Sendable {
         return (derived ?? "") + (open ?? "")
     }
 
-    private func table(_ records: [RedemptionRecord]) async throws -> HTML {
+    private func table(
+        _ records: [RedemptionRecord], _ generations: [GenerationSummary]
+    ) async throws -> HTML {
         var origins: [HTML] = []
-        for record in records {
+        for (record, generation) in zip(records, generations) {
             let countries = try await gateway.countries(of: record.ranges)
-            let remark = record.scope(generatedIn: countries).remark.map { ", " + $0 } ?? ""
+            let remark = record.scope(of: generation, in: countries).remark.map { ", " + $0 } ?? ""
             origins.append(HTML(Words.list(countries.map { CountryNames.label(of: $0) }) + remark))
         }
         return HTML.table(

@@ -23,7 +23,9 @@ struct Timeline {
     init(_ records: [ProvenanceRecord]) {
         self.records = records
         var events: [Event] = []
-        let steps = records.flatMap(\.steps).sorted {
+        // A cancellation has an item of its own, with the numbers.
+        let cancelling = Set(records.flatMap(\.cancellations).map(\.entry))
+        let steps = records.flatMap(\.steps).filter { !cancelling.contains($0.entry) }.sorted {
             ($0.entry, $0.to, $0.range) < ($1.entry, $1.to, $1.range)
         }
         for step in steps {
@@ -40,24 +42,83 @@ struct Timeline {
 
     /// Nothing where neither reads nor steps are known.
     func list(names: inout AccountNames) async throws -> HTML {
-        var items = generation
+        var items = generation + freezes.map(Timeline.generation).joined(by: .empty)
+        var lapses = self.lapses[...]
         let half = Timeline.maximumEvents / 2
         for (index, event) in events.enumerated() {
+            while let lapse = lapses.first, lapse.entry <= event.step.entry {
+                items += lapse.item
+                lapses.removeFirst()
+            }
             let isLeftOut = index >= half && index < events.count - half
             if isLeftOut, events.count > Timeline.maximumEvents {
                 if index == half {
                     let rest = events.count - Timeline.maximumEvents
-                    items += "<li>and \(grouped: UInt64(rest)) more events</li>\n"
+                    items += "<li>and \(count: UInt64(rest), "more event", "more events")</li>\n"
                 }
                 continue
             }
             items += try await item(event, &names)
         }
+        for lapse in lapses { items += lapse.item }
         guard !items.isEmpty else { return .empty }
         return "<ol class=\"life\">\n\(items)</ol>\n"
     }
 
-    /// When the energy was generated.
+    private var freezes: [FreezeRecord] { records.flatMap(\.freezes) }
+
+    /// Freezes and cancellations, which need not move any lot, in the order of their entries.
+    private var lapses: [(entry: LogIndex, item: HTML)] {
+        let frozen = freezes.map { freeze in
+            let more: HTML = """
+                \(Words.energy(freeze.wattHours)) · \(Timeline.link(freeze.entry)) · \
+                \(freeze.outlook)
+                """
+            let sentence: HTML = "<strong>Frozen</strong> because \(freeze.cause.reason)"
+            return (freeze.entry, HTML.event(.cross, "bad", sentence, more, HTML.date(freeze.time)))
+        }
+        // Several ranges of a statement may lie in one EAC.
+        var seen: [LogIndex: Set<DRECRange>] = [:]
+        let cancelled = records.flatMap(\.cancellations)
+            .filter { seen[$0.entry, default: []].insert($0.range).inserted }.map { one in
+                let block: HTML = one.block.isEmpty ? .empty : " of block \(user: one.block)"
+                let sentence: HTML = """
+                    <strong>Cancelled</strong> by the registry: \
+                    \(Words.serials(one.numbers))\(block)
+                    """
+                let more: HTML = "\(one.range.shortName) · \(Timeline.link(one.entry))"
+                return (
+                    one.entry, HTML.event(.cross, "waiting", sentence, more, HTML.date(one.time))
+                )
+            }
+        return (frozen + cancelled).sorted { $0.0 < $1.0 }
+    }
+
+    private static func link(_ entry: LogIndex) -> HTML {
+        HTML.link("/entries/\(entry.rawValue)", "entry \(entry.rawValue)")
+    }
+
+    private static func name(_ devices: some Collection<DeviceID>) -> HTML {
+        if let only = devices.first, devices.count == 1 { return "device \(HTML.link(only))" }
+        return "\(count: UInt64(devices.count), "device", "devices")"
+    }
+
+    /// The origin that frozen energy had. It is only reported, since its evidence is gone.
+    private static func generation(of freeze: FreezeRecord) -> HTML {
+        let number = freeze.verification.rawValue
+        let readings = HTML.link("/verifications/\(number)", "readings \(number)")
+        let energy = Words.energy(freeze.wattHours)
+        guard let period = freeze.period else {
+            return HTML.event(
+                .sun, .empty, "<strong>Reported</strong> in \(readings)", "\(energy)", .empty)
+        }
+        let days = Words.during(from: period.lowerBound, to: period.upperBound)
+        return HTML.event(
+            .sun, .empty, "<strong>Reported</strong> for \(name(freeze.devices))",
+            "\(energy) \(days) · \(readings)", HTML.date(period.lowerBound))
+    }
+
+    /// When the valid energy was generated.
     private var generation: HTML {
         let sources = records.flatMap(\.sources)
         // Dates of some of the readings would pass for those of all.
@@ -65,9 +126,7 @@ struct Timeline {
             let start = sources.map(\.read.start).min(), let end = sources.map(\.read.end).max()
         else { return .empty }
         let energy = sources.reduce(UInt64(0)) { $0 + $1.share.rawValue }
-        let devices = Set(sources.map(\.device))
-        var by: HTML = "\(Digits.count(UInt64(devices.count), "device", "devices"))"
-        if let only = devices.first, devices.count == 1 { by = "device \(HTML.link(only))" }
+        var by = Timeline.name(Set(sources.map(\.device)))
         if records.contains(where: \.hasDerivedEnergy) {
             by += ", with energy derived from payments"
         }
@@ -80,8 +139,7 @@ struct Timeline {
         let step = event.step
         let owner = try await names.link(step.to)
         let energy = Words.energy(event.count * WattHours.perDREC)
-        let entry = HTML.link("/entries/\(step.entry.rawValue)", "entry \(step.entry.rawValue)")
-        let more: HTML = "\(energy) · \(entry)"
+        let more: HTML = "\(energy) · \(Timeline.link(step.entry))"
         func told(
             _ sentence: HTML, _ icon: Icon, _ tone: HTML = .empty, _ lead: HTML = .empty
         ) -> HTML {

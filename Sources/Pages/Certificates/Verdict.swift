@@ -23,7 +23,8 @@ struct Verdict {
                 \(count == 1 ? "is" : "are") \(worst.label.lowercased()).
                 """
             let reasons = parts.amounts.compactMap(\.verdict.explanation)
-            more = HTML((reasons + ["In all: \(Words.amounts(of: parts))."]).joined(separator: " "))
+            let all = "In all: \(Words.amounts(of: parts))."
+            more = HTML((reasons + Verdict.outlooks(record) + [all]).joined(separator: " "))
             return
         }
         let owner = try await names.owner(of: record.lots)
@@ -34,7 +35,8 @@ struct Verdict {
             answer = "\(worst.label)."
             let used = parts.filter { $0.use == .redeemed }.kilowattHours
             let before: HTML = used == 0 ? .empty : " \(grouped: used) kWh of it had been redeemed."
-            more = "\(worst.explanation ?? "")\(before)"
+            let sentences = [worst.explanation ?? ""] + Verdict.outlooks(record)
+            more = "\(sentences.joined(separator: " "))\(before)"
         case .redeemed:
             answer = "Used. \(it) cannot be sold or claimed again."
             more = Verdict.uses(record, owner)
@@ -57,6 +59,12 @@ struct Verdict {
         }
     }
 
+    /// How the freeze ends, if that is the same for all frozen energy; the history has each part.
+    private static func outlooks(_ record: ProvenanceRecord) -> [String] {
+        let outlooks = Set(record.freezes.map(\.outlook))
+        return outlooks.count == 1 ? Array(outlooks) : []
+    }
+
     private static func look(of verdict: Standing.Verdict) -> (icon: Icon, tone: HTML) {
         switch verdict {
         case .withdrawn, .frozen, .doubted: (.cross, "bad")
@@ -70,7 +78,7 @@ struct Verdict {
     /// Who used them, where and for which time.
     private static func uses(_ record: ProvenanceRecord, _ owner: HTML) -> HTML {
         guard let use = record.redemptions.first, record.redemptions.count == 1 else {
-            return "By \(owner), in \(record.redemptions.count) statements."
+            return "By \(owner), in \(record.redemptions.count.counted("statement"))."
         }
         let value = use.value
         return """

@@ -74,7 +74,11 @@ struct DevicePage: Sendable {
     private func days(
         _ months: [DeviceMonthRecord], _ reads: [ReadRecord], of id: DeviceID
     ) -> HTML {
-        let latest = Array(months.sorted { $0.month > $1.month }.prefix(DevicePage.monthsOfDays))
+        let newest = months.sorted { $0.month > $1.month }.prefix(DevicePage.monthsOfDays)
+        // Days are drawn side by side, so the chart ends at a month without readings.
+        let latest = newest.enumerated().prefix { index, one in
+            one.month.ordinal + UInt32(index) == newest.first?.month.ordinal
+        }.map(\.element)
         let isTold = reads.contains {
             $0.window.end.rawValue - $0.window.start.rawValue <= Timestamp.secondsPerDay
         }

@@ -85,22 +85,29 @@ struct MonthlyChart {
 
     // MARK: Geometry
 
-    private func x(_ index: Int) -> UInt64 {
-        ChartScale.left + UInt64(index) * ChartScale.width / UInt64(rows.count)
+    /// The ordinals of the months on the axis, those without readings included.
+    private var span: ClosedRange<UInt32> {
+        (rows.first?.month.ordinal ?? 0)...(rows.last?.month.ordinal ?? 0)
+    }
+
+    private func x(_ month: CivilMonth) -> UInt64 {
+        let index = UInt64(month.ordinal - span.lowerBound)
+        return ChartScale.left + index * ChartScale.width / UInt64(span.count)
     }
 
     // MARK: Parts
 
     private var ticks: HTML {
         var result = HTML.empty
-        let group = max(1, Int(ChartScale.width) / rows.count)
+        let group = max(1, Int(ChartScale.width) / span.count)
         // A phone’s larger letters need as much.
         let every = max(1, (110 + group - 1) / group)
-        for (index, row) in rows.enumerated() {
-            result += "<path class=\"axis\" d=\"M\(x(index)) 240v6\"/>\n"
+        for (index, ordinal) in span.enumerated() {
+            let month = CivilMonth(ordinal: ordinal)
+            result += "<path class=\"axis\" d=\"M\(x(month)) 240v6\"/>\n"
             guard index.isMultiple(of: every) else { continue }
             result += """
-                <text class="soft" x="\(x(index) + 3)" y="266">\(row.month.text)</text>
+                <text class="soft" x="\(x(month) + 3)" y="266">\(month.text)</text>
 
                 """
         }
@@ -109,9 +116,9 @@ struct MonthlyChart {
 
     private var bars: HTML {
         var result = HTML.empty
-        for (index, row) in rows.enumerated() {
-            let start = x(index)
-            let group = x(index + 1) - start
+        for row in rows {
+            let start = x(row.month)
+            let group = x(row.month.next) - start
             let width = max(1, min(40, group * 8 / 10 / 3))
             if let expected = row.expected, scale.shows(expected.lowerBound) {
                 let (from, to) = (

@@ -1,4 +1,5 @@
 import Markup
+import Primitives
 
 /// A map that marks countries, and nothing more precise on purpose.
 ///
@@ -56,7 +57,8 @@ enum WorldMap {
             return place.words.isEmpty ? name : "\(name) (\(place.words))"
         }
         if places.count > maximumNames {
-            names.append("\(places.count - maximumNames) more countries")
+            names.append(
+                "\((places.count - maximumNames).counted("more country", "more countries"))")
         }
         return Words.list(names)
     }

@@ -103,7 +103,7 @@ struct Page: Sendable {
     private static let search: HTML = """
         <form action="/search" method="get" role="search">
         <input id="q" name="q" type="search" maxlength="200" autocomplete="off"
-        aria-label="Certificate number or company" placeholder="Certificate or company"
+        aria-label="Certificate number or company" placeholder="Number or name"
         spellcheck="false">
         <button type="submit">Find</button>
         </form>

@@ -96,10 +96,9 @@ struct EventSentences {
         case .certificatesMoved(let moved):
             let series = SeriesID(project: ProjectID(moved.project), vintage: moved.vintage)
             let name = series.name(of: moved.first...max(moved.first, moved.last))
-            return """
-                \(HTML.link("/eacs", HTML(name))): \
-                \(moved.status.label.lowercased()) at the registry.
-                """
+            let status = moved.status.label.lowercased()
+            let place = status.hasSuffix("registry") ? "" : " at the registry"
+            return "\(HTML.link("/eacs", HTML(name))): \(status)\(place)."
         case .sold(let sold):
             return """
                 \(HTML.link(sold.range)) went from \(try await names.link(AccountID(sold.seller))) \

@@ -124,7 +124,7 @@ struct ComparisonPage: Sendable {
         }
         let rest = differing.count - rows.count
         let table = HTML.table(
-            "\(differing.count) of \(compared.rows.count) readings",
+            "\(differing.count) of \(compared.rows.count.counted("reading"))",
             [
                 .text("Device"), .text("From"), .text("Until"), .number("Sent, kWh"),
                 .number("Yours, kWh"),

@@ -1,4 +1,5 @@
 import Markup
+import Primitives
 
 /// Name, login and password, as every form asks for them that lets somebody in.
 struct CredentialFields {
@@ -23,7 +24,7 @@ struct CredentialFields {
         if password.allSatisfy(\.isWhitespace) {
             problems["password"] = "A password cannot consist only of spaces."
         } else if !Entrance.passwordLength.contains(password.count) {
-            problems["password"] = "It has \(password.count) characters: use 15 to 256."
+            problems["password"] = "It has \(password.count.counted("character")): use 15 to 256."
         }
     }
 

@@ -1,4 +1,5 @@
 import Ledger
+import Primitives
 
 /// Names that the ledger keeps: it counts bytes, and people count letters.
 enum LedgerName {
@@ -8,6 +9,6 @@ enum LedgerName {
         while short.utf8.count > LedgerLimits.nameBytes { short.removeLast() }
         let excess = name.count - short.count
         return excess == 0
-            ? nil : "It is too long for the ledger: make it \(excess) characters shorter."
+            ? nil : "It is too long for the ledger: make it \(excess.counted("character")) shorter."
     }
 }

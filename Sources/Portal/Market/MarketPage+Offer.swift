@@ -43,7 +43,7 @@ extension MarketPage {
                     \(!isOwn && isTrader && isOpen
                         ? try await purchase(entry, units, left, quote) : .empty)\
                     </section>
-                    \(isOwn ? sellersForms(entry, values, problems) : .empty)
+                    \(isOwn ? sellersForms(entry, values, problems, parts) : .empty)
                     """, status: problems.isEmpty ? .ok : .unprocessableContent,
                 place: MarketPage.place))
     }
@@ -81,7 +81,8 @@ extension MarketPage {
     }
 
     private func sellersForms(
-        _ entry: UInt64, _ values: FormValues, _ problems: [String: String]
+        _ entry: UInt64, _ values: FormValues, _ problems: [String: String],
+        _ parts: [Standing.Part]
     ) -> HTML {
         guard isTrader else { return .empty }
         let place = "\(MarketPage.place)/\(entry)"
@@ -90,9 +91,13 @@ extension MarketPage {
             let shown = values.html(Array(fields.dropFirst()), problems)
             return HTML.form(place, button, PortalRoutes.number + hidden + shown)
         }
+        let longer: HTML =
+            parts.faults.isEmpty || problems["until"] != nil
+            ? form("extend", "Extend it", MarketActions.extend.formFields)
+            : "<p>It cannot be extended while its energy cannot be sold.</p>\n"
         return """
             <section class="narrow"><h2>Offer it for longer</h2>
-            \(form("extend", "Extend it", MarketActions.extend.formFields))</section>
+            \(longer)</section>
             <section class="narrow"><h2>Offer fewer</h2>
             \(form("reduce", "Take these back", MarketActions.reduce.formFields))</section>
             <section class="narrow"><h2>Take all of them back</h2>
@@ -118,6 +123,7 @@ extension MarketPage {
     private func extend(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         let (action, problems) = try await MarketActions.extend.read(values, routes.client)
         return try await tried(id, values, problems, field: "until") {
+            try await routes.client.requireUsable(offer: action.offer)
             try await signed(.extendOffer(action))
             return "The offer now ends on \(HTML.date(Timestamp(action.until)))."
         }
@@ -140,8 +146,7 @@ extension MarketPage {
                 try await signed(.withdrawOffer(.with { $0.offer = entry }))
                 return "The offer has ended."
             }
-            let offer = try await routes.client.jsonIfPresent("/v1/offers/\(entry)")
-            try await routes.client.requireUsable(offer?.standingParts.map(\.range) ?? [])
+            try await routes.client.requireUsable(offer: entry)
             let receipt = try await signed(
                 .buy(
                     .with {

@@ -22,9 +22,11 @@ struct MarketPage: VisitorPage {
         let balance = try await routes.client.json("/v1/accounts/\(visitor.account)/balance")
         let offers = try await routes.client.all("/v1/offers", limit: 200)
         let own = offers.filter { $0.text("seller") == "\(visitor.account)" }
-        let others = offers.filter {
+        let running = offers.filter {
             $0.text("seller") != "\(visitor.account)" && !MarketPage.isOver($0)
         }
+        let others = running.filter { $0.standingParts.faults.isEmpty }
+        let blocked = running.filter { !$0.standingParts.faults.isEmpty }
         let evidence = try await routes.client.all(
             "/v1/verifications?account=\(visitor.account)", limit: 20)
         return .page(
@@ -38,6 +40,8 @@ struct MarketPage: VisitorPage {
                     "For sale",
                     others.isEmpty
                         ? "<p>Nobody else offers any now.</p>\n" : try await table(others)))\
+                \(blocked.isEmpty
+                    ? .empty : HTML.section("Not for sale now", try await table(blocked)))\
                 \(own.isEmpty ? .empty : HTML.section("Your offers", try await table(own)))\
                 \(evidence.isEmpty
                     ? .empty : HTML.section("Your verified readings", list(evidence)))\
@@ -233,7 +237,7 @@ struct MarketPage: VisitorPage {
         }
         return try await tried(values) {
             try await signed(.offer(offer))
-            return "\(range.shortName) are for sale."
+            return "\(range.shortName): now for sale."
         }
     }
 

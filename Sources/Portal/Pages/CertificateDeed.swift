@@ -51,7 +51,7 @@ struct CertificateDeed {
         countries = try await origins.countries(of: ranges)
         switch Kind(rawValue: values["deed"]) {
         case .transfer: try await transfer()
-        case .use: use()
+        case .use: use(laterYears: try await client.laterYears(of: ranges))
         case .retire: retire()
         case nil: problems["amount"] = "Choose an action."
         }
@@ -150,7 +150,7 @@ struct CertificateDeed {
         return values.country("location", &problems)
     }
 
-    private mutating func use() {
+    private mutating func use(laterYears: Set<UInt32>) {
         let country = CertificateDeed.checkUse(values, &problems)
         // A year, or a month of an order: 2025, 2025-03.
         let period = values["period"].split(separator: "-").map { Int($0) ?? 0 }
@@ -167,7 +167,7 @@ struct CertificateDeed {
         guard let start, let end, let country else { return }
         let scope = ClaimScope(
             of: ranges, generatedIn: countries.map(\.code.description),
-            usedIn: country.code.description, from: start, to: end)
+            usedIn: country.code.description, from: start, to: end, laterYears: laterYears)
         let (parts, values) = (parts, values)
         action = .redeem(
             .with {

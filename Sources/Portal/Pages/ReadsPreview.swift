@@ -68,7 +68,8 @@ struct ReadsPreview: Sendable {
                 [
                     .text("Device"), .number("Rows"), .text("From"), .text("To"), .number("kWh"),
                     .text("Already recorded"), .text("Unlikely"),
-                ], rows))\(rest > 0 ? "<p>and \(rest) more devices</p>\n" : .empty)</section>
+                ], rows))\
+            \(rest > 0 ? "<p>and \(rest.counted("more device"))</p>\n" : .empty)</section>
             <div class="grid"><section class="w6"><h2>Is that right?</h2>
             \(doubts > 0 && !owned.isEmpty ? ReadsPreview.unlikely : .empty)\
             \(owned.isEmpty ? unknownDevices(series.count == 1) : record)\

@@ -87,14 +87,14 @@ struct YouPage: Sendable {
     private func changePassword(_ values: FormValues) async throws -> PortalAnswer {
         let new = values.exact("new")
         guard Entrance.passwordLength.contains(new.count) else {
-            return page(["new": "It has \(new.count) characters: use 15 to 256."])
+            return page(["new": "It has \(new.count.counted("character")): use 15 to 256."])
         }
         switch try await entrance.change(values.exact("old"), to: new, cookie) {
         case .right:
             return page(notice: .done("It is changed."))
         case .wrong: return page(["old": "That is not your password."])
         case .wait(let seconds):
-            return page(["old": "Too many attempts. Try again in \(seconds) seconds."])
+            return page(["old": "Too many attempts. Try again in \(seconds.counted("second"))."])
         }
     }
 }

@@ -24,6 +24,7 @@ extension ChainAccess {
                 try insert.run()
             }
         }
+        try indexLapses(of: block)
         try indexLots(of: block)
         try updateLists(block)
         for (key, value) in block.changes {

@@ -117,6 +117,12 @@ enum ChainSchema {
         migrator.registerMigration("deliveries without withdrawn energy") {
             try countDeliveries($0)
         }
+        migrator.registerMigration("freezes and cancellations") { try addLapses($0) }
+    }
+
+    private static func addLapses(_ db: Database) throws {
+        try db.execute(sql: ChainAccess.lapseTables)
+        try ChainAccess(db).indexAllLapses()
     }
 
     private static func countDeliveries(_ db: Database) throws {
@@ -192,6 +198,7 @@ enum ChainSchema {
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
         "name", "standing", "registry_retirement", "claim", "suspect", "serial", "double_claim",
+        "freeze", "cancellation",
     ]
 
     private static let tables = [

@@ -17,6 +17,7 @@ extension ChainAccess {
             var found = try holes(of: range.series, within: range.energy).reduce(0) {
                 $0 + $1.count
             }
+            var latest: [Int: (device: DeviceID, start: UInt64)] = [:]
             try forEachPlacement(of: range, isAttested: isAttested) { share, device, start in
                 found += share
                 // Filler has device 0, and a withdrawn reading a negative one.
@@ -24,9 +25,18 @@ extension ChainAccess {
                 let id = DeviceID(unsigned(device))
                 let known = starts[id] ?? start...start
                 starts[id] = min(known.lowerBound, start)...max(known.upperBound, start)
+                if isAttested {
+                    let year = CivilDay(Timestamp(start + ClaimScope.zoneSeconds)).year
+                    if start >= latest[year]?.start ?? 0 { latest[year] = (id, start) }
+                }
                 if !summary.isEstimated {
                     summary.isEstimated = try derived.has(id, at: Timestamp(start))
                 }
+            }
+            for (device, start) in latest.values {
+                guard let end = try reading(of: device, at: start)?.window.end else { continue }
+                let year = ClaimScope.earliestYear(from: Timestamp(start), to: end)
+                if year > range.series.vintage { summary.laterYears.insert(year) }
             }
             if found < range.energy.count, try base() != nil { summary.isComplete = false }
             if isAttested { summary.history += try evidenceHistory(of: range) }
@@ -118,7 +128,7 @@ extension ChainAccess {
     }
 
     /// Nil if the first issue is older than the history that this node holds.
-    private func note(on entry: LogIndex, replacingIssue issue: LogIndex) throws -> Standing.Note? {
+    func note(on entry: LogIndex, replacingIssue issue: LogIndex) throws -> Standing.Note? {
         guard case .issue(let action) = try transaction(at: issue)?.body.action else { return nil }
         guard action.verification != entry.rawValue else { return .restored }
         var ancestor = entry.rawValue

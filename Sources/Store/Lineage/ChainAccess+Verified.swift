@@ -52,7 +52,8 @@ extension ChainAccess {
         let reader = StandingReader(self, at: time)
         let certificates = try certificates(of: range, limit: VerifiedEnergy.limit)
             .map { try reader.assessed($0) }
-        guard isAttested || !certificates.isEmpty else { return nil }
+        let cancellations = try cancellations(of: range, limit: VerifiedEnergy.limit + 1)
+        guard isAttested || !certificates.isEmpty || !cancellations.isEmpty else { return nil }
         let rows = try db.cachedStatement(
             sql: """
                 SELECT DISTINCT verification \(ChainAccess.standing) ORDER BY verification LIMIT ?5
@@ -66,7 +67,9 @@ extension ChainAccess {
                     VerificationRecord(entry: entry, value: $0)
                 }
             }, frozenWattHours: try isAttested ? lackingEvidence(of: range) : 0,
-            certificates: certificates)
+            certificates: certificates,
+            freezes: try isAttested ? freezes(of: range, limit: VerifiedEnergy.limit + 1) : [],
+            cancellations: cancellations)
     }
 
     /// Wh of a range without standing evidence, also those that were given up.

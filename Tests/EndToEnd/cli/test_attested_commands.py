@@ -5,6 +5,7 @@ import datetime
 import json
 
 from harness.attested_network import AttestedNetwork
+from harness.page_text import words
 from harness.processes import poll
 from harness.proxy import Proxy
 from harness.running_network import FAILED, REFUSED, USAGE
@@ -18,7 +19,8 @@ class AttestedCommandTests(AttestedNetwork):
         self.issued(self.readings("SALE", june=12_000_000))
         sell = ("--price", "85", "--until", SOON, *self.owner)
         self.refused("market", "sell", f"eac{project}-2025-1..2", *sell, says="for each kWh")
-        self.drec("market", "sell", f"DREC{project}-2025-5001..5002", *sell, says="2 kWh at 85 EDM per kWh")
+        self.drec("market", "sell", f"DREC{project}-2025-5001..5002", *sell,
+                  says=("2 kWh at 85 EDM per kWh", "85 EDM for each kWh is far above"))
         self.drec("eac", "request", f"EAC{project}-2025-1..2", "--programme", "3", *self.owner)
         self.anchor(f"EAC{project}-2025-1..2", 1)
         result = self.drec("market", "sell", f"EAC{project}-2025-1..2", *sell)
@@ -27,6 +29,105 @@ class AttestedCommandTests(AttestedNetwork):
         result = self.drec("market", "buy", self.last_entry(), "--units", "2", "--at-most", "174", *self.buyer)
         for output in (result.stderr, result.stdout):
             self.assertIn("2 MWh at 85 EDM per MWh, 173.4 EDM in all", output)
+
+    def page(self, path):
+        return words(self.network.get(path)[1].decode())
+
+    def test_certificates_under_a_tariff_are_sold_and_a_price_per_kwh_is_flagged(self):
+        self.drec("programme", "set", self.programmes, "--only", "7", "--registrar", "A6", *self.initiative)
+        seller = self.account("developer")
+        device = self.roof("SMART", "--capacity-kw", "25", "--latitude", "42.3", "--longitude", "-71.8", owner=seller)
+        project = self.drec("project", "open", "--programme", "7", "--region", "US-MA", "--facility", "SMART",
+                            *seller).stdout.split()[0]
+        self.drec("project", "assign", project, "--devices", device, "--from", "2025-01-01", *seller)
+        file = self.write("smart.csv", "device,start,end,wh\n" + "".join(
+            f"SMART,2025-{month:02}-01,2025-{month + 1:02}-01,3000000\n" for month in range(4, 10)))
+        entry = self.submit(file, seller)
+        for attestor in self.auditor, self.operator:
+            self.drec("verification", "attest", entry, "--from", file, *attestor)
+        self.drec("verification", "issue", entry, *seller)
+        eacs = f"EAC{project[1:]}-2025-1..18"
+        self.drec("eac", "request", eacs, "--programme", "7", *seller)
+        self.anchor(eacs, 1)
+        sell = ("market", "sell", eacs, "--until", SOON, *seller)
+        self.drec(*sell, "--price", "0.03", says="0.03 EDM for each MWh is far below")
+        self.drec("market", "withdraw", self.last_entry(), *seller)
+        self.assertNotIn("Check the price", self.drec(*sell, "--price", "30").stderr)
+        self.drec("market", "buy", self.last_entry(), "--units", "18", "--at-most", "550.8", *self.buyer)
+        self.assertEqual(self.json("units", "balance", seller[3])["amount"], "529.2")
+
+    def test_cancelled_numbers_stay_in_the_history(self):
+        project, _ = self.project("CANCEL")
+        self.issued(self.readings("CANCEL", june=3_000_000))
+        eacs, second = f"EAC{project}-2025-1..3", f"DREC{project}-2025-1500"
+        cancel = ("eac", "cancel", eacs, "--document", self.programmes, *self.registrar)
+        entries = []
+        for number in 7_001, 7_101:
+            self.drec("eac", "request", eacs, "--programme", "3", *self.owner)
+            self.refused(*cancel, says="is only requested")
+            self.anchor(eacs, number, "--block", "B-1")
+            self.drec(*cancel)
+            entries.append(self.last_entry())
+            self.refused(*cancel, says=f"{number} was already cancelled by entry #{entries[-1]}")
+        self.drec("eac", "show", eacs, says=(
+            "cancelled numbers 7001 to 7003 of block B-1", "numbers 7101 to 7103", f"by entry #{entries[0]}."))
+        self.drec("provenance", second, says=(f"EAC{project}-2025-2: the registry cancelled number 7002", "  cancel  "))
+        cancelled = self.get(f"/v1/drecs/{second}/provenance")["verified"]["cancellations"]
+        self.assertEqual([(one["number"], one["lastNumber"], str(one["entry"])) for one in cancelled],
+                         [(7_102, 7_102, entries[1]), (7_002, 7_002, entries[0])])
+        page = self.page(f"/drecs/{second}")
+        self.assertRegex(page, "Requested.* by the registry: number 7002 of block B-1.*Requested.*number 7102 of")
+        self.assertNotIn("Refused", page)
+        self.assertIn("cancelled 3 official certificates", self.page("/"))
+
+    def test_frozen_energy_names_its_origin_and_cause_and_is_not_for_sale(self):
+        project, device = self.project("FROZEN")
+        june, july = (self.issued(self.readings("FROZEN", **{month: 2_000_000})) for month in ("june", "july"))
+        self.drec("market", "sell", f"DREC{project}-2025-1..10", "--price", "0.085", "--until", SOON, *self.owner)
+        offer = self.last_entry()
+        self.assertIn("United States for sale", self.page(f"/offers/{offer}"))
+        self.drec("verification", "revoke", june, "--reason", "fraud", "--yes", *self.auditor)
+        revocation = self.last_entry()
+        lower = self.readings("FROZEN", july=1_900_000)
+        self.drec("reads", "submit", lower, "--corrects", july, *self.owner)
+        correction = self.last_entry()
+
+        def freezes():
+            found = self.get(f"/v1/eacs/EAC{project}-2025-1..4")["verified"]["freezes"]
+            return [(one["cause"], str(one["entry"]), one["wattHours"], one["awaited"], one["devices"], one["start"])
+                    for one in found]
+
+        # The state has one hole for both months.
+        revoked = ("revoked", revocation, 2_000_000, True, [device], "2025-06-01T00:00:00Z")
+        self.assertEqual(freezes(), [
+            revoked, ("corrected", correction, 2_000_000, True, [device], "2025-07-01T00:00:00Z")])
+        for command in ("provenance", f"DREC{project}-2025-5"), ("eac", "show", f"EAC{project}-2025-1"):
+            self.drec(*command, says=(f"Generated by\n  {device}  2025-06-01",
+                                      f"#{revocation}, because an attestation", "attested and issued"))
+        page = self.page(f"/drecs/DREC{project}-2025-2500")
+        for fact in ("generated July 2025", f"device {device}", "because its readings were corrected",
+                     f"entry {correction}", "when the correction is attested"):
+            self.assertIn(fact, page)
+        self.assertIn("United States, not for sale now", self.page(f"/offers/{offer}"))
+        later = str(datetime.date.today() + datetime.timedelta(days=60))
+        self.refused("market", "extend", offer, "--until", later, *self.owner, says="are frozen")
+        for attestor in self.auditor, self.operator:
+            self.drec("verification", "attest", correction, "--from", lower, *attestor)
+        self.drec("verification", "issue", correction, *self.owner)
+        self.assertEqual(freezes(), [
+            revoked, ("corrected", correction, 100_000, False, [device], "2025-07-01T00:00:00Z")])
+        self.drec("provenance", f"DREC{project}-2025-4000", says="next attested energy takes its place")
+
+    def test_energy_of_a_later_year_is_outside_the_period_of_a_statement(self):
+        project, _ = self.project("LATER")
+        for start, end in ("2025-12-01", "2026-01-01"), ("2026-01-01", "2026-02-01"):
+            self.issued(self.write("later.csv", f"device,start,end,wh\nLATER,{start},{end},900000\n"))
+        for part, is_inside in ("1..100", True), ("801..1000", False):
+            result = self.drec("redeem", f"DREC{project}-2025-{part}", "--beneficiary", "Acme", "--location", "USA",
+                               "--purpose", "Report", "--year", "2025", *self.owner)
+            page = self.page(f"/redemptions/{self.last_entry()}")
+            self.assertEqual(["outside the period" not in result.stderr, "for its electricity" in page,
+                              "in 2025 and 2026, outside the period" not in page], [is_inside] * 3, page)
 
     def test_a_registrar_is_shown_amounts_and_odd_dates_and_the_history_names_the_registry(self):
         project, _ = self.project("DATES")
@@ -52,7 +153,7 @@ class AttestedCommandTests(AttestedNetwork):
         with proxy:
             self.drec(*ban, "--public", proxy.url, code=FAILED)
         self.assertEqual(self.get(f"/v1/verifications/{entry}")["status"], "issued")
-        self.drec(*ban, says="1 attestations were revoked")
+        self.drec(*ban, says="1 attestation was revoked")
         self.assertEqual(self.get(f"/v1/verifications/{entry}")["status"], "frozen")
         self.refused(*ban, code=0, says="banned already")
 

@@ -64,6 +64,8 @@ class ReplacingTests(Corrections):
     def test_rows_whose_certificates_are_sold_hold_up_no_others(self):
         minted = self.submit(WINDOWS + days("ROOF", "2023-06-01", 4, 300_000))["minted"][0]["range"]
         self.drec("trade", minted.replace("1..1200", "301"), "--to", "A3", *self.owner)
+        self.drec("trade", minted, "--to", "A3", *self.owner, code=REFUSED,
+                  says=f"A3 holds {minted.replace('1..1200', '301')}. (range 1)")
         rows = self.submit(WINDOWS + days("ROOF", "2023-06-01", 4, 290_000), "--replace", code=REFUSED)
         self.assertEqual([row["line"] for row in rows["refused"]], [3])
         self.assertIn("a buyer can send them back", rows["refused"][0]["reason"])
@@ -80,6 +82,17 @@ class ReplacingTests(Corrections):
             self.assertEqual(len(self.submit(counters(*right))["known"]), 4)
         self.submit(counters(1000, 1300, 1650, 1850, 2000))
         self.assertEqual(self.recorded()[-1], 150_000)
+
+    def test_the_old_file_of_a_corrected_counter_is_told_what_is_recorded(self):
+        old = counters(1000, 1300, 1500, 1900)
+        self.submit(old)
+        submit = ("reads", "submit", self.path("reads.csv"), "--kind", "aggregate", *self.owner)
+        self.write("reads.csv", COUNTERS + "ROOF,2023-06-02T00:00:00Z,1250\n")
+        self.drec(*submit, "--replace", says="2023-06-02, a counter in column “counter kWh”\n")
+        self.write("reads.csv", old)
+        self.drec(*submit, code=REFUSED, says=(
+            "that rises by 900 kWh", "Already recorded: 250000 Wh from 2023-06-01T00:00:00Z to 2023-06-02T00:00:00Z",
+            "--replace records"))
 
     def test_a_counter_is_not_corrected_where_the_next_window_cannot_follow(self):
         self.submit(counters(1000, 1300, 1500))
@@ -119,9 +132,13 @@ class ReplacingTests(Corrections):
     def test_the_buyer_of_a_plant_continues_where_the_seller_stopped(self):
         buyer, options = self.register("developer")
         self.drec("device", "take-over", self.roof, *options, code=REFUSED)
+        self.drec("device", "sell", self.roof, "--to", self.account, *self.owner, code=REFUSED,
+                  says=f"{self.account} owns it already. (buyer)")
         self.drec("device", "sell", self.roof, "--to", buyer, "--effective", "2023-06-03", *self.owner,
                   says="without its reservations")
         successor = self.drec("device", "take-over", self.roof, "--external-id", "ROOF", *options).stdout.split()[0]
+        self.drec("device", "take-over", self.roof, "--external-id", "ROOF", *options, code=REFUSED,
+                  says=f"already taken over, as {successor}")
         file = WINDOWS + days("ROOF", "2023-06-01", 4, 300_000)
         sellers = self.submit(file, code=REFUSED)
         buyers = self.rows("reads", "submit", self.path("reads.csv"), *options, code=REFUSED)

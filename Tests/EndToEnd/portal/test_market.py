@@ -69,7 +69,7 @@ class PortalMarketTests(PortalNetwork):
         until = str(datetime.date.today() + datetime.timedelta(90))
         page = seller.ask("POST", "/my/market", {
             "do": "sell", "range": eacs, "price": "85", "until": until, "sure": "yes"})[2]
-        self.assertIn("are for sale", page)
+        self.assertIn("now for sale", page)
         page = client.ask("GET", "/my/market")[2]
         self.assertIn("United States, 2023", page)
         place = re.search(r"/my/market/\d+", page).group(0)

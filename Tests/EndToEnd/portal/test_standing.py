@@ -271,6 +271,13 @@ class StandingTests(PortalNetwork):
             if offer["standing"] in FAULTS:
                 answer = buyer.ask("POST", f"/my/market/{offer['entry']}", {"do": "buy", "units": "1", "total": "1"})
                 self.assertRegex(answer[2], rf'role="alert">.* are {offer["standing"]}\.')
+                place = f"/my/market/{offer['entry']}"
+                self.assertIn("cannot be extended", seller.ask("GET", place)[2])
+                later = str(datetime.date.today() + datetime.timedelta(60))
+                extension = {"do": "extend", "offer": offer["entry"], "until": later}
+                self.assertEqual(seller.ask("POST", place, extension)[0], 422)
+                for_sale = buyer.ask("GET", "/my/market")[2].split("Not for sale now")[0]
+                self.assertNotIn(f'"{place}"', for_sale)
         redemptions = self.get("/v1/redemptions")["items"]
         for redemption in redemptions:
             verdicts = self.check(self.get(f"/v1/redemptions/{redemption['entry']}"))

@@ -93,6 +93,20 @@ struct RecordedFileTests {
         #expect(try store.differences(from: copy).isEmpty)
     }
 
+    @Test("Freezes are indexed when a file is opened")
+    func lapsesIndexedLater() throws {
+        try store.copy(to: copy)
+        try change("DELETE FROM freeze")
+        #expect(try store.differences(from: copy) == ["freeze"])
+        try change(
+            """
+            DROP TABLE freeze; DROP TABLE cancellation;
+            DELETE FROM grdb_migrations WHERE identifier = 'freezes and cancellations'
+            """)
+        try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
+        #expect(try store.differences(from: copy).isEmpty)
+    }
+
     @Test("An audit compares every table that blocks fill")
     func audited() throws {
         try store.copy(to: copy)
