@@ -9,7 +9,7 @@ extension ClaimGuard {
         guard try await hasOldRules(),
             let seller = try await client.jsonIfPresent("/v1/offers/\(action.offer)")?.text(
                 "seller"),
-            try await account(seller).text("status") != "active"
+            try await !account(seller).isActive
         else { return }
         throw refusal(.accountNotActive, "The seller \(seller) is suspended.")
     }
@@ -25,7 +25,7 @@ extension ClaimGuard {
             $0.text("account") == id && $0["bannedByEntry"] != .null
         }
         guard !isBanned else { throw refusal(.reviewerNotIndependent, "\(id) is banned.") }
-        guard ClaimGuard.areIndependent(reviewer, try await account(owner)) else {
+        guard Party(reviewer).isIndependent(of: try await account(owner)) else {
             throw refusal(
                 .reviewerNotIndependent, "\(id) and \(owner) are sponsor or delegate of each other."
             )
@@ -43,8 +43,8 @@ extension ClaimGuard {
     /// Counts only attestors who are listed, active, unbanned and independent now.
     func checkQuorum(_ verification: CanonicalJSON) async throws {
         let owner = try await account(verification.text("account"))
-        guard owner.text("status") == "active" else {
-            throw refusal(.accountNotActive, "The owner \(owner.text("id")) is suspended.")
+        guard owner.isActive else {
+            throw refusal(.accountNotActive, "The owner \(owner.id) is suspended.")
         }
         let now = SystemClock.now
         let listed = try await client.all("/v1/attestors").filter {
@@ -54,9 +54,9 @@ extension ClaimGuard {
         var unfit: [String] = []
         for id in verification.standingAttestors {
             let attestor = try await account(id)
-            if listed.contains(id), attestor.text("status") == "active",
-                ClaimGuard.areIndependent(attestor, owner),
-                let role = ProtoAccountKind(word: attestor.text("kind"))?.attests
+            if listed.contains(id), attestor.isActive,
+                attestor.isIndependent(of: owner),
+                let role = attestor.role
             {
                 counts[role, default: 0] += 1
             } else {
@@ -88,9 +88,9 @@ extension ClaimGuard {
         }
         guard isEvidence || !devices.isEmpty, try await hasOldRules() else { return }
         if isEvidence { throw estimate("The file") }
-        for device in try await attested(among: devices)
-        where try await client.json("/v1/devices/\(device)").text("dataSource") != "paymentEvent" {
-            throw estimate("\(device)")
+        for device in try await attested(among: devices) {
+            let details = ProtoDeviceDetails(try await client.json("/v1/devices/\(device)"))
+            if details?.source != .paymentEvent { throw estimate("\(device)") }
         }
     }
 
@@ -115,15 +115,7 @@ extension ClaimGuard {
             .map { rows[Int($0)].device }
     }
 
-    private func account(_ id: String) async throws -> CanonicalJSON {
-        try await client.json("/v1/accounts/\(id)")
-    }
-
-    private static func areIndependent(_ one: CanonicalJSON, _ other: CanonicalJSON) -> Bool {
-        [(one, other), (other, one)].allSatisfy { account, party in
-            let id = party.text("id")
-            return account.text("id") != id && account.text("sponsor") != id
-                && account["delegates"]?.array?.contains(.string(id)) != true
-        }
+    private func account(_ id: String) async throws -> Party {
+        Party(try await client.json("/v1/accounts/\(id)"))
     }
 }
