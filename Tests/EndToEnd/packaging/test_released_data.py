@@ -1,7 +1,10 @@
 """Networks and proofs that released versions wrote still open, give the same results and go on."""
 
+import datetime
 import json
+import re
 import tarfile
+import urllib.request
 
 import pytest
 
@@ -68,6 +71,12 @@ def without_additions(new, old):
     return new
 
 
+def described_operations(port):
+    with urllib.request.urlopen(f"http://127.0.0.1:{port}/openapi.json", timeout=processes.PATIENCE) as response:
+        paths = json.load(response)["paths"]
+    return {f"{method.upper()} {re.sub('{[^}]*}', '{}', path)}" for path, item in paths.items() for method in item}
+
+
 @pytest.mark.smoke
 @pytest.mark.parametrize("proof", PROOFS, ids=lambda path: f"{path.parents[1].name}-{path.name}")
 def test_a_saved_proof_holds_for_its_network_only(proof):
@@ -97,6 +106,9 @@ def test_a_stored_chain_gives_the_recorded_responses_and_replays(version, folder
         # A result that was wrong must have changed, and every other one must not.
         is_corrected = version == "0.6.0" and f"GET {path} :: " in (RELEASED / "corrected.txt").read_text()
         assert (without_additions(node.ask(path), recorded) == recorded) != is_corrected, path
+    if version != "0.1.0":
+        for port, operations in json.loads((RELEASED / version / "operations.json").read_text()).items():
+            assert set(operations) <= described_operations(getattr(node, port)), port
     assert node.stop() == 0, node.said()
     assert "all tables are equal" in network.drec("node", "inspect", "--config", node.configuration, "--replay")
 
@@ -135,10 +147,35 @@ def test_a_stored_snapshot_starts_a_node_that_catches_up(version, folder):
     poll(restored.said, lambda: restored.await_status()["stateRoot"] == network.nodes[0].await_status()["stateRoot"])
 
 
+def check_issue_into_frozen_places(network):
+    """0.6.0 did this without asking. With the flag, the result has all the fields that it had then."""
+    ids = network.ids
+
+    def by(name):
+        return "--key", f"keys/{name}.key", "--account", ids[name]
+
+    until = str(datetime.date.today() + datetime.timedelta(100))
+    for name in ("auditor", "operator"):
+        network.drec("attestor", "allow", ids[name], "--until", until, *by("initiative"))
+    network.drec("verification", "attest", str(ids["unattested"]), "--from", "september.csv", *by("auditor"))
+    issue = ("verification", "issue", str(ids["unattested"]), "--json", *by("buyer"))
+    with pytest.raises(AssertionError, match="--fill-frozen"):
+        network.drec(*issue)
+    result = json.loads(network.drec(*issue, "--fill-frozen"))
+    assert {"account", "action", "block", "channel", "entry", "events", "id", "notAfter", "readsCount", "readsRoot",
+            "signers", "status", "time"} <= set(result)
+    assert (result["status"], result["action"]["verification"]) == ("final", ids["unattested"])
+    event = result["events"][0]
+    assert {"name", "verification", "placementsCount", "placementsRoot"} <= set(event)
+    place = {"series", "offsetWattHours", "wattHours"}
+    assert place <= set(event["filled"][0]) and place | {"owner", "range"} <= set(event["issues"][0])
+
+
 @pytest.mark.heavy
-def test_a_stored_portal_accepts_its_passwords(folder):
+def test_a_stored_portal_accepts_its_passwords_and_stored_evidence_is_issued(folder):
     network = ReleasedNetwork("0.6.0", folder)
     network.start()
+    check_issue_into_frozen_places(network)
     client, password = Client(network.portal_port), network.ids["password"]
     assert client.ask("POST", "/my/login", {"login": "dora", "password": password + "!"})[0] == 401
     assert client.ask("POST", "/my/login", {"login": "dora", "password": password})[:2] == (303, "/my")
