@@ -128,7 +128,7 @@ package protocol LedgerGateway: Sendable {
     /// Programmes of registries, each as it is latest, ascending.
     func programmes() async throws -> [ProgrammeRecord]
     /// Unresolved double claims from rules before 7, ascending by their numbers.
-    func doubleClaims() async throws -> [DoubleClaimRecord]
+    func doubleClaims(after number: UInt64, limit: Int) async throws -> [DoubleClaimRecord]
     /// What units of an offer cost; nil where there is no such offer, or not so many.
     func quote(of offer: LogIndex, units: UInt64) async throws -> QuoteRecord?
     /// What the EACs that a range touches are made of; at most so many records.

@@ -3,8 +3,9 @@ package import Primitives
 import Store
 
 extension NodeGateway {
-    package func doubleClaims() async throws -> [DoubleClaimRecord] {
-        try await read { try $0.doubleClaims() }
+    package func doubleClaims(after number: UInt64, limit: Int) async throws -> [DoubleClaimRecord]
+    {
+        try await read { try $0.doubleClaims(after: number, limit: limit) }
     }
 
     package func programmes() async throws -> [ProgrammeRecord] {

@@ -86,8 +86,9 @@ extension ListedGateway {
         return lists.joined().compactMap { $0 as? Item }
     }
 
-    package func doubleClaims() async throws -> [DoubleClaimRecord] {
-        guard let earlier = DRECRange("DREC101-2021-1..1000"),
+    package func doubleClaims(after number: UInt64, limit: Int) async throws -> [DoubleClaimRecord]
+    {
+        guard number == 0, let earlier = DRECRange("DREC101-2021-1..1000"),
             let later = DRECRange("DREC102-2021-1..1000")
         else { return [] }
         return [DoubleClaimRecord(.sharedMeter, earlier: earlier, later: later)]

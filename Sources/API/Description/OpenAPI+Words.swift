@@ -32,6 +32,9 @@ extension OpenAPI {
         """,
         "facilityHash":
             "SHA-256 of the facility's name in capitals, without blanks or punctuation.",
+        "registry": "Anchored for this registry. Capitals, blanks and punctuation do not count.",
+        "block": "Anchored in this block, compared like `registry`: `-` finds those without one.",
+        "numbers": "Anchored with at least one of these numbers of a registry.",
         "after": "The size of an earlier log, which the current log is proved to extend.",
         "depth": "How far back the proof goes. By default, as far as fits 1 MB.",
         "withCountry": "Whether to prove the country even if only that needs format 6.",

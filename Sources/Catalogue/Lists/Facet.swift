@@ -50,6 +50,11 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case lotDeviceKind = -8
     case lotOffTaker = -9
     case certificateSeries = -10
+    // No list has a filter for these: clients look up whether a registry's numbers are in use.
+    case certificateRegistry = -11
+    case certificateBlock = -12
+    case certificateFirstNumber = -13
+    case certificateLastNumber = -14
 
     /// Facets that a query may name although its list has no filter for them.
     package static let lookups: [Facet] = [.deviceMeter, .deviceLikeness, .projectFacility]

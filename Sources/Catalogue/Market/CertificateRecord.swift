@@ -43,6 +43,11 @@ package struct CertificateRecord: Sendable {
         return value.number + (shared.lowerBound - first)...value.number
             + (shared.upperBound - first)
     }
+
+    /// Whether the registry gave the run any of these numbers.
+    package func hasSome(of numbers: ClosedRange<UInt64>) -> Bool {
+        value.issued > 0 && numbers.overlaps(value.number...value.number + (value.last - first))
+    }
 }
 
 extension CertificateRecord: Listed {
@@ -82,6 +87,22 @@ extension CertificateRecord: Listed {
         from records: some RecordReader
     ) throws -> ListPage<CertificateRecord, LotPosition> {
         try records.certificates(query, behind: position, limit: limit)
+    }
+}
+
+extension ListQuery<CertificateRecord> {
+    /// Registry's numbers, of which a run must have at least one.
+    package var numbers: ClosedRange<UInt64>? {
+        get {
+            guard case .number(let first) = self[.certificateFirstNumber],
+                case .number(let last) = self[.certificateLastNumber], first <= last
+            else { return nil }
+            return first...last
+        }
+        set {
+            self[.certificateFirstNumber] = newValue.map { .number($0.lowerBound) }
+            self[.certificateLastNumber] = newValue.map { .number($0.upperBound) }
+        }
     }
 }
 

@@ -50,9 +50,10 @@ extension ClaimGuard {
         for (series, ranges) in Dictionary(grouping: ranges, by: \.series).sorted(by: {
             $0.key < $1.key
         }) {
-            for item in try await client.all("/v1/eacs?series=\(series)") {
-                guard let run = DRECRange(item.text("range")) else { continue }
-                parts += ranges.compactMap { $0.intersection(run) }
+            for run in try await client.all("/v1/eacs?series=\(series)").compactMap(
+                RegistryRun.init)
+            {
+                parts += ranges.compactMap { $0.intersection(run.range) }
             }
         }
         return parts
@@ -65,31 +66,23 @@ extension ClaimGuard {
         }
         try await requireASCII(action.block, "block")
         let series = SeriesID(project: ProjectID(action.project), vintage: action.vintage)
-        var programme: UInt64?
-        var others: [CanonicalJSON] = []
-        try await client.forEach("/v1/eacs") { item in
-            guard let range = DRECRange(item.text("range")), let eacs = range.eacs else {
-                return true
+        guard let request = try await client.run(holding: action.first, of: series),
+            request.numbers == nil
+        else { return }
+        let registry = try await registry(of: request.programme)
+        let (numbers, block) = (action.number...last, RegistryName.normalized(action.block))
+        let others = try await client.runs(mayShare: numbers, block: block, registry: registry.name)
+            .filter {
+                $0.numbers?.overlaps(numbers) == true && registry.programmes.contains($0.programme)
             }
-            if let first = item.number("number") {
-                let isShared = first <= last && action.number <= first &+ UInt64(eacs.count - 1)
-                if isShared { others.append(item) }
-            } else if range.series == series, eacs.lowerBound == action.first {
-                programme = item.number("programme")
-            }
-            return true
+        if let other = others.first(where: { RegistryName.normalized($0.block) == block }) {
+            throw refusal(.numberInUse, other.numbersSentence)
         }
-        guard let programme, !others.isEmpty else { return }
-        let sameRegistry = try await programmes(ofTheRegistryOf: programme)
-        others.removeAll { !sameRegistry.contains($0.number("programme") ?? 0) }
-        let block = RegistryName.normalized(action.block)
-        let blocks = others.map { RegistryName.normalized($0.text("block")) }
-        if let index = blocks.firstIndex(of: block) {
-            throw refusal(.numberInUse, others[index].numbersSentence)
-        }
-        if let index = blocks.firstIndex(where: { $0.isEmpty != block.isEmpty }) {
+        if let other = others.first(where: {
+            RegistryName.normalized($0.block).isEmpty != block.isEmpty
+        }) {
             try doubt(
-                others[index].numbersSentence
+                other.numbersSentence
                     + " The same number with and without a block is probably one certificate.")
         }
     }
@@ -105,7 +98,7 @@ extension ClaimGuard {
             ProjectRecord.hash(ofFacility: $0.text("facility")) == hash
         }
         guard !same.isEmpty else { return }
-        let sameRegistry = try await programmes(ofTheRegistryOf: action.programme)
+        let sameRegistry = try await registry(of: action.programme).programmes
         if let other = same.first(where: { sameRegistry.contains($0.number("programme") ?? 0) }) {
             throw refusal(.facilityInUse, "\(other.text("id")) has “\(other.text("facility"))”.")
         }
@@ -119,12 +112,15 @@ extension ClaimGuard {
         throw refusal(.textInvalid, "The \(field) must be ASCII, with a letter or a digit.")
     }
 
-    private func programmes(ofTheRegistryOf number: UInt64) async throws -> Set<UInt64> {
+    /// The normalized name of a programme's registry, and all programmes of that registry.
+    private func registry(of programme: UInt64) async throws -> (
+        name: String, programmes: Set<UInt64>
+    ) {
         let registries = try await client.all("/v1/programmes").map {
             (number: $0.number("number") ?? 0, name: RegistryName.normalized($0.text("registry")))
         }
-        let name = registries.first { $0.number == number }?.name
-        return Set(registries.filter { $0.name == name }.map(\.number))
+        let name = registries.first { $0.number == programme }?.name
+        return (name ?? "", Set(registries.filter { $0.name == name }.map(\.number)))
     }
 }
 
@@ -132,10 +128,5 @@ extension CanonicalJSON {
     /// The events of an entry that have a name.
     func events(_ name: String) -> [CanonicalJSON] {
         (self["events"]?.array ?? []).filter { $0.text("name") == name }
-    }
-
-    fileprivate var numbersSentence: String {
-        let block = text("block").isEmpty ? "without a block" : "in block “\(text("block"))”"
-        return "The numbers of \(text("eacs")) start at \(text("number")), \(block)."
     }
 }

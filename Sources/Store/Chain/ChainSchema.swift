@@ -96,22 +96,7 @@ enum ChainSchema {
             try ChainAccess($0).indexAllLookups()
         }
         migrator.registerMigration("double claims") { db in
-            try db.execute(
-                sql: """
-                    CREATE TABLE suspect (
-                        key BLOB NOT NULL, other BLOB NOT NULL,
-                        PRIMARY KEY (key, other)) STRICT, WITHOUT ROWID;
-                    CREATE TABLE serial (
-                        key BLOB PRIMARY KEY, block TEXT NOT NULL,
-                        first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT, WITHOUT ROWID;
-                    CREATE INDEX serial_by_number ON serial (block, last);
-                    CREATE TABLE double_claim (
-                        project INTEGER NOT NULL, vintage INTEGER NOT NULL,
-                        first INTEGER NOT NULL, last INTEGER NOT NULL,
-                        cause TEXT NOT NULL, earlier TEXT NOT NULL,
-                        PRIMARY KEY (project, vintage, first, last, cause, earlier)
-                    ) STRICT, WITHOUT ROWID
-                    """)
+            try db.execute(sql: doubles)
             try ChainAccess(db).indexAllDoubles()
         }
         migrator.registerMigration("deliveries without withdrawn energy") {
@@ -160,6 +145,32 @@ enum ChainSchema {
             PRIMARY KEY (project, vintage, offset)) STRICT, WITHOUT ROWID
         """
 
+    /// The indexes that end with `scale` and `last` are for `IntervalIndex`.
+    private static let doubles = """
+        CREATE TABLE suspect (
+            key BLOB NOT NULL, other BLOB NOT NULL, PRIMARY KEY (key, other)) STRICT, WITHOUT ROWID;
+        CREATE INDEX suspect_by_other ON suspect (other);
+        CREATE TABLE footprint (
+            suspect BLOB NOT NULL, vintage INTEGER NOT NULL, item INTEGER NOT NULL,
+            scale INTEGER NOT NULL, first INTEGER NOT NULL, last INTEGER NOT NULL,
+            PRIMARY KEY (suspect, vintage, item)) STRICT, WITHOUT ROWID;
+        CREATE INDEX footprint_by_item ON footprint (vintage, item, scale, last);
+        CREATE TABLE serial (
+            key BLOB PRIMARY KEY, programme INTEGER NOT NULL, registry TEXT NOT NULL,
+            block TEXT NOT NULL, scale INTEGER NOT NULL, first INTEGER NOT NULL,
+            last INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+        CREATE INDEX serial_by_block ON serial (registry, block, scale, last);
+        CREATE INDEX serial_by_registry ON serial (registry, scale, last);
+        CREATE TABLE double_claim (
+            project INTEGER NOT NULL, vintage INTEGER NOT NULL, first INTEGER NOT NULL,
+            last INTEGER NOT NULL, cause TEXT NOT NULL, earlier TEXT NOT NULL,
+            suspect BLOB NOT NULL, scale INTEGER NOT NULL,
+            PRIMARY KEY (project, vintage, first, last, cause, earlier, suspect)
+        ) STRICT, WITHOUT ROWID;
+        CREATE INDEX double_claim_by_suspect ON double_claim (suspect);
+        CREATE INDEX double_claim_by_range ON double_claim (project, vintage, scale, last)
+        """
+
     private static func addNames(_ db: Database) throws {
         try db.execute(
             sql: """
@@ -198,7 +209,7 @@ enum ChainSchema {
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
         "name", "standing", "registry_retirement", "claim", "suspect", "serial", "double_claim",
-        "freeze", "cancellation",
+        "freeze", "cancellation", "footprint",
     ]
 
     private static let tables = [

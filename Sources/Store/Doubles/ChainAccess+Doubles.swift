@@ -7,14 +7,16 @@ import Wire
 
 /// Double claims that rules before 7 allowed, as far as this node holds their readings.
 extension ChainAccess {
-    /// All unresolved ones, in the order of their later ranges.
-    package func doubleClaims() throws -> [DoubleClaimRecord] {
+    /// The unresolved ones, numbered in the order of their later ranges.
+    package func doubleClaims(after number: UInt64 = 0, limit: Int = .max) throws
+        -> [DoubleClaimRecord]
+    {
         let rows = try Row.fetchAll(
             db,
             sql: """
-                SELECT project, vintage, first, last, cause, earlier FROM double_claim
-                ORDER BY project, vintage, first, last, cause, earlier
-                """)
+                SELECT DISTINCT project, vintage, first, last, cause, earlier FROM double_claim
+                ORDER BY project, vintage, first, last, cause, earlier LIMIT ? OFFSET ?
+                """, arguments: [limit, Int64(clamping: number)])
         return try rows.enumerated().map { index, row in
             let series = SeriesID(
                 project: ProjectID(unsigned(row[0])),
@@ -27,44 +29,62 @@ extension ChainAccess {
                 let earlier = DRECRange(row[5] as String)
             else { throw StoreError.damaged("a double claim") }
             var record = DoubleClaimRecord(cause, earlier: earlier, later: later)
-            record.number = UInt64(index + 1)
+            record.number = number + UInt64(index + 1)
             return record
         }
     }
 
-    /// The later claims in a series.
-    func laterClaims(in series: SeriesID) throws -> [DRECRange] {
+    func hasLaterClaims(in series: SeriesID) throws -> Bool {
         let statement = try db.cachedStatement(
-            sql: "SELECT first, last FROM double_claim WHERE project = ? AND vintage = ?")
-        return try Row.fetchAll(statement, arguments: [series.project.sql, series.vintage])
-            .compactMap {
-                DRECRange(
-                    series: series, first: DRECSerial(unsigned($0[0])),
-                    last: DRECSerial(unsigned($0[1])))
-            }
+            sql: "SELECT 1 FROM double_claim WHERE project = ? AND vintage = ? LIMIT 1")
+        return try Row.fetchOne(statement, arguments: [series.project.sql, series.vintage]) != nil
     }
 
-    /// Finds the double claims anew: readings, withdrawals and cancellations begin and end them.
-    func examineSuspects() throws {
-        // The condition keeps SQLite from rewriting an empty table.
-        try run("DELETE FROM double_claim WHERE first > 0", [])
-        for claim in try suspects().flatMap({ try claims(of: $0) }) {
-            for later in try parts(of: claim.later, withdrawn: false) {
-                try run(
-                    "INSERT OR IGNORE INTO double_claim VALUES (?, ?, ?, ?, ?, ?)",
-                    [
-                        later.series.project.sql, later.series.vintage, Int64(later.first.rawValue),
-                        Int64(later.last.rawValue), claim.cause.rawValue, claim.earlier.description,
-                    ])
-            }
+    /// The parts of a range that are later claims.
+    func laterClaims(in range: DRECRange) throws -> [DRECRange] {
+        let index = IntervalIndex(table: "double_claim", prefix: "project = ?3 AND vintage = ?4")
+        let series = range.series
+        return try index.rows(
+            "first, last", meeting: range.serials, [series.project.sql, series.vintage], in: db
+        ).compactMap {
+            DRECRange(
+                series: series, first: DRECSerial(unsigned($0[0])),
+                last: DRECSerial(unsigned($0[1])))?.intersection(range)
         }
     }
 
-    private func claims(of suspect: Suspect) throws -> [DoubleClaimRecord] {
-        guard let other = suspect.other else { return try claims(underWithdrawn: suspect.key) }
+    /// Finds a suspect's double claims anew: readings, withdrawals and cancellations begin and end
+    /// them.
+    func examine(_ suspect: Suspect) throws {
+        try forgetFindings(of: suspect)
+        var seen = Footprint()
+        for claim in try claims(of: suspect, &seen) {
+            for later in try parts(of: claim.later, withdrawn: false) {
+                try run(
+                    "INSERT OR IGNORE INTO double_claim VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+                    [
+                        later.series.project.sql, later.series.vintage, later.serials.lowerBound,
+                        later.serials.upperBound, claim.cause.rawValue, claim.earlier.description,
+                        suspect.id, IntervalIndex.scale(of: later.serials),
+                    ])
+            }
+        }
+        try write(seen, of: suspect)
+    }
+
+    func forgetFindings(of suspect: Suspect) throws {
+        try run("DELETE FROM double_claim WHERE suspect = ?", [suspect.id])
+        try run("DELETE FROM footprint WHERE suspect = ?", [suspect.id])
+    }
+
+    private func claims(of suspect: Suspect, _ seen: inout Footprint) throws -> [DoubleClaimRecord]
+    {
+        guard let other = suspect.other else {
+            return try claims(underWithdrawn: suspect.key, &seen)
+        }
         return suspect.key.kind == .device
-            ? try claims(byMeterOf: suspect.key.word0, other.word0)
-            : try claims(byNumbersOf: suspect.key, other)
+            ? try claims(byMeterOf: suspect.key.word0, other.word0, &seen)
+            : try claims(byNumbersOf: suspect.key, other, &seen)
     }
 
     /// The minted D-RECs of a range that were withdrawn, or the others.
@@ -76,16 +96,19 @@ extension ChainAccess {
 
     // MARK: The three causes
 
-    private func claims(underWithdrawn key: StateKey) throws -> [DoubleClaimRecord] {
+    private func claims(underWithdrawn key: StateKey, _ seen: inout Footprint) throws
+        -> [DoubleClaimRecord]
+    {
         guard let run = try message(ProtoCertificateValue.self, for: key),
             let range = DRECRange(series: key.series, eacs: key.word2...run.last)
         else { return [] }
+        seen.add(range)
         return try parts(of: range, withdrawn: true).flatMap { earlier in
             var later: [DRECRange] = []
             for (device, time, original) in try firstReadings(of: earlier) {
-                for read in try readings(of: device, overlapping: time) {
+                for read in try readings(of: device, overlapping: time, &seen) {
                     // Attested readings that were issued again also return to their other places.
-                    later += try places(of: read).compactMap { series, energy in
+                    later += try places(of: read, &seen).compactMap { series, energy in
                         let isOriginal =
                             series == earlier.series && original.contains(energy.lowerBound)
                         return isOriginal ? nil : DRECRange(series: series, touching: energy)
@@ -98,15 +121,18 @@ extension ChainAccess {
         }
     }
 
-    private func claims(byMeterOf first: UInt64, _ second: UInt64) throws -> [DoubleClaimRecord] {
+    private func claims(byMeterOf first: UInt64, _ second: UInt64, _ seen: inout Footprint) throws
+        -> [DoubleClaimRecord]
+    {
         var (earlier, later): ([DRECRange], [DRECRange]) = ([], [])
         for time in try sharedMeterTimes(first, second) {
-            for read in try readings(of: DeviceID(first), overlapping: time) {
+            seen.add(time, of: DeviceID(second))
+            for read in try readings(of: DeviceID(first), overlapping: time, &seen) {
                 let own = (read.window.start.rawValue..<read.window.end.rawValue).clamped(to: time)
-                for other in try readings(of: DeviceID(second), overlapping: own) {
+                for other in try readings(of: DeviceID(second), overlapping: own, &seen) {
                     let ranges = try (read.entry < other.entry ? [read, other] : [other, read]).map
                     {
-                        try places(of: $0).compactMap { DRECRange(series: $0, touching: $1) }
+                        try places(of: $0, &seen).compactMap { DRECRange(series: $0, touching: $1) }
                     }
                     // Readings without D-RECs claim nothing yet.
                     guard !ranges[0].isEmpty, !ranges[1].isEmpty else { continue }
@@ -124,13 +150,13 @@ extension ChainAccess {
         }
     }
 
-    private func claims(byNumbersOf key: StateKey, _ other: StateKey) throws -> [DoubleClaimRecord]
+    private func claims(byNumbersOf key: StateKey, _ other: StateKey, _ seen: inout Footprint)
+        throws -> [DoubleClaimRecord]
     {
         let runs = try [key, other].compactMap { key in
             try message(ProtoCertificateValue.self, for: key).map { (key: key, value: $0) }
         }.sorted { $0.value.entry < $1.value.entry }
-        guard runs.count == 2, let block = try numberedBlock(of: runs[0].value),
-            try numberedBlock(of: runs[1].value) == block,
+        guard runs.count == 2,
             let first = runs.map(\.value.number).max(),
             let last = runs.map({ $0.value.number + ($0.value.last - $0.key.word2) }).min(),
             first <= last
@@ -139,6 +165,7 @@ extension ChainAccess {
             let start = key.word2 + (first - value.number)
             return DRECRange(series: key.series, eacs: start...start + (last - first))
         }
+        for range in ranges { seen.add(range) }
         return ranges.count == 2
             ? [DoubleClaimRecord(.respelledNumber, earlier: ranges[0], later: ranges[1])] : []
     }
@@ -178,9 +205,9 @@ extension ChainAccess {
     }
 
     /// The current readings with energy that have a part in a time.
-    private func readings(of device: DeviceID, overlapping time: Range<UInt64>) throws
-        -> [ReadRecord]
-    {
+    private func readings(
+        of device: DeviceID, overlapping time: Range<UInt64>, _ seen: inout Footprint
+    ) throws -> [ReadRecord] {
         let statement = try db.cachedStatement(
             sql: """
                 SELECT device, start, end, wh, kind, entry, row FROM read
@@ -188,13 +215,18 @@ extension ChainAccess {
                 AND start >= ifnull(
                     (SELECT max(start) FROM read WHERE device = ?1 AND start <= ?2), 0)
                 """)
-        return try Row.fetchAll(
+        let found = try Row.fetchAll(
             statement, arguments: [device.sql, Int64(time.lowerBound), Int64(time.upperBound)]
         ).map { readRecord($0) }
+        seen.add(time, of: device)
+        for read in found { seen.add(read.window) }
+        return found
     }
 
     /// Where a current reading's energy lies; nowhere while it is deferred or frozen.
-    private func places(of read: ReadRecord) throws -> [(series: SeriesID, energy: Range<UInt64>)] {
+    private func places(of read: ReadRecord, _ seen: inout Footprint) throws -> [(
+        series: SeriesID, energy: Range<UInt64>
+    )] {
         var isComplete = true
         guard let placed = try energyPlaced(by: read.entry, isComplete: &isComplete) else {
             return []
@@ -206,7 +238,8 @@ extension ChainAccess {
                 AND device = ? AND start >= ? AND start < ?
                 """)
         let window = read.window
-        return try placed.parts.flatMap { series, offset, length in
+        let found: [(series: SeriesID, energy: Range<UInt64>)] = try placed.parts.flatMap {
+            series, offset, length in
             try Row.fetchAll(
                 statement,
                 arguments: [
@@ -216,5 +249,13 @@ extension ChainAccess {
                 ]
             ).map { (series, unsigned($0[0])..<unsigned($0[0]) + unsigned($0[1])) }
         }
+        for case let range? in found.map({ DRECRange(series: $0.series, touching: $0.energy) }) {
+            seen.add(range)
+        }
+        return found
     }
+}
+
+extension DRECRange {
+    fileprivate var serials: ClosedRange<Int64> { Int64(first.rawValue)...Int64(last.rawValue) }
 }

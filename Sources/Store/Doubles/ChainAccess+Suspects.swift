@@ -5,113 +5,104 @@ import Ledger
 import Primitives
 import Wire
 
+/// A leaf that may be part of a double claim, and the other leaf if there is one.
+struct Suspect: Hashable {
+    let key: StateKey
+    let other: StateKey?
+
+    /// The bytes of both keys, which have the same length.
+    var id: Data { Data(key.bytes + (other ?? key).bytes) }
+
+    fileprivate var columns: StatementArguments { [Data(key.bytes), Data((other ?? key).bytes)] }
+}
+
+extension Suspect {
+    init?(id: Data) {
+        guard let key = StateKey(bytes: Data(id.prefix(id.count / 2))),
+            let other = StateKey(bytes: Data(id.suffix(id.count / 2)))
+        else { return nil }
+        self.init(key: key, other: other == key ? nil : other)
+    }
+}
+
 /// The places where rules before 7 may have allowed a double claim.
 ///
-/// A suspect is noted when its leaf is written, and examined again as the chain goes on. Most
-/// networks have none, and then finding double claims costs nothing.
+/// A suspect is noted when its leaf is written, and examined again only when a block changes
+/// something in its ``Footprint``. Most networks have none.
 extension ChainAccess {
-    /// A leaf that may be part of a double claim, and the other leaf if there is one.
-    struct Suspect {
-        let key: StateKey
-        let other: StateKey?
-    }
-
     /// Call it after the block's state is written.
     func indexDoubles(of block: FinalBlock) throws {
-        var mayChange = false
+        var due: Set<Suspect> = []
+        var withdrawn: [DRECRange] = []
         for (key, value) in block.changes {
             switch key.kind {
-            case .retirement, .certificate, .device:
-                try noteSuspects(in: key, value)
-                mayChange = true
-            case .deviceMonth, .verification, .evidence: mayChange = true
+            case .certificate: try noteCertificate(key, value, &due)
+            case .device: try noteMeters(of: key.word0, &due)
+            case .programme:
+                for run in try runsOfAnotherRegistry(than: key.word0) {
+                    try noteCertificate(run, try self.value(for: run), &due)
+                }
+            case .retirement:
+                guard let value else { continue }
+                let retirement = try decode(ProtoRetirementValue.self, value, key)
+                guard retirement.reason == .correction else { continue }
+                withdrawn += retirement.ranges.compactMap { DRECRange($0) }
             default: continue
             }
         }
-        if mayChange { try examineSuspects() }
-    }
-
-    func indexAllDoubles() throws {
-        for kind in [StateKind.certificate, .device] {
-            try forEachLeaf(of: kind) { try noteSuspects(in: $0, $1) }
-        }
-        try examineSuspects()
-    }
-
-    func suspects() throws -> [Suspect] {
-        let statement = try db.cachedStatement(sql: "SELECT key, other FROM suspect")
-        return try Row.fetchAll(statement).compactMap { row in
-            StateKey(bytes: row[0] as Data).map {
-                Suspect(key: $0, other: StateKey(bytes: row[1] as Data))
+        for range in withdrawn {
+            for run in try certificateValues(of: range, limit: .max) {
+                try note(.certificate(range.series, first: run.first), nil, &due)
             }
         }
+        if try hasFootprints() {
+            var changed = Footprint(of: block)
+            for range in withdrawn { changed.add(range) }
+            due.formUnion(try suspects(meeting: changed))
+        }
+        for suspect in due { try examine(suspect) }
     }
 
     /// Suspects depend on the present state alone, so that a replay and a migration agree.
-    private func noteSuspects(in key: StateKey, _ value: Data?) throws {
-        switch key.kind {
-        case .retirement:
-            guard
-                let retirement = try value.map({ try decode(ProtoRetirementValue.self, $0, key) }),
-                retirement.reason == .correction
-            else { return }
-            for range in retirement.ranges.compactMap({ DRECRange($0) }) {
-                for run in try certificateValues(of: range, limit: .max) {
-                    try note(.certificate(range.series, first: run.first), nil)
-                }
-            }
-        case .certificate:
-            try forget(key)
-            try run("DELETE FROM serial WHERE key = ?", [Data(key.bytes)])
-            guard let run = try value.map({ try decode(ProtoCertificateValue.self, $0, key) }),
-                let range = DRECRange(series: key.series, eacs: key.word2...run.last)
-            else { return }
-            try noteNumbers(of: key, run)
-            if try !parts(of: range, withdrawn: true).isEmpty { try note(key, nil) }
-        default: try noteMeters(of: key.word0)
+    package func indexAllDoubles() throws {
+        var due: Set<Suspect> = []
+        try forEachLeaf(of: .certificate) { try noteCertificate($0, $1, &due) }
+        try forEachLeaf(of: .device) { key, _ in try noteMeters(of: key.word0, &due) }
+        for suspect in due { try examine(suspect) }
+    }
+
+    private func noteCertificate(_ key: StateKey, _ value: Data?, _ due: inout Set<Suspect>) throws
+    {
+        try forget(key, &due)
+        let run = try value.map { try decode(ProtoCertificateValue.self, $0, key) }
+        for other in try indexNumbers(of: key, run) {
+            try note(max(key, other), min(key, other), &due)
+        }
+        guard let run, let range = DRECRange(series: key.series, eacs: key.word2...run.last)
+        else { return }
+        if try !parts(of: range, withdrawn: true).isEmpty { try note(key, nil, &due) }
+    }
+
+    private func forget(_ key: StateKey, _ due: inout Set<Suspect>) throws {
+        let statement = try db.cachedStatement(
+            sql: "SELECT key, other FROM suspect WHERE key = ?1 OR other = ?1")
+        for row in try Row.fetchAll(statement, arguments: [Data(key.bytes)]) {
+            let id = (row[0] as Data) + (row[1] as Data)
+            guard let suspect = Suspect(id: id) else { throw StoreError.damaged("a suspect") }
+            due.remove(suspect)
+            try forgetFindings(of: suspect)
+            try run("DELETE FROM suspect WHERE key = ? AND other = ?", suspect.columns)
         }
     }
 
-    private func forget(_ key: StateKey) throws {
-        try run("DELETE FROM suspect WHERE key = ?1 OR other = ?1", [Data(key.bytes)])
+    private func note(_ key: StateKey, _ other: StateKey?, _ due: inout Set<Suspect>) throws {
+        let suspect = Suspect(key: key, other: other)
+        try run("INSERT OR IGNORE INTO suspect VALUES (?, ?)", suspect.columns)
+        due.insert(suspect)
     }
 
-    private func note(_ key: StateKey, _ other: StateKey?) throws {
-        try run(
-            "INSERT OR IGNORE INTO suspect VALUES (?, ?)",
-            [Data(key.bytes), Data(other?.bytes ?? [])])
-    }
-
-    /// The registry and block of a run, as rules 7 compare them; nil while it is only requested.
-    func numberedBlock(of run: ProtoCertificateValue) throws -> String? {
-        guard run.issued > 0, let programme = try programme(run.programme, at: .maximum) else {
-            return nil
-        }
-        return RegistryName.normalized(programme.registry) + "/"
-            + RegistryName.normalized(run.block)
-    }
-
-    private func noteNumbers(of key: StateKey, _ run: ProtoCertificateValue) throws {
-        guard let block = try numberedBlock(of: run) else { return }
-        // SQLite's integers are signed; flipping the top bit keeps the order of any number.
-        let (first, last) = (
-            Int64(bitPattern: run.number ^ 1 << 63),
-            Int64(bitPattern: (run.number + (run.last - key.word2)) ^ 1 << 63)
-        )
-        let others = try Data.fetchAll(
-            db.cachedStatement(
-                sql: "SELECT key FROM serial WHERE block = ? AND last >= ? AND first <= ?"),
-            arguments: [block, first, last])
-        for other in others.compactMap({ StateKey(bytes: $0) }) where other != key {
-            try note(max(key, other), min(key, other))
-        }
-        try self.run(
-            "INSERT INTO serial (block, last, key, first) VALUES (?, ?, ?, ?)",
-            [block, last, Data(key.bytes), first])
-    }
-
-    private func noteMeters(of device: UInt64) throws {
-        try forget(StateKey(.device, device, 0))
+    private func noteMeters(of device: UInt64, _ due: inout Set<Suspect>) throws {
+        try forget(StateKey(.device, device, 0), &due)
         let statement = try db.cachedStatement(
             sql: "SELECT item FROM posting WHERE facet = ? AND value = ? AND item <> ?")
         for meter in Set(try meterTimes(of: device).compactMap { Digest(bytes: $0.meter) }) {
@@ -125,7 +116,7 @@ extension ChainAccess {
             for other in others where try !sharedMeterTimes(device, other).isEmpty {
                 try note(
                     StateKey(.device, max(device, other), 0),
-                    StateKey(.device, min(device, other), 0))
+                    StateKey(.device, min(device, other), 0), &due)
             }
         }
     }

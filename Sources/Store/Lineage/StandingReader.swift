@@ -13,7 +13,7 @@ final class StandingReader {
         let hasHoles: Bool
         let hasCertificates: Bool
         /// Energy that older rules allowed to be claimed a second time.
-        let laterClaims: [DRECRange]
+        let hasLaterClaims: Bool
     }
 
     private let access: ChainAccess
@@ -48,8 +48,8 @@ final class StandingReader {
                 .map { .verdict(.frozen, $0) }
         }
         facts += try doubted(in: range).map { .verdict(.doubted, $0) }
-        facts += known.laterClaims.compactMap { $0.intersection(range) }.map {
-            .verdict(.doubted, $0)
+        if known.hasLaterClaims {
+            facts += try access.laterClaims(in: range).map { .verdict(.doubted, $0) }
         }
         // A request locks D-RECs, so active ones have no certificate.
         if known.hasCertificates, lot.status != .active {
@@ -90,7 +90,7 @@ final class StandingReader {
             hasHoles: try access.series(id)?.frozenWattHours ?? 0 > 0,
             hasCertificates: try access.first(
                 atOrAfter: .certificate(id, first: 0), upTo: .certificate(id, first: .max)) != nil,
-            laterClaims: try access.laterClaims(in: id))
+            hasLaterClaims: try access.hasLaterClaims(in: id))
         series[id] = found
         return found
     }

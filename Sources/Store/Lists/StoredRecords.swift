@@ -66,13 +66,19 @@ package struct StoredRecords: RecordReader {
             from = max(from, .certificate(position.series, first: position.serial.rawValue))
         }
         var found: [CertificateRecord] = []
-        while found.count <= limit, from <= to,
-            let run = try access.certificate(from: from, upTo: to)
-        {
-            if position.map({ $0 < run.position }) ?? true {
-                found.append(try standing.assessed(run))
+        for keys in try access.numberedRuns(query) ?? [from...max(from, to)] {
+            var next = max(from, keys.lowerBound)
+            let end = min(to, keys.upperBound)
+            while found.count <= limit, next <= end,
+                let run = try access.certificate(from: next, upTo: end)
+            {
+                if position.map({ $0 < run.position }) ?? true,
+                    query.numbers.map(run.hasSome) ?? true
+                {
+                    found.append(try standing.assessed(run))
+                }
+                next = .certificate(run.series, first: run.value.last + 1)
             }
-            from = .certificate(run.series, first: run.value.last + 1)
         }
         return ListPage(found, limit: limit, position: \.position)
     }

@@ -170,7 +170,11 @@ class SwitchTests(AttestedNetwork):
         check()
         self.assertNotIn("--rules 7", self.drec("node", "status").stdout)
         self.submit(self.readings("BOUGHT", august=11_000_000))
-        self.anchor(f"EAC{project}-2025-3", 502, "--yes")
+        with Proxy(self.network.public) as proxy:
+            self.anchor(f"EAC{project}-2025-3", 502, "--yes", "--public", proxy.url)
+        lists = [path for _, path in proxy.asked if path.startswith("/v1/eacs?")]
+        self.assertEqual(["numbers=502..502" in path for path in lists], [True])
+        self.anchor(f"EAC{project}-2025-4", 502, "--block", "NY", code=USAGE, says="without a block")
         self.drec("verification", "attest", june, "--from", file, *self.auditor)
         for entry in (june, july):
             self.drec("verification", "issue", entry, *self.owner)

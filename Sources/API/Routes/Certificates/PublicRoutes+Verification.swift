@@ -19,7 +19,7 @@ extension PublicRoutes {
                 try await gateway.quote(of: $0, units: asked.value("units", .number) ?? 1)
             }
         }
-        table.list(CertificateRecord.self, "Certificates requested from official registries.")
+        addCertificates(to: &table)
         table.list(
             "/v1/programmes", "Programmes of official registries.", of: ProgrammeRecord.fields
         ) { _ in
@@ -33,9 +33,8 @@ extension PublicRoutes {
             "/v1/doubles", "Energy that was claimed twice under rules before 7.",
             of: DoubleClaimRecord.fields
         ) { _ in
-            ListSource("doubles", .text { UInt64(decimal: $0) }, by: \.number, isDescending: false)
-            {
-                try await gateway.doubleClaims()
+            ListSource("doubles", .text { UInt64(decimal: $0) }, by: \.number) {
+                try await gateway.doubleClaims(after: $0 ?? 0, limit: $1)
             }
         }
         table.item(
@@ -50,6 +49,27 @@ extension PublicRoutes {
         ) { asked in
             let id = try await account(asked).id
             return try await gateway.item(id.rawValue) ?? BalanceRecord(id: id, micro: 0)
+        }
+    }
+
+    private func addCertificates(to table: inout RouteTable) {
+        let list = CertificateRecord.list
+        table.list(
+            list.path, "Certificates requested from official registries.",
+            of: CertificateRecord.fields, taking: ["registry", "block", "numbers"],
+            filters: list.filters, isHistory: list.isHistory
+        ) { asked in
+            var query = try asked.query(CertificateRecord.self)
+            query[.certificateRegistry] = try asked.value("registry", "a name") { .text($0) }
+            query[.certificateBlock] = try asked.value("block", "a name") { .text($0) }
+            query.numbers = try asked.value("numbers", "two numbers, such as 501..504") { text in
+                let ends = text.split(separator: "..", omittingEmptySubsequences: false)
+                guard ends.count == 2, let one = UInt64(decimal: String(ends[0])),
+                    let other = UInt64(decimal: String(ends[1]))
+                else { return nil }
+                return min(one, other)...max(one, other)
+            }
+            return gateway.source(query)
         }
     }
 
