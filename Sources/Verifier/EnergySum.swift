@@ -44,7 +44,7 @@ struct EnergySum {
             switch statement.depth {
             case .readings: "of \(statement.sources.count) reads"
             case .issuance: "as issued, without readings"
-            case .holdings: "as held, without history or readings"
+            case .holdings, .totals: "as held, without history or readings"
             }
         return "\(statement.kilowattHours) kWh \(source)"
     }
@@ -64,7 +64,7 @@ struct EnergySum {
         }
         try evidence.collectHoles(besides: backed.map(\.span))
         var wanted: Set<Int> = []
-        for range in statement.ranges where depth != .holdings { try fill(range, &wanted) }
+        for range in statement.ranges where depth.hasHistory { try fill(range, &wanted) }
         guard wanted.count == backed.count else {
             throw ProofFailure(.energy, "a placement that belongs to no D-REC")
         }
@@ -74,6 +74,7 @@ struct EnergySum {
         try requireOrder()
         statement.verifications = evidence.verifications
         statement.frozen = evidence.frozen
+        statement.unlocated = evidence.unlocated
         guard used.union(evidence.used).count == entries.count else {
             throw ProofFailure(.energy, "an entry that the proof does not need")
         }

@@ -29,8 +29,7 @@ struct LineageReplay {
         statement = ProofStatement(subject: subject, depth: depth)
     }
 
-    /// Whether the file follows the D-RECs back beyond their last step.
-    private var hasHistory: Bool { statement.depth != .holdings }
+    private var hasHistory: Bool { statement.depth.hasHistory }
 
     /// Notes that an entry is of use.
     mutating func use(_ index: UInt64) { used.insert(index) }

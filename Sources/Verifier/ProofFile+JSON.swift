@@ -71,7 +71,9 @@ extension ProofFile {
         guard hasDepth else { return (subject, .readings) }
         guard let depth = ProofDepth(rawValue: try named.string("depth")), depth != .readings,
             subject.hasEnergy
-        else { throw ProofFailure(.format, "subject.depth: issuance or holdings, for D-RECs") }
+        else {
+            throw ProofFailure(.format, "subject.depth: issuance, holdings or totals, for D-RECs")
+        }
         return (subject, depth)
     }
 

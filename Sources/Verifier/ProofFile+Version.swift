@@ -71,6 +71,14 @@ extension ProtoTransactionBody {
         }
     }
 
+    /// Whether a delegate can sign it with these roles, the bits that both its key and its
+    /// delegation have.
+    package func admitsDelegate(with roles: UInt32) -> Bool {
+        // Only the account itself says who may act for it.
+        if case .changeDelegation = action { return false }
+        return right.map { $0.isDelegable && $0.permits(roles) } ?? false
+    }
+
     /// What the action needs a key for; nil for actions that no proof has a use for.
     var right: KeyRight? {
         switch action {

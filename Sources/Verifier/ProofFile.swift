@@ -83,6 +83,9 @@ package struct ProofFile: Equatable, Sendable {
 
     /// An entry of the log: what was signed, the signatures, and what the rules made of it.
     package struct Entry: Equatable, Sendable {
+        /// The largest body, and the largest receipt.
+        package static let byteLimit = 1_024 * 1_024
+
         package var index: UInt64
         /// A canonical `TransactionBody`.
         package var body: Data

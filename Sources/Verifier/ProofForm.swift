@@ -6,6 +6,12 @@ package enum ProofDepth: String, CaseIterable, Sendable {
     case issuance
     /// The present owners, and the entries that redeemed or retired the D-RECs.
     case holdings
+    /// The same, but of frozen energy only each series' total. Its size has a bound for a
+    /// redemption, however many holes there are.
+    case totals
+
+    /// Whether the D-RECs are followed back beyond their last step.
+    package var hasHistory: Bool { self == .readings || self == .issuance }
 }
 
 /// A caller's choices for a proof of D-RECs. The node decides what is left open.

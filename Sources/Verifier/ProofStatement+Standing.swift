@@ -38,8 +38,12 @@ extension ProofStatement {
                 "This file stops at the entries that issued the energy. It shows no readings, "
                     + "devices or dates of generation; proofs of smaller ranges do.", general,
             ]
-        case .holdings:
-            return [
+        case .holdings, .totals:
+            let frozen = unlocated.sorted { $0.key < $1.key }.map { series, energy in
+                "\(energy) Wh of DREC\(series) are frozen, and this file does not show where. "
+                    + "So it counts these D-RECs as doubted; the node and smaller proofs can tell."
+            }
+            return frozen + [
                 "This file shows only the present state. It shows no readings, earlier owners, "
                     + "attestors, or registry numbers of redeemed D-RECs; "
                     + "proofs of smaller ranges do.",

@@ -12,7 +12,6 @@ struct ProvenEntry {
     let signatures: [Signature]
     let receipt: ProtoReceipt
 
-    private static let byteLimit = 1_024 * 1_024
     private static let signerLimit = 64
 
     /// The file's entries, each of them in the log of the head.
@@ -47,8 +46,8 @@ struct ProvenEntry {
 
     private init(_ part: ProofFile.Entry, under head: ProvenHeader) throws(ProofFailure) {
         do {
-            body = try ProtoTransactionBody(canonical: part.body, limit: ProvenEntry.byteLimit)
-            receipt = try ProtoReceipt(canonical: part.receipt, limit: ProvenEntry.byteLimit)
+            body = try ProtoTransactionBody(canonical: part.body, limit: ProofFile.Entry.byteLimit)
+            receipt = try ProtoReceipt(canonical: part.receipt, limit: ProofFile.Entry.byteLimit)
         } catch {
             throw ProofFailure(.log, "entry #\(part.index) is not written in canonical form")
         }

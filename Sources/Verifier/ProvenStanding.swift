@@ -21,6 +21,9 @@ struct ProvenStanding {
             facts.append(.verdict(.withdrawn, range))
         }
         facts += statement.frozen.map { .verdict(.frozen, $0.range) }
+        // Anybody can reduce a file's depth, so what may be frozen must not look sound.
+        facts += statement.ranges.filter { statement.unlocated[$0.series] != nil }
+            .map { .verdict(.doubted, $0) }
         facts += statement.refills.map { .note($0.kind, $0.range) }
         facts += statement.certificates.map {
             $0.issued == nil

@@ -8,6 +8,7 @@ struct StandingEvidence {
     /// The entries that a leaf of evidence names.
     private(set) var used: Set<UInt64> = []
     private(set) var frozen: [ProofStatement.Frozen] = []
+    private(set) var unlocated: [SeriesID: UInt64] = [:]
     private let entries: [UInt64: ProvenEntry]
     private let attested: [ProjectID: UInt64]
     private let ranges: [DRECRange]
@@ -147,13 +148,13 @@ struct StandingEvidence {
                 throw failure("a reading covers energy that is frozen")
             }
             found.append(hole)
-            if ranges.contains(where: hole.meets) {
+            if depth != .totals, ranges.contains(where: hole.meets) {
                 try note(hole, frozenBy: leaf.entry)
             } else if depth != .holdings || !ranges.contains(where: { $0.series == hole.series }) {
                 throw failure("a frozen leaf that the proof does not need")
             }
         }
-        if depth == .holdings { try requireAllHoles(found) }
+        if !depth.hasHistory { try compareTotals(with: found) }
         for (range, lot) in leaves.lots where lot.status == .retired {
             guard case .retire(let action)? = entries[lot.entry]?.body.action,
                 action.reason == .correction
@@ -179,7 +180,7 @@ struct StandingEvidence {
 
     /// Without evidence in the file, only a series' total of frozen energy shows that no hole was
     /// left out.
-    private mutating func requireAllHoles(_ found: [AxisSpan]) throws(ProofFailure) {
+    private mutating func compareTotals(with found: [AxisSpan]) throws(ProofFailure) {
         var sums: [SeriesID: UInt128] = [:]
         for hole in found {
             sums[hole.series, default: 0] += UInt128(
@@ -188,8 +189,11 @@ struct StandingEvidence {
         for series in ranges.map(\.series) where attested[series.project] != nil {
             let key = ProvenLeaves.Key(.series, series.project.rawValue, UInt64(series.vintage))
             guard let leaf = try leaves.value(ProtoSeriesValue.self, key),
-                UInt128(leaf.frozenWattHours) == sums[series, default: 0]
+                depth == .totals || UInt128(leaf.frozenWattHours) == sums[series, default: 0]
             else { throw failure("the file does not show all frozen energy of \(series)") }
+            if depth == .totals, leaf.frozenWattHours > 0 {
+                unlocated[series] = leaf.frozenWattHours
+            }
         }
     }
 

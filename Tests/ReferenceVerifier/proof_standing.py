@@ -18,6 +18,7 @@ LIMITS = {
                  "generation; proofs of smaller ranges do."],
     "holdings": ["This file shows only the present state. It shows no readings, earlier owners, attestors, or "
                  "registry numbers of redeemed D-RECs; proofs of smaller ranges do."]}
+LIMITS["totals"] = LIMITS["holdings"]
 
 
 def touched(energy):
@@ -39,6 +40,7 @@ class Standing:
             if self.is_withdrawn(lot):
                 yield "withdrawn", lot["range"]
         yield from (("frozen", touched(place)) for place, _ in self.frozen)
+        yield from (("doubted", wanted) for wanted in self.ranges if wanted[:2] in self.unlocated)
         yield from (("registryNumber" if leaf["issued"] else "requested", run) for run, leaf in self.certificates)
         yield from ((kind, place) for place, kind, _ in self.refills())
         for energy, entry in self.backed:
@@ -119,8 +121,14 @@ class Standing:
             "refills": [{"range": span("DREC", *place), "kind": kind, "entry": index}
                         for place, kind, index in self.refills()],
             "warnings": list(self.warnings()),
-            "limits": [*LIMITS[self.depth], "A proof cannot show that no other range has the same energy."]
-            if parts else []}
+            "limits": list(self.limits()) if parts else []}
+
+    def limits(self):
+        for (project, vintage), total in self.unlocated.items():
+            yield (f"{total} Wh of DREC{project}-{vintage} are frozen, and this file does not show where. "
+                   "So it counts these D-RECs as doubted; the node and smaller proofs can tell.")
+        yield from LIMITS[self.depth]
+        yield "A proof cannot show that no other range has the same energy."
 
     def standing_lines(self):
         summary = self.summary()

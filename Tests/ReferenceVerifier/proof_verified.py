@@ -88,7 +88,7 @@ class VerifiedEnergy:
         found = []
         for place, lot in consumed:
             piece = common(place, part)
-            if piece and lot["entry"] == entry["index"] and len(changes) > 1 and self.depth != "holdings":
+            if piece and lot["entry"] == entry["index"] and len(changes) > 1 and self.has_history:
                 found += self.origins(entry, piece, lot["owner"], lot["status"], len(changes) - 1)
             elif piece:
                 found.append((lot["entry"], piece, lot["owner"], lot["status"]))
@@ -306,14 +306,19 @@ class VerifiedEnergy:
         self.verified[number] = leaf, attestors
         return leaf
 
+    @property
+    def has_history(self):
+        return self.depth in ("readings", "issuance")
+
     def check_holes(self, backed):
         """The energy of attested ranges that needs no read: what is frozen, and what was given up."""
-        self.frozen, sums = [], collections.Counter()
+        self.frozen, self.unlocated, sums = [], {}, collections.Counter()
         for (project, vintage, offset), leaf in self.leaves_of(FROZEN):
             entry = self.by_index.get(leaf["entry"])
             place = project, vintage, offset, offset + leaf["length"] - 1
             need(leaf["length"] and offset + leaf["length"] < 2**64, "no hole")
             need(self.attested(project), "a hole in energy that needs no evidence")
+            need(self.depth != "totals", "a hole in a file of totals")
             sums[project, vintage] += leaf["length"]
             if not self.meets_ranges(place):
                 need(self.depth == "holdings" and any(one[:2] == place[:2] for one in self.ranges), "a hole elsewhere")
@@ -325,9 +330,12 @@ class VerifiedEnergy:
                      for frozen in told if frozen for one in frozen["intervals"]), "frozen by nobody")
             self.explaining.add(leaf["entry"])
             self.frozen.append((place, entry))
-        for series in {one[:2] for one in self.ranges if self.depth == "holdings" and self.attested(one[0])}:
-            need((self.verified_leaf(SERIES, *series) or {}).get("frozen_watt_hours") == sums[series],
-                 "a hole that was left out")
+        for series in sorted({one[:2] for one in self.ranges if not self.has_history and self.attested(one[0])}):
+            total = (self.verified_leaf(SERIES, *series) or {}).get("frozen_watt_hours")
+            if self.depth == "totals" and total:
+                self.unlocated[series] = total
+            else:
+                need(total == sums[series], "a hole that was left out")
         given_up = [watt_hours(lot["range"]) for lot in self.lots if lot["status"] == RETIRED
                     and lot["entry"] in self.by_index and is_given_up(self.by_index[lot["entry"]])]
         return [place for place, _ in self.frozen] + given_up

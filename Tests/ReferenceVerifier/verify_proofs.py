@@ -113,7 +113,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         self.depth = "readings"
         if self.version >= 6 and isinstance(subject, dict) and "depth" in subject:
             self.depth, *named = members(subject, "depth", "kind", "id")
-            need(self.depth in ("issuance", "holdings") and named[0] in ("drecs", "redemption"), "no depth")
+            need(self.depth in ("issuance", "holdings", "totals") and named[0] in ("drecs", "redemption"), "no depth")
         else:
             named = members(subject, "kind", "id")
         self.read_subject(*named)
@@ -385,7 +385,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 self.unused.discard(lot["key"])
                 if self.kind == "redemption":
                     need(lot["status"] == 4 and lot["entry"] == self.redemption, "not redeemed")
-                if self.depth != "holdings" or lot["status"] in (4, 5):
+                if self.has_history or lot["status"] in (4, 5):
                     pending.append((lot["entry"], part, lot["owner"], lot["status"]))
             need(place == wanted[3] + 1, "no lot")
         while pending:
@@ -407,7 +407,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 if withdraws(entry):
                     self.retired += [(index, place) for _, place, _, _ in before]
                 # What an entry completed itself has no earlier one.
-                pending += [one for one in before if one[0] < index and self.depth != "holdings"]
+                pending += [one for one in before if one[0] < index and self.has_history]
         for lot in self.lots:
             if lot["status"] == 4:
                 entry = self.by_index.get(lot["entry"])
@@ -508,7 +508,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         need(all(map(self.meets_ranges, spans)), "a placement of no use")
         holes = self.check_holes(spans)
         fillings = [span_of(issue) for _, issues in withdrawals.values() for issue in issues.values()]
-        for wanted in self.ranges if self.depth != "holdings" else ():
+        for wanted in self.ranges if self.has_history else ():
             energy = watt_hours(wanted)
             found, unread = (spans, holes) if self.attested(wanted[0]) else (sorted(spans + fillings), [])
             found = [span for span in found if common(span, energy)]

@@ -93,13 +93,13 @@ struct AttestedChain {
 
     /// Sends readings, in the place of others where those were wrong.
     mutating func submit(
-        _ rows: [ReadRow], correcting old: Evidence? = nil, row: UInt32? = nil
+        _ rows: [ReadRow], correcting old: Evidence? = nil, rows named: [UInt32] = []
     ) throws -> Evidence? {
         let action = ProtoSubmitEvidence.with {
             guard let old else { return }
             $0.corrects = old.entry
             $0.corrected = ProtoReadColumns(old.rows)
-            if let row { $0.rows = [.with { ($0.first, $0.count) = (row, 1) }] }
+            $0.rows = named.map { row in .with { ($0.first, $0.count) = (row, 1) } }
         }
         let entry = try attempt(
             .submitEvidence(action), as: AttestedChain.developer, by: "developer", reads: rows)

@@ -24,7 +24,10 @@ extension ProofChain {
             let report = report(bytes)
             let statement = try #require(report.statement, "\(range) \(depth): \(report.lines)")
             #expect(statement.depth == depth && bytes.count <= file.byteBound)
-            if let folder { try keep(bytes, as: "\(range) \(depth)", in: folder) }
+            // Without holes, totals differ from holdings only in name.
+            if let folder, depth != .totals || statement.worst?.verdict == .doubted {
+                try keep(bytes, as: "\(range) \(depth)", in: folder)
+            }
             found.append((file, statement))
         }
         let verdicts = found.map { ProofChain.verdicts(of: $0.statement.standing) }
@@ -33,6 +36,8 @@ extension ProofChain {
         #expect(verdicts[0] == known && verdicts[1] == known, "\(range)")
         // Without attestors, a file cannot show that one was banned.
         #expect(verdicts[2] == verdicts[0] || verdicts[0].contains(.doubted), "\(range)")
+        let hasHoles = try store.readNow { try $0.series(range.series)?.frozenWattHours ?? 0 } > 0
+        #expect(verdicts[3] == verdicts[2].map { hasHoles && $0 != .withdrawn ? .doubted : $0 })
         return found[0]
     }
 

@@ -53,6 +53,21 @@ struct SealedMutationTests {
             .drecs(try chain.range(1, 11)), .redemption(LogIndex(8)), .account(AccountID(6)),
         ]
         let files = try subjects.map { try #require(try chain.proof(of: $0)).bytes }
+        try damage(files, of: chain, seed: seed, count: 400)
+    }
+
+    @Test("So are those of format 6, at every depth", arguments: TestTier.seeds(2), [false, true])
+    func sixth(seed: UInt64, isAttested: Bool) throws {
+        let (chain, subject) = try ProofChain.corrected(isAttested: isAttested)
+        let files = try ProofDepth.allCases.map {
+            try #require(try chain.proof(of: subject, form: ProofForm(depth: $0))).bytes
+        }
+        try damage(files, of: chain, seed: seed, count: 60)
+    }
+
+    private func damage(_ files: [[UInt8]], of chain: ProofChain, seed: UInt64, count rounds: Int)
+        throws
+    {
         let values = try files.map {
             try CanonicalJSON(parsing: $0, limit: ProofFile.byteLimit)
         }
@@ -62,7 +77,7 @@ struct SealedMutationTests {
             corpus: parts.map { Data(base64Encoded: $0).map { Array($0) } ?? Array($0.utf8) })
         var random = SmallRandom(seed: seed)
         var parsed = 0
-        for _ in 0..<400 {
+        for _ in 0..<rounds {
             let number = Int(random.below(UInt64(files.count)))
             guard var members = values[number].object else { continue }
             members["sha256"] = nil
@@ -88,12 +103,13 @@ struct SealedMutationTests {
             parsed += 1
             #expect(read.bytes == file)
             if report.holds {
-                #expect(try chain.proof(of: read.subject) == read)
+                let form = ProofForm(depth: read.depth, withCountry: read.version == .sixth)
+                #expect(try chain.proof(of: read.subject, form: form) == read)
             }
             // What is trusted may be damaged too.
             #expect(!ProofCheck.report(on: files[number], genesis: file).holds)
         }
-        #expect(parsed > 100)
+        #expect(parsed > rounds / 4)
         try chain.remove()
     }
 }

@@ -17,7 +17,8 @@ struct StandingProofTests {
         _ rows: [ReadRow], correcting old: AttestedChain.Evidence? = nil, row: UInt32? = nil,
         in school: inout AttestedChain
     ) throws -> AttestedChain.Evidence {
-        let evidence = try #require(try school.submit(rows, correcting: old, row: row))
+        let evidence = try #require(
+            try school.submit(rows, correcting: old, rows: row.map { [$0] } ?? []))
         try school.attest(evidence)
         try school.issue(evidence)
         return evidence
@@ -144,7 +145,7 @@ struct StandingProofTests {
             case (0...1, let old?):
                 let row = UInt32(roll(UInt64(old.rows.count)))
                 let right = old.rows[Int(row)].with(roll(4) * roll(3_000))
-                sent = try school.submit([right], correcting: old, row: row)
+                sent = try school.submit([right], correcting: old, rows: [row])
             case (2, let old?): try school.revoke(old)
             case (3, let old?): sent = old
             default:

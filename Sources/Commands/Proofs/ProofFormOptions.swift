@@ -6,12 +6,12 @@ import Verifier
 struct ProofFormOptions: ParsableArguments {
     @Option(
         help: """
-            With --proof: how far back it goes: readings, issuance or holdings. By default, as far \
-            as fits 1 MB.
+            With --proof: how far back it goes: readings, issuance, holdings or totals. By \
+            default, as far as fits 1 MB.
             """,
         transform: { text in
             guard let depth = ProofDepth(rawValue: text) else {
-                throw ValidationError("must be readings, issuance or holdings")
+                throw ValidationError("must be readings, issuance, holdings or totals")
             }
             return depth
         })

@@ -180,7 +180,7 @@ export async function addEnergy(file, replay) {
   replay.backed = backed;
   replay.holes = holesOf(replay, backed);
   const unread = [...replay.holes, ...correctedEnergy(replay)];
-  replay.sources = depth === "holdings" ? []
+  replay.sources = !replay.hasHistory ? []
     : replay.ranges.flatMap((range) => fill(range, backed, filled, unread, wanted));
   need(wanted.size === backed.length, "a placement that belongs to no D-REC");
   for (const withdrawal of depth === "readings" ? withdrawals : []) {

@@ -103,12 +103,12 @@ export function holesOf(replay, backed) {
     const hole = spanIn({ ...leafOf(replay.state, key, FROZEN), project, vintage, offset });
     need(hole.length > 0n && hole.end < U64_LIMIT && attestedProject(replay, project) !== null
       && (isHoldings ? replay.ranges.some((range) => isSameSeries(range, hole))
-        : meetsSubject(replay, hole))
+        : replay.hasHistory && meetsSubject(replay, hole))
       && !backed.some((span) => clamped(span, hole)),
     `no energy is frozen from ${offset} Wh on`);
     return hole;
   });
-  if (isHoldings) needAllHoles(replay, all);
+  if (!replay.hasHistory) compareTotals(replay, all);
   return all.filter((hole) => meetsSubject(replay, hole)).map((hole) => {
     const entry = originOf(replay, hole.entry);
     need(entry.receipt.events.some(({ energyFrozen }) => energyFrozen?.intervals.some(
@@ -119,13 +119,15 @@ export function holesOf(replay, backed) {
 }
 
 /** Without evidence in the file, only a series' total shows that no hole was left out. */
-function needAllHoles(replay, holes) {
+function compareTotals(replay, holes) {
   for (const range of replay.ranges) {
     if (attestedProject(replay, range.project) === null) continue;
     const key = joined(Uint8Array.of(13), u64(range.project), u64(range.vintage));
     const sum = holes.reduce((all, one) => all + (isSameSeries(one, range) ? one.length : 0n), 0n);
-    need(leafOf(replay.state, key, SERIES)?.frozenWattHours === sum,
+    const total = leafOf(replay.state, key, SERIES)?.frozenWattHours;
+    need(total === sum || (replay.depth === "totals" && total > 0n),
       "the file does not show all frozen energy of a series");
+    if (total !== sum) replay.unlocated.push({ range, total });
   }
 }
 

@@ -12,6 +12,7 @@ export function replayLineage({ subject, version, depth }, entries, state) {
     subject, version, depth, state,
     entries: new Map(entries.map((entry) => [entry.index, entry])),
     used: new Set(state.grants), mints: new Map(), movements: new Map(), verifications: new Map(),
+    hasHistory: ["readings", "issuance"].includes(depth), unlocated: [],
     ranges: [], steps: [], holdings: [], redemptions: [], pending: [], certificates: [],
     retirements: [],
   };
@@ -59,7 +60,7 @@ function begin(replay, range, state) {
       || (lot.status === REDEEMED && lot.entry === replay.subject.entry),
     "a lot that is not redeemed by that entry");
     const { owner, status, entry } = lot;
-    if (replay.depth !== "holdings" || status === REDEEMED || status === RETIRED) {
+    if (replay.hasHistory || status === REDEEMED || status === RETIRED) {
       replay.pending.push({ range: part, owner, status, entry });
     }
     replay.holdings.push({ range: part, owner, status, entry });
@@ -88,7 +89,7 @@ function explain(replay, part, entry) {
     const shared = common(before.range, range);
     if (shared === null) continue;
     // What an entry completed itself has no earlier one; what it moved twice was moved before.
-    if (replay.depth !== "holdings" && (before.entry < entry.index || place > 0)) {
+    if (replay.hasHistory && (before.entry < entry.index || place > 0)) {
       replay.pending.push({
         range: shared, owner: before.owner, status: before.status, entry: before.entry,
         until: before.entry < entry.index ? undefined : place,

@@ -14,13 +14,12 @@ const MEANINGS = {
   energy: "Meter reads add up to the D-RECs, without a gap or an overlap.",
   witnesses: "Authorities cosigned the log, and it extends earlier ones.",
 };
+const HELD = "The D-RECs have these owners, and were redeemed or retired by these entries.";
 // The same for files without readings, by their depth.
 const SHALLOW_MEANINGS = {
   issuance: { energy: "The issued energy adds up to the D-RECs, except for what is frozen." },
-  holdings: {
-    lineage: "The D-RECs have these owners, and were redeemed or retired by these entries.",
-    energy: "No frozen energy is left out.",
-  },
+  holdings: { lineage: HELD, energy: "No frozen energy is left out." },
+  totals: { lineage: HELD, energy: "The file shows how much of each series is frozen." },
 };
 const MARKS = {
   holds: ["good", "✓", "holds"], fails: ["bad", "✗", "fails"],

@@ -63,11 +63,11 @@ const checks = {
   },
   async energy(run) {
     await addEnergy(run.file, run.replay);
+    const held = "as held, without history or readings";
     const source = {
       readings: `of ${run.replay.sources.length} reads`, issuance: "as issued, without readings",
-      holdings: "as held, without history or readings",
     };
-    return `${kilowattHours(run.replay)} kWh ${source[run.file.depth]}`;
+    return `${kilowattHours(run.replay)} kWh ${source[run.file.depth] ?? held}`;
   },
   async witnesses(run) {
     const { file, demands } = run;

@@ -61,8 +61,8 @@ function subjectAndDepth(value, version) {
     return { subject: subjectOf(...members(value, "kind", "id")), depth: "readings" };
   }
   const [kind, id, depth] = members(value, "kind", "id", "depth");
-  need(["issuance", "holdings"].includes(depth) && ["drecs", "redemption"].includes(kind),
-    "subject.depth: issuance or holdings, for D-RECs");
+  need(["issuance", "holdings", "totals"].includes(depth) && ["drecs", "redemption"].includes(kind),
+    "subject.depth: issuance, holdings or totals, for D-RECs");
   return { subject: subjectOf(kind, id), depth };
 }
 

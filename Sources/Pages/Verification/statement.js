@@ -11,6 +11,7 @@ const DEPTH_LIMITS = {
   holdings: ["This file shows only the present state. It shows no readings, earlier owners, "
     + "attestors, or registry numbers of redeemed D-RECs; proofs of smaller ranges do."],
 };
+DEPTH_LIMITS.totals = DEPTH_LIMITS.holdings;
 const GENERAL_LIMIT = "A proof cannot show that no other range has the same energy.";
 
 export const ACCOUNT_KINDS = [
@@ -96,8 +97,15 @@ export function statementOf(replay) {
     depth: replay.depth,
     projects: projectsOf(replay),
     ...standingOf(replay),
-    limits: replay.ranges.length > 0 ? [...DEPTH_LIMITS[replay.depth], GENERAL_LIMIT] : [],
+    limits: replay.ranges.length > 0 ? limitsOf(replay) : [],
   };
+}
+
+function limitsOf({ unlocated, depth }) {
+  const frozen = unlocated.map(({ range: { project, vintage }, total }) =>
+    `${total} Wh of DREC${project}-${vintage} are frozen, and this file does not show where. `
+    + "So it counts these D-RECs as doubted; the node and smaller proofs can tell.");
+  return [...new Set(frozen), ...DEPTH_LIMITS[depth], GENERAL_LIMIT];
 }
 
 /** The steps in their order, with one of those that an entry did to neighbours. */

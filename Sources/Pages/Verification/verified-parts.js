@@ -12,6 +12,9 @@ function line(word, tone, ...content) {
 /** The headline and its tone, which is good only if the file shows no fault and can hide none. */
 export function verdictOf(statement) {
   const { standing, kilowattHours, depth, projects } = statement;
+  if (depth === "totals" && standing === "doubted") {
+    return ["state-faulty", "The proof holds, but some of the energy may be frozen"];
+  }
   if (FAULTS.includes(standing)) {
     const some = energyWhere(statement, (part) => part.standing === standing).toLocaleString("en");
     const all = Number(kilowattHours).toLocaleString("en");
@@ -19,7 +22,7 @@ export function verdictOf(statement) {
       : `${some} of ${all} kWh ${some === "1" ? "is" : "are"}`;
     return ["state-faulty", `The proof holds, but ${part} ${standing}`];
   }
-  if (depth === "holdings" && projects.some(({ attested }) => attested)) {
+  if (["holdings", "totals"].includes(depth) && projects.some(({ attested }) => attested)) {
     return ["state-open", "The proof holds, but does not show who attested the energy"];
   }
   return ["state-good", "The proof holds"];
@@ -38,8 +41,11 @@ const STANDING_LINES = {
   replaced: ["Replaced", "waiting", "backed by other energy than at first, wholly or in part."],
 };
 
+const UNLOCATED = ["Doubted", "bad", "of a series with frozen energy in unknown places."];
+
 function standingLines(statement) {
-  return Object.entries(STANDING_LINES).flatMap(([word, [title, tone, text]]) => {
+  const lines = { ...STANDING_LINES, ...(statement.depth === "totals" && { doubted: UNLOCATED }) };
+  return Object.entries(lines).flatMap(([word, [title, tone, text]]) => {
     const energy = energyWhere(statement, (one) => [one.standing, ...one.notes].includes(word));
     return energy === 0 ? [] : [line(title, tone, `${energy.toLocaleString("en")} kWh, ${text}`)];
   });

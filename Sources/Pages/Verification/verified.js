@@ -80,6 +80,8 @@ function* factsOf(replay, runs) {
     if (status === RETIRED && isCorrection(replay.entries.get(entry))) yield ["withdrawn", range];
   }
   for (const hole of replay.holes) yield ["frozen", touchedBy(hole)];
+  // Anybody can reduce a file's depth, so what may be frozen must not look sound.
+  for (const { range } of replay.unlocated) yield ["doubted", range];
   for (const { issued, range } of replay.certificates) {
     yield [issued > 0n ? "registryNumber" : "requested", range];
   }

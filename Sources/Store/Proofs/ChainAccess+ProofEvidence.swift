@@ -14,6 +14,7 @@ extension ChainAccess {
         case .readings: try collectAttestedReadings(of: range, &draft)
         case .issuance: try collectVerifications(of: range, &draft)
         case .holdings: try collectAllHoles(of: range.series, &draft)
+        case .totals: return try addLeaf(.series(range.series), &draft)
         }
         var end = range.energy.upperBound
         while end > 0,

@@ -22,6 +22,7 @@ extension ChainAccess {
     ///   - checkpoint: the newest checkpoint that authorities cosigned, a signed note. It goes into
     ///     the file where it is of the head's log, or of an earlier one that nothing else is asked
     ///     for.
+    ///   - sizes: from the bytes above which less depth is preferred, to the most bytes.
     /// - Returns: nil where there is no such subject.
     /// - Throws: ``Verifier/ProofUnavailableError``, ``ProofTreeLeftBehind``,
     ///   ``Ledger/RangeTooWideError``,
@@ -29,7 +30,8 @@ extension ChainAccess {
     ///   ``StoreError``.
     package func proofFile(
         of subject: ProofSubject, network: Digest, trees: ProofTree = ProofTree(),
-        earlier: UInt64? = nil, checkpoint: String? = nil, form: ProofForm = ProofForm()
+        earlier: UInt64? = nil, checkpoint: String? = nil, form: ProofForm = ProofForm(),
+        sizes: ClosedRange<Int> = ProofFile.preferredBytes...ProofFile.byteLimit
     ) throws -> ProofFile? {
         guard let head = try lastBlock(), head.hasOwnVotes else {
             throw ProofUnavailableError.headNotVoted
@@ -50,20 +52,36 @@ extension ChainAccess {
             return file
         }
         if let depth = subject.hasEnergy ? form.depth : .readings {
-            return try file(at: depth, within: ProofFile.byteLimit)
+            return try file(at: depth, within: sizes.upperBound)
         }
-        // No smaller range could show the readings of a single D-REC.
-        let isSingle = if case .drecs(let range) = subject { range.count == 1 } else { false }
-        let budget = isSingle ? ProofFile.byteLimit : ProofFile.preferredBytes
-        for depth in [ProofDepth.readings, .issuance] {
+        let isRedemption = if case .redemption = subject { true } else { false }
+        var failure = ProofUnavailableError.tooLarge
+        for (depth, budget) in ChainAccess.attempts(for: subject, sizes) {
             do {
                 guard let file = try file(at: depth, within: budget) else { return nil }
                 if file.byteBound <= budget { return file }
-            } catch ProofUnavailableError.tooLarge {
-                continue
+                failure = .tooLarge
+            } catch let error as ProofUnavailableError where error == .tooLarge || isRedemption {
+                // A node that began with a snapshot proves a later redemption without its history.
+                failure = error
             }
         }
-        return try file(at: .holdings, within: ProofFile.byteLimit)
+        throw failure
+    }
+
+    /// The depths to try, each with the most bytes for it.
+    private static func attempts(for subject: ProofSubject, _ sizes: ClosedRange<Int>) -> [(
+        ProofDepth, Int
+    )] {
+        let most = sizes.upperBound
+        // No smaller range could show the readings of a single D-REC.
+        let isSingle = if case .drecs(let range) = subject { range.count == 1 } else { false }
+        let preferred = isSingle ? most : sizes.lowerBound
+        // Holdings need all holes of a series, an issuance only those of the subject.
+        return [
+            (.readings, preferred), (.issuance, preferred), (.holdings, most), (.issuance, most),
+            (.totals, most),
+        ]
     }
 
     /// - Returns: false if there is no such subject.
@@ -97,7 +115,7 @@ extension ChainAccess {
                 try addEntry(LogIndex(value.registeredAt - 1), &draft)
             }
         }
-        if draft.depth != .holdings { try collectReservations(of: ranges, &draft) }
+        if draft.depth.hasHistory { try collectReservations(of: ranges, &draft) }
         try collectKeys(&draft)
         if draft.version == .sixth || withCountry == true {
             for range in ranges {

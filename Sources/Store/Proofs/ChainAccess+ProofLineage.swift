@@ -14,7 +14,7 @@ extension ChainAccess {
     func collect(_ range: DRECRange, _ draft: inout ProofDraft) throws -> Bool {
         guard let lots = try lots(holding: range, limit: ProofDraft.itemLimit) else { return false }
         for lot in lots { try addLeaf(.lot(lot.range.series, first: lot.range.first), &draft) }
-        if draft.depth == .holdings {
+        if !draft.depth.hasHistory {
             for lot in lots {
                 if lot.status == .redeemed || lot.status == .retired {
                     try addEntry(lot.entry, &draft)

@@ -25,6 +25,8 @@ struct ProofDraft {
     /// The most entries of one file, and the most placements, lots, holes or certificates.
     static let entryLimit = 2_000
     static let itemLimit = 10_000
+    /// More leaves fit no file once their paths are added.
+    private static let leafLimit = 30_000
     /// The most bytes of transactions whose readings are hashed again for one file.
     private static let transactionBytes = 12 * 1_024 * 1_024
     /// The least that a file's member names and paths add to an entry, a leaf or a read.
@@ -51,11 +53,14 @@ struct ProofDraft {
         guard entries.updateValue(entry, forKey: LogIndex(entry.part.index)) == nil else { return }
         version = max(version, entry.body.proofVersion ?? .first, entry.receipt.proofVersion)
         try spend(entry.part.body.count + entry.part.receipt.count)
-        guard entries.count <= ProofDraft.entryLimit else { throw ProofUnavailableError.tooLarge }
+        guard entries.count <= ProofDraft.entryLimit,
+            entry.part.receipt.count <= ProofFile.Entry.byteLimit
+        else { throw ProofUnavailableError.tooLarge }
     }
 
     mutating func add(_ value: Data, for key: StateKey) throws {
         if leaves.updateValue(value, forKey: key) == nil { try spend(value.count) }
+        guard leaves.count <= ProofDraft.leafLimit else { throw ProofUnavailableError.tooLarge }
     }
 
     mutating func add(_ key: PlacementKey, placedBy entry: Entry) throws {

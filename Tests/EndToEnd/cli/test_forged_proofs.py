@@ -77,7 +77,7 @@ class ForgedHistoryTests(ForgedProofTests):
 
 
 class ForgedCorrectionTests(ForgedProofTests):
-    NAMED, BASES, COUNT = forged_corrections.NAMED, forged_corrections.HISTORIES, ForgedProofTests.COUNT // 3
+    NAMED, BASES, COUNT = forged_corrections.NAMED, forged_corrections.BASES, ForgedProofTests.COUNT // 3
 
 
 class ForgedVerifiedEnergyTests(ForgedProofTests):

@@ -168,8 +168,17 @@ def of_frozen_holdings():
         more_leaf(bytes([SERIES]) + u64(101) + u64(2021), frozen_watt_hours=650_050)))()
 
 
+def of_totals():
+    """The same without any hole, so that all of it is doubted."""
+    return edit(of_frozen_holdings, both(
+        depth("totals"), only_entries(15), only_leaves(3, PROJECT, SERIES, LOT), no_key("auditor")))()
+
+
 HISTORIES = [of_replacement, of_skipping, of_carried, of_successor, of_sale, of_withdrawn_certificate, of_issues,
-             of_evidence, of_holdings, of_frozen_holdings]
+             of_evidence, of_holdings, of_frozen_holdings, of_totals]
+#: The starting points of forgeries by chance.
+BASES = [*HISTORIES, local(-5, 19), shared(2), edit(of_replacement, without_readings("issuance")),
+         edit(of_carried, without_readings("issuance"))]
 
 
 # ---- What is wrong
@@ -320,4 +329,9 @@ NAMED = [
         "holdings without a hole elsewhere": no_leaf(HOLE, 1),
         "holdings without their series": no_leaf(SERIES),
         "holdings with a hole of another year": more_leaf(b"\x10" + u64(101) + u64(2022) + u64(0), length=1)}),
+    *given(of_holdings, None, {"totals of ordinary D-RECs": depth("totals")}),
+    *given(of_totals, None, {"totals without frozen energy": leaf(SERIES, owner=DEVELOPER, frozen_watt_hours=0)}),
+    *given(of_frozen_holdings, "energy", {"totals with holes": depth("totals")}),
+    *given(of_totals, "energy", {
+        "totals without their series": no_leaf(SERIES), "totals that pass as holdings": depth("holdings")}),
 ]

@@ -397,7 +397,9 @@ class VerificationPageTests(RunningNetwork):
             self.assertEqual({**statement, **proof.summary()}, statement, path)
             headline, tone = self.page.inner_text("#state h2"), self.page.get_attribute("#state", "class")
             if statement["standing"] in ("withdrawn", "frozen", "doubted"):
-                self.assertEqual((tone, headline.split()[-1]), ("state-faulty", statement["standing"]), path)
+                is_unlocated = (statement["depth"], statement["standing"]) == ("totals", "doubted")
+                self.assertEqual((tone, headline.split()[-1]), (
+                    "state-faulty", "frozen" if is_unlocated else statement["standing"]), path)
                 self.assertEqual(self.page.locator("#state .badge.good").count(), 0, path)
             else:
                 hides_attestors = statement["depth"] == "holdings" and statement["projects"][0]["attested"]
@@ -405,7 +407,7 @@ class VerificationPageTests(RunningNetwork):
             seen.add(headline)
         self.assertLessEqual({f"The proof holds{rest}" for rest in (
             "", ", but 3 of 7 kWh are withdrawn", ", but 2 of 8 kWh are frozen", ", but the energy is doubted",
-            ", but does not show who attested the energy")}, seen)
+            ", but does not show who attested the energy", ", but some of the energy may be frozen")}, seen)
 
     def test_forgeries_are_judged_as_elsewhere(self):
         """With founding documents of their own, which are dropped together with them."""
@@ -413,9 +415,10 @@ class VerificationPageTests(RunningNetwork):
                 for step, name, make in forged_proofs.NAMED + forged_histories.NAMED + forged_verified.NAMED
                 + forged_disclosures.NAMED + forged_corrections.NAMED]
         files = [(name, step, maker.file(), maker.genesis) for name, step, maker in made]
-        for number in range(40):
+        for number in range(int(os.environ.get("DREC_FORGERIES", "150")) // 3):
             forged = forged_proofs.by_chance(
-                f"{SEED} page {number}", [*forged_proofs.BASES, *forged_verified.HISTORIES])
+                f"{SEED} page {number}", [*forged_proofs.BASES, *forged_verified.HISTORIES] if number % 3
+                else forged_corrections.BASES)
             if forged is not None:
                 files.append((number, "any", *forged))
         for name, step, raw, genesis in files:

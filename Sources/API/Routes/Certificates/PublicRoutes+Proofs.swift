@@ -37,7 +37,7 @@ extension PublicRoutes {
             throw Problem.badParameter("after", wanted: wanted)
         }
         let form = ProofForm(
-            depth: try asked.value("depth", "readings, issuance or holdings") {
+            depth: try asked.value("depth", "readings, issuance, holdings or totals") {
                 ProofDepth(rawValue: $0)
             },
             withCountry: try asked.value("withCountry", "true or false") { Bool($0) })

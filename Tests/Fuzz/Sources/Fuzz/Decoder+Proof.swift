@@ -25,6 +25,7 @@ extension Decoder {
         guard let file = try? ProofFile(parsing: sealed) else { return }
         precondition(file.bytes == sealed)
         if let page = EmbeddedProof(file)?.element {
+            let document = document(for: sealed)
             precondition(
                 ProofCheck.report(on: page, genesis: document).holds
                     == ProofCheck.report(on: sealed, genesis: document).holds)
@@ -55,10 +56,21 @@ extension Decoder {
         return [account, file.bytes, EmbeddedProof(file)?.element ?? []]
     }
 
-    private static let document = founding.genesis.json.canonicalBytes
+    /// Of the chains whose files `VerifierTests` keep. With any other document a file would fail
+    /// before its entries are read.
+    private static let documents = Dictionary(
+        ([founding]
+            + [UInt64(6), 7].map { rules in SampleNetwork(areMembers: true) { $0.rules = rules } })
+            .map { ($0.network, $0.genesis.json.canonicalBytes) }
+    ) { first, _ in first }
+
+    private static func document(for bytes: [UInt8]) -> [UInt8] {
+        let network = (try? ProofFile(parsing: bytes))?.network ?? founding.network
+        return documents[network] ?? documents[founding.network] ?? []
+    }
 
     private static func judge(_ bytes: [UInt8]) {
-        let report = ProofCheck.report(on: bytes, genesis: document)
+        let report = ProofCheck.report(on: bytes, genesis: document(for: bytes))
         precondition(report.lines.count == ProofStep.allCases.count)
         precondition(report.holds == (report.statement != nil))
         precondition(!report.holds || report.isFinal && report.isIncluded)
