@@ -166,6 +166,15 @@ extension ProvenanceRecord {
 
     package var cancellations: [CancellationRecord] { verified?.cancellations ?? [] }
 
+    /// The ledger has one movement for a registry's refusal and its cancellation.
+    package func label(of step: ProvenanceStep) -> String {
+        guard step.kind == .moved(.release), verified?.isTruncated != true else {
+            return step.kind.label
+        }
+        return cancellations.contains { $0.entry == step.entry }
+            ? "Cancelled by the registry" : "Refused by the registry"
+    }
+
     /// The devices behind valid and frozen energy, ascending.
     package var devices: [DeviceID] {
         Set(sources.map(\.device) + freezes.flatMap(\.devices)).sorted()

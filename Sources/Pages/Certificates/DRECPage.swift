@@ -219,7 +219,7 @@ struct DRECPage: Sendable {
             var from: HTML = "–"
             if let account = step.from { from = try await names.link(account) }
             rows.append([
-                HTML(step.kind.label), HTML.time(step.time), HTML.link(step.range), from,
+                HTML(record.label(of: step)), HTML.time(step.time), HTML.link(step.range), from,
                 try await names.link(step.to), HTML.link(entry: step.entry),
                 HTML(step.channel.label),
             ])

@@ -158,7 +158,9 @@ struct Timeline {
             let purpose = use.map { "“\(user: $0.value.purpose)” · " as HTML } ?? .empty
             return told("<strong>Used</strong> by \(whose)", .document, "spent", purpose)
         case .moved(.release):
-            let label = ProtoLotsAction.release.label
+            let label =
+                records.first { $0.range.intersection(step.range) != nil }?.label(of: step)
+                ?? step.kind.label
             return told("<strong>\(label)</strong>, and back with \(owner)", .transfer)
         case .moved(.retire) where step.account != step.to:
             let registrar = try await names.link(step.account)

@@ -57,7 +57,7 @@ struct HomePage: Sendable {
             <form class="find" action="/search" method="get" role="search">
             <input name="q" type="search" maxlength="200" autocomplete="off" spellcheck="false"
             aria-label="Certificate number or company"
-            placeholder="Certificate or company">
+            placeholder="Number or name">
             <button type="submit">Check</button>
             </form>
             <p class="hint">\(hint)</p>

@@ -158,7 +158,7 @@ enum Notices {
     static let help: HTML = """
         <form class="find" action="/search" method="get" role="search">
         <input name="q" type="search" maxlength="200" autocomplete="off" spellcheck="false"
-        aria-label="Certificate number or company" placeholder="Certificate or company">
+        aria-label="Certificate number or company" placeholder="Number or name">
         <button type="submit">Check</button>
         </form>
         <p>A certificate’s number begins with DREC and is on the invoice or the statement. Companies
