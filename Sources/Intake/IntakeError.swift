@@ -8,8 +8,8 @@ package enum IntakeError: Error, Hashable, Sendable {
     case open(question: String)
     /// One row does not show how long its window is; the devices that have no more than one.
     case openLength([ExternalID])
-    /// Several columns can be what a device generated.
-    case severalColumns([String])
+    /// It is not evident which energy the file has.
+    case question(ReadQuestion)
     /// There is no line that could be a header.
     case empty
     /// The header line itself is not CSV.
@@ -42,7 +42,7 @@ package enum IntakeError: Error, Hashable, Sendable {
     /// Whether an option, and nothing else, makes the file one that can be read.
     package var isQuestion: Bool {
         switch self {
-        case .open, .openLength, .severalColumns: true
+        case .open, .openLength, .question: true
         default: false
         }
     }
@@ -52,8 +52,10 @@ package enum IntakeError: Error, Hashable, Sendable {
         switch self {
         case .unreadable: "intake.unreadable"
         case .unsuitable: "intake.unsuitable"
-        case .open, .openLength: "intake.open-question"
-        case .severalColumns: "intake.several-columns"
+        case .question(.column(let uses, _))
+        where uses.contains { ![.power, .noEnergy].contains($0.meaning) }:
+            "intake.several-columns"
+        case .open, .openLength, .question: "intake.open-question"
         case .empty: "intake.empty"
         case .brokenHeader: "intake.broken-header"
         case .unknownLayout, .dayNumbers: "intake.unknown-layout"
@@ -75,10 +77,7 @@ extension IntakeError: CustomStringConvertible {
         case .open(let question): "\(question)."
         case .openLength:
             "One row does not show how long its window is: give it in seconds, as --interval 3600."
-        case .severalColumns(let names):
-            "Several columns can be what the device generated: "
-                + names.prefix(6).map { "“\($0)”" }.joined(separator: ", ")
-                + ". Say which, as --column \"\(names.first ?? "")\"."
+        case .question(let question): question.description
         case .empty: "The file has no header line."
         case .brokenHeader(let problem): "The header is not CSV: \(problem)."
         case .unknownLayout(let found):

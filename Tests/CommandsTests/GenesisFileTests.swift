@@ -61,34 +61,50 @@ struct GenesisFileTests {
     func yields() throws {
         let path = try directory.file(
             "yields.csv", "country,kwh_per_kwp,source\r\nZAF,1800,a, b\r\n\r\nIND,1500,c")
-        let yields = try GenesisFile.yields(in: path)
+        let yields = try YieldTable.yields(in: path)
         #expect(yields.map(\.country.description) == ["IND", "ZAF"])
         #expect(yields.map(\.kwhPerKwp) == [1_500, 1_800] && yields[1].source == "a, b")
     }
 
     @Test("Month factors follow the source: all twelve, or none")
     func yieldsWithMonths() throws {
-        let header = "country,kwh_per_kwp,source,jan_ppm,dec_ppm\n"
+        let names = "jan feb mar apr may jun jul aug sep oct nov dec".split(separator: " ")
+        let header = "country,kwh_per_kwp,source" + names.map { ",\($0)_ppm" }.joined() + "\n"
         let months = (1...12).map { ",\($0)" }.joined()
         let rows = "DEU,1081,a, b\(months)\nKEN,1644,c" + String(repeating: ",", count: 12)
-        let yields = try GenesisFile.yields(in: try directory.file("months.csv", header + rows))
+        let yields = try YieldTable.yields(in: try directory.file("months.csv", header + rows))
         #expect(yields.map(\.monthFactorsPpm) == [Array(1...12), []])
         #expect(yields.map(\.source) == ["a, b", "c"])
         for wrong in ["IND,1,a\(months.dropLast(2))", "IND,1,a,1,2", "DEU,1,a\(months)"] {
             let path = try directory.file("wrong.csv", header + rows + "\n" + wrong)
-            #expect(throws: (any Error).self) { try GenesisFile.yields(in: path) }
+            #expect(throws: (any Error).self) { try YieldTable.yields(in: path) }
         }
+    }
+
+    @Test("Yields are read as a spreadsheet saves them")
+    func spreadsheetYields() throws {
+        let text =
+            "\u{FEFF}Yields 2026;;\r\nSource;Country;kWh per kWp\r\nown;Kenya;1 650\r\n;;\r\n"
+        let yields = try YieldTable.yields(in: try directory.file("yields.csv", text))
+        #expect(yields.map { "\($0.country) \($0.kwhPerKwp) \($0.source)" } == ["KEN 1650 own"])
     }
 
     @Test(
         "A yield that cannot be read is named by its line",
         arguments: [
-            "IND", "IND,1500", "IND,,x", "in,1500,x", "IND,-1,x", "IND,1500.5,x", "IND, 1500,x",
-            "IND,18446744073709551616,x", "IND,0x10,x", ",1500,x", "IND;1500;x", "\u{0}",
+            ("IND", ": country,kwh_per_kwp,source expected"),
+            ("IND,1500", ": country,kwh_per_kwp,source expected"),
+            ("IND,,x", ": country,kwh_per_kwp,source expected"),
+            ("xx,1500,x", ", country: no such country"), (",1500,x", ", country: no such country"),
+            ("IND;1500;x", ", country: no such country"),
+            ("IND,-1,x", ", kwh_per_kwp: “-1” is negative"),
+            ("IND,1500.5,x", ", kwh_per_kwp: “1500.5” is not a whole number"),
+            ("IND,18446744073709551616,x", ", kwh_per_kwp: “18446744073709551616” is too large"),
+            ("IND,0x10,x", ", kwh_per_kwp: “0x10” is not a number"),
+            ("ZAF,2,b", ": ZAF appears twice"),
         ])
-    func badYields(line: String) throws {
+    func badYields(line: String, problem: String) throws {
         let path = try directory.file("yields.csv", "country,kwh_per_kwp,source\nZAF,1,a\n" + line)
-        let said = failure { _ = try GenesisFile.yields(in: path) }
-        #expect(said == "\(path), line 3: country,kwh_per_kwp,source expected")
+        #expect(failure { _ = try YieldTable.yields(in: path) } == "\(path), line 3\(problem)")
     }
 }

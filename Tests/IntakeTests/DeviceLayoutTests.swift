@@ -111,7 +111,8 @@ struct DeviceLayoutTests {
             ("externalId", String(repeating: "x", count: 65), "1 to 64"),
             ("latitude", "90.0001", "beyond 90"), ("longitude", "-180.01", "beyond 180"),
             ("latitude", "1°", "not a number"), ("latitude", "", "no value"),
-            ("countryCode", "KX", "is not a country"), ("fuelCode", "100", "ES with three digits"),
+            ("countryCode", "KX", "is not a country"), ("fuelCode", "Diesel", "is not solar"),
+            ("fuelCode", "PV + wind", "is not solar"), ("fuelCode", "100", "is not solar"),
             ("fuelCode", "ES1", "ES with"), ("deviceTypeCode", "TC12", "TC with three digits"),
             ("deviceTypeCode", "TC+12", "TC with"), ("capacity", "12.3456", "finer than a watt"),
             ("capacity", "-1", "negative"), ("capacity", "250 kW", "not a number"),
@@ -143,11 +144,21 @@ struct DeviceLayoutTests {
 }
 
 extension DeviceLayoutTests {
+    @Test("Columns are found however their words are spaced, and a typeset minus counts")
+    func spacedNames() throws {
+        let text =
+            "External Id,Lat,Lon,Country Code,Capacity,Commissioning date,Fuel type\n"
+            + "a,\u{2212}1.28,36.82,KEN,20,2024-01-01,Solar PV"
+        let details = try #require(try TestFiles.devices(text).first).get().details
+        #expect((details.latitudeE2, details.fuelCode) == (-128, 100))
+    }
+
     @Test(
         "Names lose their accents, and are the same in each file",
         arguments: [
             ("Dorfschule Süd", "Dorfschule Sud"), ("Su\u{308}d", "Sud"), ("Straße 7", "Strasse 7"),
-            ("Côte-d’Or", "Cote-dOr"), ("roof_1", "roof_1"), ("屋根", nil), ("a/b", nil),
+            ("Côte-d’Or", "Cote-dOr"), ("roof_1", "roof_1"), ("屋根", "屋根"), ("a/b", nil),
+            ("छत पूर्व", "छत पूर्व"), ("Краи\u{306} 2", "Край 2"), ("a\u{202E}b", nil), ("☀", nil),
             ("Toit d'Abidjan", "Toit dAbidjan"), ("Toit d’Abidjan", "Toit dAbidjan"),
             ("Dach (Süd) #1", "Dach Sud 1"),
         ])

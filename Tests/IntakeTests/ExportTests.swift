@@ -83,7 +83,12 @@ struct ExportTests {
     @Test("A column for each device is the device's, where it is known")
     func wide() throws {
         let table = try TableFile(path: TestFiles.exports.appending(path: "wide.csv").path)
-        #expect(throws: IntakeError.severalColumns(["ROOF-1", "ROOF-2"])) { try ReadFile(table) }
+        let error = #expect(throws: IntakeError.self) { try ReadFile(table) }
+        guard case .question(.column(let uses, _)) = error else {
+            throw TestFiles.Unexpected(error as Any)
+        }
+        #expect(uses.map(\.name) == ["ROOF-1", "ROOF-2"])
+        #expect(error?.code == "intake.several-columns")
         var options = ReadOptions()
         options.unit = .kilowattHour
         options.devices = Set(["roof-1", "roof-2"].compactMap { ExternalID($0) })

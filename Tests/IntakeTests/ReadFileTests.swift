@@ -123,8 +123,8 @@ struct ReadFileTests {
             ),
             (",,history,Wh,1,2022-01-01,2022-01-02", "deviceExternalId: no external id"),
             (
-                "屋,,history,Wh,1,2022-01-01,2022-01-02",
-                "deviceExternalId: “屋” is not 1 to 64 letters a to z, digits, _, - or blanks"
+                "a/b,,history,Wh,1,2022-01-01,2022-01-02",
+                "deviceExternalId: “a/b” is not 1 to 64 letters, digits, _, - or blanks"
             ),
         ])
     func refused(row: String, expected: String) throws {

@@ -1,5 +1,6 @@
 import Foundation
 import Intake
+import Primitives
 
 /// Files of the repository and of its test inputs, found from this file.
 enum TestFiles {
@@ -23,6 +24,42 @@ enum TestFiles {
         -> [ReadRows.Item]
     {
         try reads(TableFile(bytes: Array(text.utf8)), options)
+    }
+
+    /// A result of another kind than the test expects.
+    struct Unexpected: Error {
+        let result: String
+
+        init(_ result: Any) { self.result = "\(result)" }
+    }
+
+    /// The energy that a text gives for the device `roof`. No row may be refused or overlap
+    /// another, and the summary must state the same.
+    static func wattHours(_ text: String, _ choose: (inout ReadOptions) -> Void = { _ in }) throws
+        -> Int
+    {
+        var options = ReadOptions(deviceExternalID: ExternalID("roof"))
+        choose(&options)
+        let file = try ReadFile(TableFile(bytes: Array(text.utf8)), options)
+        let reads = try reads(text, options).map { try $0.get() }.sorted { $0.end < $1.end }
+        let values = reads.map { Int($0.nanoWattHours.wattHours.rawValue) }
+        let total =
+            file.kind == .counter ? (values.last ?? 0) - (values.first ?? 0) : values.reduce(0, +)
+        guard zip(reads, reads.dropFirst()).allSatisfy({ $0.end <= $1.start ?? $1.end }),
+            file.series.values.map({ Int($0.energy(file.kind).rawValue) }) == [total]
+        else { throw Unexpected("\(total) Wh in \(reads)") }
+        return total
+    }
+
+    /// The question that a text raises for the device `roof`.
+    static func question(_ text: String, _ choose: (inout ReadOptions) -> Void = { _ in }) throws
+        -> ReadQuestion
+    {
+        do {
+            throw Unexpected("\(try wattHours(text, choose)) Wh from \(text)")
+        } catch IntakeError.question(let question) {
+            return question
+        }
     }
 
     /// In small batches, so that batching is tested along.

@@ -40,7 +40,9 @@ package struct DeviceWish {
             return found
         }
         func watts(_ text: String) -> UInt64? {
-            UInt64(millionth: text.replacing(",", with: ".")).map { $0 / 1_000 }
+            // 1,000 may be a thousand.
+            guard text.wholeMatch(of: /[1-9][0-9]{0,2},[0-9]{3}/) == nil else { return nil }
+            return UInt64(millionth: text.replacing(",", with: ".")).map { $0 / 1_000 }
         }
         criteria.country = read("country", "No country has this code or name.") {
             Country.named($0)?.code

@@ -23,6 +23,8 @@ package struct DeviceImport {
     private var refused = 0
     private var updated = 0
     private var twins: DeviceTwins
+    /// The first organisation of the platform that a row named.
+    private var organisation: String?
     /// Changes that are not sent yet: each is a transaction, and many share a request.
     private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
 
@@ -100,7 +102,7 @@ package struct DeviceImport {
             registration.details.meterHash = Data(hash.bytes)
         }
         if !acceptsDoubts {
-            var doubts = row.doubts
+            var doubts = row.doubts + [doubtOfOwner(row)].compactMap(\.self)
             let twin = try await twins.twin(of: row.details)
             let wasSold = twin.map { !$0.json.text("buyer").isEmpty } ?? false
             if let twin {
@@ -132,6 +134,22 @@ package struct DeviceImport {
         let profile = Profile(fields: fields)
         registration.details.profileRoot = profile.map { Data($0.root.bytes) } ?? Data()
         return Candidate(row: row, profile: profile, registration: registration)
+    }
+
+    /// Every device goes to the signing account, whatever organisation its row names.
+    private mutating func doubtOfOwner(_ row: DeviceRow) -> String? {
+        guard !row.organisation.isEmpty else { return nil }
+        let named = row.organisation.hasPrefix("A") ? AccountID(argument: row.organisation) : nil
+        if named == signer.account { return nil }
+        if organisation == nil, named == nil {
+            organisation = row.organisation
+            signer.client.note(
+                "organizationId is not read: \(signer.account) will own the devices.")
+        }
+        guard organisation != row.organisation else { return nil }
+        return
+            "its organizationId is \(row.organisation.prefix(40)), but \(signer.account) would own "
+            + "it: import each owner's devices for that owner's account"
     }
 
     private mutating func compare(_ row: DeviceRow, _ device: OwnedDevice) {

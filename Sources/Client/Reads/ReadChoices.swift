@@ -49,7 +49,7 @@ package struct ReadChoices: Codable, Equatable, Sendable {
             guard let id = ExternalID(written: device) else {
                 throw Problem(
                     choice: "device",
-                    message: ": 1 to 64 letters a to z, digits, _, - or blanks, not \(device)")
+                    message: ": 1 to 64 letters, digits, _, - or blanks, not \(device)")
             }
             options.deviceExternalID = id
         }
@@ -131,12 +131,16 @@ extension RecordedReads {
         } catch {
             switch error {
             case .noDevice where unnamed != nil: options.deviceExternalID = unnamed
-            case .severalColumns(let names):
-                for name in names {
-                    guard let id = ExternalID(written: name), try await device(id) != nil else {
+            case .question(.column(let uses, _)):
+                // Those that may be generation come first: most files end the search at once.
+                for use in uses.filter(\.meaning.mayBeGeneration)
+                    + uses.filter({ !$0.meaning.mayBeGeneration })
+                {
+                    if let id = ExternalID(written: use.name), try await device(id) != nil {
+                        options.devices.insert(id)
+                    } else if use.meaning.mayBeGeneration || options.devices.isEmpty {
                         throw error
                     }
-                    options.devices.insert(id)
                 }
             case .openLength(let ids):
                 // A logger that sends row by row: its windows are as long as the one before.

@@ -31,8 +31,19 @@ package struct ReadSummary {
             // A device's only value has nothing to rise from.
             let rise = rows > reads.series.count ? " that rises by \(amount)" : ""
             parts.append("a counter in \(columns)\(rise)")
-        case .counterOfDay:
-            parts.append("\(amount) in \(columns), a counter that starts again each day")
+        case .counterOfDay, .counterOfMonth, .counterOfYear:
+            let period =
+                reads.kind == .counterOfDay
+                ? "day" : reads.kind == .counterOfMonth ? "month" : "year"
+            parts.append("\(amount) in \(columns), a counter that starts again each \(period)")
+        }
+        if let sheet = reads.table.sheet { parts.append("from the sheet “\(sheet)”") }
+        if reads.failedRows > 0 {
+            parts.append(reads.failedRows.counted("failed or reversed payment") + " left out")
+        }
+        if reads.overlapDays > 0 {
+            let days = Int(reads.overlapDays).counted("paid day")
+            parts.append("\(days) not counted because the next payment came early")
         }
         if reads.assumedRows > 0 {
             let rows = reads.assumedRows.counted("row")
@@ -46,6 +57,12 @@ package struct ReadSummary {
             parts.append(reads.problemRows.counted("row") + " that cannot be read" + reason)
         }
         return parts.joined(separator: ", ")
+    }
+
+    /// What each column of numbers was taken for; nil if there was no choice.
+    package var columnUses: String? {
+        guard reads.columnUses.count > 1 else { return nil }
+        return "Columns: " + reads.columnUses.map(\.description).joined(separator: "; ")
     }
 
     /// Devices whose energy is unlikely, some of them.
@@ -76,6 +93,7 @@ package struct ReadSummary {
             "problemRows": .integer(Int64(reads.problemRows)), "wattHours": .unsigned(energy),
             "values": .string(reads.kind.rawValue),
             "columns": .array(reads.energyColumns.map { .string($0) }),
+            "sheet": reads.table.sheet.map { .string($0) } ?? .null,
             "devices": .array(devices),
         ]
     }

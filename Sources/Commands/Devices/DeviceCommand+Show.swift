@@ -49,7 +49,7 @@ extension DeviceCommand {
             }
             guard let id = ExternalID(written: externalId) else {
                 throw ValidationError(
-                    "--external-id: 1 to 64 letters a to z, digits, _, - or blanks, not "
+                    "--external-id: 1 to 64 letters, digits, _, - or blanks, not "
                         + externalId)
             }
             query[.deviceOwner] = nil

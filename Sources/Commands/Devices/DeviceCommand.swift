@@ -103,7 +103,8 @@ struct DeviceCommand: AsyncParsableCommand {
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The file.") var file: String
-        @Option(help: "Sheet of a workbook; default the first with a table.") var sheet: String?
+        @Option(help: "Sheet of a workbook; default the first visible one with a table.") var sheet:
+            String?
         @Flag(help: "Change devices that differ from the file.") var update = false
         @Flag(help: "Register devices even if their data looks implausible.")
         var acceptDoubts = false
@@ -115,7 +116,14 @@ struct DeviceCommand: AsyncParsableCommand {
                 tell: RowReport(isJSON: signing.node.json))
             var rows = try RowFile.devices(TableFile(path: file, sheet: sheet), batchSize: 500)
             try await KeptProfiles.deliverEarlier(signer)
-            while let batch = try rows.nextBatch() { try await importer.register(batch) }
+            var batch = try rows.nextBatch()
+            if !rows.unusedColumns.isEmpty {
+                Output.note("Columns not read: \(rows.unusedColumns.joined(separator: ", "))")
+            }
+            while let items = batch {
+                try await importer.register(items)
+                batch = try rows.nextBatch()
+            }
             guard importer.finish() else { throw ExitCode(1) }
         }
     }

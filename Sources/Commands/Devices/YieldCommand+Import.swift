@@ -20,7 +20,7 @@ extension YieldCommand {
         @Option(help: .effective) var effective: Moment?
 
         func run() async throws {
-            let table = try GenesisFile.yields(in: file)
+            let table = try YieldTable.yields(in: file)
             for row in table {
                 guard let field = ParameterBounds.violation(in: row.value) else { continue }
                 throw ClientFailure.refused("\(file), \(row.country): \(field) is out of bounds")

@@ -89,7 +89,7 @@ extension GenesisFile {
             return try GenesisDocument(
                 composing: requests, founded: founded,
                 parameters: GenesisDocument.newParameters,
-                yields: try yields.map { try self.yields(in: $0) } ?? [], routes: routes)
+                yields: try yields.map { try YieldTable.yields(in: $0) } ?? [], routes: routes)
         } catch let error as JoinRequestError {
             throw ClientFailure.failed("\(error)")
         } catch let error as GenesisError {

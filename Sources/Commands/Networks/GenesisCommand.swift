@@ -159,34 +159,6 @@ package enum GenesisFile {
                     name: "authority-0", operatedBy: nil, voteKey: vote, tlsKey: tls,
                     logKey: log)
             ], parameters: GenesisDocument.newParameters,
-            yields: try yields.map { try self.yields(in: $0) } ?? [], routes: routes)
-    }
-
-    /// Reads `country,kwh_per_kwp,source`, followed by twelve month factors if the header ends with
-    /// `dec_ppm`. The source may contain commas.
-    package static func yields(in path: String) throws -> [GenesisDocument.CountryYield] {
-        let text = String(decoding: try KeyFile.readFile(path), as: UTF8.self)
-        let lines = text.split(whereSeparator: \.isNewline)
-        let months = lines.first?.hasSuffix("dec_ppm") == true ? 12 : 0
-        var yields: [CountryCode: GenesisDocument.CountryYield] = [:]
-        for (index, line) in lines.enumerated().dropFirst() {
-            let parts = line.split(separator: ",", omittingEmptySubsequences: false)
-            let source = parts.dropFirst(2).dropLast(months).joined(separator: ",")
-            let cells = parts.suffix(months).filter { !$0.isEmpty }
-            let factors = cells.compactMap { UInt64(decimal: $0) }
-            guard !source.isEmpty, let country = CountryCode(parts[0]),
-                let value = UInt64(decimal: parts[1]), cells.isEmpty || factors.count == months
-            else {
-                throw ClientFailure.failed(
-                    "\(path), line \(index + 1): country,kwh_per_kwp,source expected"
-                        + (months > 0 ? ", then twelve whole numbers or twelve empty cells" : ""))
-            }
-            guard yields[country] == nil else {
-                throw ClientFailure.failed("\(path), line \(index + 1): \(country) appears twice")
-            }
-            yields[country] = GenesisDocument.CountryYield(
-                country: country, kwhPerKwp: value, monthFactorsPpm: factors, source: source)
-        }
-        return yields.values.sorted { $0.country < $1.country }
+            yields: try yields.map(YieldTable.yields) ?? [], routes: routes)
     }
 }

@@ -44,7 +44,10 @@ struct PreviewReadsCommand: AsyncParsableCommand {
         }
         let devices = reads.series.sorted { $0.key < $1.key }
         var told: [CanonicalJSON] = []
-        if !member.node.json { Output.line(summary.sentence) }
+        if !member.node.json {
+            Output.line(summary.sentence)
+            if let columns = summary.columnUses { Output.line(columns) }
+        }
         for (id, series) in devices.prefix(member.node.json ? .max : Self.shownDevices) {
             let device = try await recorded.device(id)
             let line = DevicePreview(

@@ -26,12 +26,14 @@ struct ReadFileOptions: ParsableArguments {
             """)
     var kind: String?
     @Option(help: "Wh, kWh, MWh or GWh, where the file has no unit.") var unit: String?
-    @Option(help: "Name of the column of energy; several are added up.") var column: [String] = []
-    @Option(help: "Read only rows that have this text in a column, as Direction=export.")
+    @Option(help: "Name or number of the column of solar generation; several are added up.")
+    var column: [String] = []
+    @Option(help: "Read only rows that have this text in a column, as Flow=Generation.")
     var only: [String] = []
     @Option(help: "dmy or mdy: whether the day or the month comes first.") var dates: String?
     @Option(help: "comma or point: the decimal separator.") var decimal: String?
-    @Option(help: "Sheet of a workbook; default the first with a table.") var sheet: String?
+    @Option(help: "Sheet of a workbook; default the first visible one with a table.") var sheet:
+        String?
     @Option(
         name: .customLong("as"),
         help: "Options that drec reads preview --save stored under this name.")

@@ -88,52 +88,42 @@ struct ProgrammeTable {
 
     /// - Parameter known: a node's programmes, which supply the registrars and missing columns.
     init(_ path: String, over known: [CanonicalJSON] = []) throws {
-        var records = try TableFile(path: path).records()
-        var columns: [String: Int] = [:]
-        while let batch = try records.next() {
-            for item in batch {
-                let record = try item.get()
-                if columns.isEmpty {
-                    for (index, name) in record.fields.enumerated() { columns[name] = index }
-                    continue
-                }
-                var old = CanonicalJSON.null
-                func cell(_ name: String) -> String {
-                    if let index = columns[name] {
-                        return record.fields.indices.contains(index) ? record.fields[index] : ""
-                    }
-                    let member = ProgrammeTable.members[name] ?? name
-                    return old[member] == true ? "true" : old.text(member)
-                }
-                func number(_ name: String) throws -> UInt64 {
-                    if cell(name).isEmpty { return 0 }
-                    guard let number = UInt64(decimal: cell(name)) else {
-                        throw ClientFailure.failed(
-                            "\(path), line \(record.line): \(name) is not a whole number")
-                    }
-                    return number
-                }
-                var action = ProtoSetProgramme()
-                action.number = try number("number")
-                old = known.first { $0.number("number") == action.number } ?? .null
-                action.programme.registrars = (old["registrars"]?.array ?? []).compactMap {
-                    AccountID(argument: $0.plainText)?.rawValue
-                }
-                action.programme.code = cell("code")
-                action.programme.title = cell("title")
-                action.programme.registry = cell("registry")
-                action.programme.country = cell("country")
-                action.programme.region = cell("region")
-                action.programme.maxWatts = try number("max_watts")
-                action.programme.attested = cell("attested") == "true"
-                action.programme.priceMode = try Choice.named(cell("price_mode"), "price_mode")
-                action.programme.cadence = try Choice.named(cell("cadence"), "cadence")
-                action.programme.currency = cell("currency")
-                action.programme.lowMicroPerMwh = try number("low_micro_per_mwh")
-                action.programme.highMicroPerMwh = try number("high_micro_per_mwh")
-                action.programme.source = cell("source")
-                programmes.append(action)
-            }
+        do {
+            programmes = try NamedTable.rows(of: TableFile(path: path), requiring: ["number"])
+                .map { try ProgrammeTable.action($0, over: known) }
+        } catch let problem as RowProblem {
+            throw ClientFailure.failed("\(path), \(problem)")
         }
+    }
+
+    private static func action(
+        _ row: NamedTable.Row, over known: [CanonicalJSON]
+    ) throws -> ProtoSetProgramme {
+        var action = ProtoSetProgramme()
+        action.number = try row.whole("number") ?? 0
+        let old = known.first { $0.number("number") == action.number } ?? .null
+        func cell(_ name: String) -> String { row[name] ?? old.text(members[name] ?? name) }
+        func number(_ name: String) throws -> UInt64 {
+            try (row[name] == nil ? UInt64(decimal: cell(name)) : row.whole(name)) ?? 0
+        }
+        action.programme.registrars = (old["registrars"]?.array ?? []).compactMap {
+            AccountID(argument: $0.plainText)?.rawValue
+        }
+        action.programme.code = cell("code")
+        action.programme.title = cell("title")
+        action.programme.registry = cell("registry")
+        action.programme.country = cell("country")
+        action.programme.region = cell("region")
+        action.programme.maxWatts = try number("max_watts")
+        action.programme.attested =
+            try row["attested"] == nil
+            ? old["attested"] == true : row.value("attested", TypedValue.flag) ?? false
+        action.programme.priceMode = try Choice.named(cell("price_mode"), "price_mode")
+        action.programme.cadence = try Choice.named(cell("cadence"), "cadence")
+        action.programme.currency = cell("currency")
+        action.programme.lowMicroPerMwh = try number("low_micro_per_mwh")
+        action.programme.highMicroPerMwh = try number("high_micro_per_mwh")
+        action.programme.source = cell("source")
+        return action
     }
 }

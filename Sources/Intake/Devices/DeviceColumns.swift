@@ -13,8 +13,7 @@ enum DeviceColumns {
             throw ValueProblem(
                 text.isEmpty
                     ? "no external id"
-                    : "\(ValueProblem.shown(text)) is not 1 to 64 letters a to z, digits, _, - or "
-                        + "blanks"
+                    : "\(ValueProblem.shown(text)) is not 1 to 64 letters, digits, _, - or blanks"
             )
         }
         return id
@@ -80,11 +79,22 @@ enum DeviceColumns {
     }
 
     static func grid(_ text: String) throws(ValueProblem) -> ProtoGridConnection {
-        switch text.lowercased() {
-        case "true", "yes": return .captive
-        case "false", "no", "": return .offGrid
-        default: throw ValueProblem("\(ValueProblem.shown(text)) is neither true nor false")
+        do {
+            return try TypedValue.flag(text) ? .captive : .offGrid
+        } catch {
+            throw ValueProblem("\(ValueProblem.shown(text)) \(error)")
         }
+    }
+
+    /// The code of solar energy, unless a code or a word names another fuel.
+    static func fuel(_ text: String) throws(ValueProblem) -> UInt32 {
+        if text.uppercased().hasPrefix("ES") { return try code(text, prefix: "ES") }
+        let name = ColumnName([text])
+        guard text.isEmpty || name.isSolar && !Vocabulary.otherSource.matches(name) else {
+            throw ValueProblem(
+                "\(ValueProblem.shown(text)) is not solar: D-RECs are issued for solar energy only")
+        }
+        return 100
     }
 
     static let offTakers: [String: ProtoOffTaker] = [

@@ -13,6 +13,7 @@ package struct DeviceLayout: RowLayout {
         case impactStory, qualityLabels, deviceDescription, energyStorage, energyStorageCapacity
         case sdgBenefits = "SDGBenefits"
         case meterSerial, dataSource, countsFrom, deemedThrough, deemedCertificates, timeZone
+        case organizationId
 
         static let mandatory: [Column] = [
             .externalId, .latitude, .longitude, .countryCode, .capacity, .commissioningDate,
@@ -42,6 +43,8 @@ package struct DeviceLayout: RowLayout {
                 "whousesitsenergy", "user", "usedby", "offtaker", "energyuser", "usertype",
                 "customertype", "sector", "segment",
             ],
+            .fuelCode: ["fuel", "fueltype", "energysource", "fuelsource"],
+            .organizationId: ["organisationid"],
             .gridInterconnection: ["connectedtothegrid", "grid", "ongrid"],
             .meterSerial: [
                 "serialnumberofitsmeter", "serialnumber", "meter", "meterno", "meternumber",
@@ -82,7 +85,9 @@ package struct DeviceLayout: RowLayout {
             places[column] = try header.place(of: column.rawValue)
             guard places[column] == nil else { continue }
             let others = Column.otherNames[column] ?? []
-            places[column] = keys.firstIndex { others.contains($0) }
+            places[column] =
+                keys.firstIndex(of: column.rawValue.nameKey)
+                ?? keys.firstIndex { others.contains($0) }
         }
         let missing = Column.mandatory.filter { places[$0] == nil }
         guard missing.isEmpty else {
@@ -90,11 +95,11 @@ package struct DeviceLayout: RowLayout {
         }
     }
 
-    /// Columns that say nothing here; the submitting account takes the organisation's place.
+    /// Columns that say nothing here.
     var unused: [String] {
         let known = Set(places.values)
         return header.names.indices.filter { !known.contains($0) }.map { header.names[$0] }
-            .filter { !$0.isEmpty && $0.nameKey != "organizationid" && $0.nameKey != "reason" }
+            .filter { !$0.isEmpty && $0.nameKey != "reason" }
     }
 
     /// What every device has and the file does not tell: the likeliest is taken.
@@ -128,9 +133,7 @@ package struct DeviceLayout: RowLayout {
         var details = ProtoDeviceDetails()
         details.country = try value(.countryCode, DeviceColumns.country)
         // Who fills in no codes has solar devices.
-        details.fuelCode = try value(.fuelCode) { text throws(ValueProblem) in
-            try DeviceColumns.code(text.isEmpty ? "ES100" : text, prefix: "ES")
-        }
+        details.fuelCode = try value(.fuelCode, DeviceColumns.fuel)
         details.typeCode = try value(.deviceTypeCode) { text throws(ValueProblem) in
             try DeviceColumns.code(text.isEmpty ? "TC120" : text, prefix: "TC")
         }
@@ -164,7 +167,7 @@ package struct DeviceLayout: RowLayout {
             doubts: DeviceDoubts.doubts(
                 details, latitude: text(.latitude, of: record),
                 longitude: text(.longitude, of: record)),
-            countsFrom: try countsFrom(record))
+            countsFrom: try countsFrom(record), organisation: text(.organizationId, of: record))
     }
 
     /// The later of the stated start and the end of the deemed years, in seconds; 0 for neither.

@@ -32,4 +32,6 @@ package struct DeviceRow: Hashable, Sendable {
     package let doubts: [String]
     /// Seconds; earlier energy is claimed elsewhere. 0 if all of it counts.
     package var countsFrom: UInt64 = 0
+    /// The owner that the platform's column names. The submitting account owns the device anyway.
+    package var organisation = ""
 }

@@ -1,6 +1,7 @@
 import Foundation
 
-/// The submitter's own name of a device: 1 to 64 of `[A-Za-z0-9_- ]`, no blank at either end.
+/// The submitter's own name of a device: 1 to 64 of `[A-Za-z0-9_- ]` and the letters of scripts
+/// other than Latin, no blank at either end.
 ///
 /// Equal without regard to case, because it is unique per owner without regard to case (L1).
 package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertible {
@@ -15,11 +16,16 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
     /// Nil when the text is not of the form.
     package init?(_ text: some StringProtocol) {
         let bytes = Array(text.utf8)
-        guard (1...ExternalID.maximumLength).contains(bytes.count),
-            bytes.allSatisfy(ExternalID.isPermitted),
+        let isPlain = bytes.allSatisfy(ExternalID.isPermitted)
+        // The same letters must give the same hash, however a keyboard composes them.
+        let text = isPlain ? String(text) : text.precomposedStringWithCanonicalMapping
+        guard
+            (1...ExternalID.maximumLength).contains(
+                isPlain ? bytes.count : text.unicodeScalars.count),
+            isPlain || text.unicodeScalars.allSatisfy(ExternalID.isPermitted),
             bytes.first != UInt8(ascii: " "), bytes.last != UInt8(ascii: " ")
         else { return nil }
-        self.text = String(text)
+        self.text = text
         folded = text.lowercased()
     }
 
@@ -32,8 +38,13 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
             return
         }
         let letters = text.decomposedStringWithCanonicalMapping.unicodeScalars
+        var isLatin = true
         let plain = letters.map { letter -> String in
-            if letter.properties.generalCategory == .nonspacingMark { return "" }
+            // In other scripts a mark is a part of the letter.
+            if letter.properties.generalCategory == .nonspacingMark {
+                return isLatin ? "" : String(letter)
+            }
+            isLatin = letter.value < ExternalID.firstOtherScript
             return ExternalID.plain[letter] ?? String(letter)
         }
         self.init(plain.joined())
@@ -57,6 +68,24 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
     }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(folded) }
+
+    /// Greek follows the Latin letters and their accents.
+    private static let firstOtherScript: UInt32 = 0x370
+
+    private static func isPermitted(_ scalar: Unicode.Scalar) -> Bool {
+        if scalar.isASCII { return isPermitted(UInt8(ascii: scalar)) }
+        // Accented and full-width Latin letters are written plainly instead.
+        guard scalar.value >= firstOtherScript, !(0x1E00...0x1EFF).contains(scalar.value),
+            !(0xFF00...0xFFEF).contains(scalar.value),
+            !scalar.properties.isDefaultIgnorableCodePoint
+        else { return false }
+        return switch scalar.properties.generalCategory {
+        case .uppercaseLetter, .lowercaseLetter, .otherLetter, .modifierLetter, .nonspacingMark,
+            .spacingMark, .decimalNumber:
+            true
+        default: false
+        }
+    }
 
     private static func isPermitted(_ byte: UInt8) -> Bool {
         switch byte {

@@ -11,6 +11,7 @@ package struct PaymentFile: Sendable {
         package let start: Timestamp
         /// The device's next payment, and no later than was paid for.
         package fileprivate(set) var end: Timestamp
+        fileprivate let namesDays: Bool
     }
 
     /// What a payment is for where it does not say so.
@@ -28,6 +29,10 @@ package struct PaymentFile: Sendable {
     package private(set) var payments: [Payment] = []
     /// Payments that do not say for how many days they are.
     private(set) var assumedRows = 0
+    /// Payments that failed or were reversed.
+    private(set) var failedRows = 0
+    /// Paid time that does not count, because the next payment came before it was over.
+    private(set) var overlapSeconds: UInt64 = 0
 
     /// Nil for a table of another kind.
     package init?(_ table: TableFile, _ options: ReadOptions) throws(IntakeError) {
@@ -39,18 +44,26 @@ package struct PaymentFile: Sendable {
             hasWindows: true, isOwn: true)
         columns.device = names.firstIndex(of: "deviceexternalid") ?? names.firstIndex(of: "device")
         guard columns.device != nil || options.deviceExternalID != nil else { throw .noDevice }
+        try columns.findConditions(options)
         self.table = table
-        reader = RowReader(columns: columns, options: options, decimal: .plain, derived: [:])
+        let plain = RowReader(columns: columns, options: options, decimal: .plain, prepared: [:])
+        reader = plain
+        let chosen = rows.filter { plain.isChosen($0) && !plain.isRemark($0) }
+        let status = try PaymentStatus(chosen, plain)
         var dates = DateSurvey()
         for row in rows { dates.add(reader.text(time, row)) }
         reader.order = try dates.order(unless: options.dateOrder)
         let days = PaymentFile.dayNames.compactMap { names.firstIndex(of: $0) }.first
-        for row in rows where !reader.isRemark(row) {
+        for row in chosen {
+            guard !status.isFailure(row, plain) else {
+                failedRows += 1
+                continue
+            }
             do {
                 payments.append(try payment(row, time: time, days: days))
-                if days.map({ reader.text($0, row).isEmpty }) ?? true { assumedRows += 1 }
+                if payments.last?.namesDays == false { assumedRows += 1 }
             } catch {
-                reader.derived?[row.line] = .failure(error)
+                reader.prepared?[row.line] = .failure(error)
             }
         }
         endWithTheNext()
@@ -95,7 +108,8 @@ package struct PaymentFile: Sendable {
         }
         return Payment(
             line: row.line, device: device, start: start,
-            end: Timestamp(start.rawValue + count * Timestamp.secondsPerDay))
+            end: Timestamp(start.rawValue + count * Timestamp.secondsPerDay),
+            namesDays: days.map { !reader.text($0, row).isEmpty } ?? false)
     }
 
     private mutating func endWithTheNext() {
@@ -109,6 +123,9 @@ package struct PaymentFile: Sendable {
                         payment, "line \(last.line) is paid at the same time: add the days there")
                     continue
                 }
+                if last.namesDays, last.end > payment.start {
+                    overlapSeconds += last.end.rawValue - payment.start.rawValue
+                }
                 kept[kept.count - 1].end = min(last.end, payment.start)
             }
             kept.append(payment)
@@ -117,7 +134,7 @@ package struct PaymentFile: Sendable {
     }
 
     package mutating func refuse(_ payment: Payment, _ reason: String) {
-        reader.derived?[payment.line] = .failure(RowProblem(line: payment.line, message: reason))
+        reader.prepared?[payment.line] = .failure(RowProblem(line: payment.line, message: reason))
     }
 
     /// - Parameter energy: nil while the payment's time is not over.
@@ -128,6 +145,6 @@ package struct PaymentFile: Sendable {
                 end: WrittenTime(payment.end), energy: NanoWattHours($0),
                 kind: reader.options.kind, zone: .utc)
         }
-        reader.derived?[payment.line] = .success(value.map { .value($0) } ?? .blank)
+        reader.prepared?[payment.line] = .success([value.map { .value($0) } ?? .blank])
     }
 }

@@ -24,6 +24,8 @@ package struct ReadFile: Sendable {
     private(set) var reader: RowReader
     private(set) var lengths: [ExternalID: Spacing.Lengths] = [:]
     private(set) var commonStep: Step?
+    /// The lines that were added up, by the first one.
+    private(set) var addedLines: [Int: [Int]] = [:]
 
     /// - Throws: ``IntakeError``; ``IntakeError/open(question:)`` names the option that settles
     ///   what the file leaves open.
@@ -34,7 +36,7 @@ package struct ReadFile: Sendable {
         guard
             columns.device != nil || options.deviceExternalID != nil
                 || columns.energies.allSatisfy({ $0.device != nil })
-        else { throw .noDevice }
+        else { throw columns.doubt.map(IntakeError.question) ?? .noDevice }
         reader = RowReader(
             columns: columns, options: options, order: options.dateOrder,
             decimal: options.decimalMark.map { .known($0) }
@@ -43,21 +45,30 @@ package struct ReadFile: Sendable {
             columns.unit != nil || options.unit != nil
                 || columns.energies.allSatisfy({ $0.unit != nil })
         else {
-            let name = columns.name(columns.energies.first?.column) ?? "the value"
+            if let doubt = columns.doubt { throw .question(doubt) }
+            let name = energyColumns.first ?? "the value"
             throw .open(
                 question: "The file does not say the unit of \(name): give --unit kWh or Wh")
         }
         try findForms(options)
         try findEnds()
+        try findSign()
+        try addRows()
         try survey(options)
         try findKind(options)
+        if kind != .energy, columns.isSum || !addedLines.isEmpty {
+            reader.needsAllParts = true
+            try survey(options)
+        }
+        try checkEvidence()
         try findLengths(options)
     }
 
     /// Payments whose energy was derived. Lines and refused rows stay those of their own file.
     package init(_ payments: PaymentFile) throws(IntakeError) {
         (table, columns, reader) = (payments.table, payments.reader.columns, payments.reader)
-        assumedRows = payments.assumedRows
+        (assumedRows, failedRows, isDerived) = (payments.assumedRows, payments.failedRows, true)
+        overlapDays = payments.overlapSeconds / Timestamp.secondsPerDay
         try survey(reader.options)
         // Lanterns of one size that are paid for alike are many lanterns all the same.
         doubles = [:]
@@ -65,7 +76,11 @@ package struct ReadFile: Sendable {
 
     /// Payments that count for the usual number of days, since they name none.
     package private(set) var assumedRows = 0
-    package var isDerived: Bool { reader.derived != nil }
+    /// Payments that failed or were reversed.
+    package private(set) var failedRows = 0
+    /// Paid days that do not count, because the next payment came early.
+    package private(set) var overlapDays: UInt64 = 0
+    package private(set) var isDerived = false
 
     /// Whether the rows must be put in order first: a counter counts from the one before it, and
     /// portals like to begin with today.
@@ -121,8 +136,8 @@ package struct ReadFile: Sendable {
                 else { continue }
                 if let mark = form.mark { marks.insert(mark) } else { openNumber = text }
             }
-            for column in [columns.start?.column, columns.end?.column].compactMap(\.self) {
-                dates.add(reader.text(column, record))
+            for time in [columns.start, columns.end].compactMap(\.self) {
+                dates.add(reader.date(time, record))
             }
             // An ordinary file leaves nothing open, which shows at once.
             return rows < 2_000 || (openNumber != nil && marks.isEmpty) || dates.isOpen
@@ -149,7 +164,7 @@ package struct ReadFile: Sendable {
         try forEachRecord { record in
             rows += 1
             let times = [begin, finish].compactMap {
-                try? WrittenTime(reader.text($0.column, record), order: reader.order)
+                try? WrittenTime(reader.date($0, record), order: reader.order)
             }.filter { $0.isDay && $0.wallSeconds >= 0 }
             guard times.count == 2 else { return rows < 2_000 }
             let days = [times[0].wallSeconds, times[1].wallSeconds, times[1].wallSeconds + 86_400]
@@ -160,6 +175,51 @@ package struct ReadFile: Sendable {
             return rows < 2_000
         }
         reader.hasWholeEnds = areWhole == [true]
+    }
+
+    /// Some meters write generation as negative consumption. Much of both signs is a net figure.
+    private mutating func findSign() throws(IntakeError) {
+        guard !columns.isOwn else { return }
+        var (positive, negative, negativeRows, rows) = (0.0, 0.0, 0, 0)
+        try forEachRecord { record in
+            guard reader.isChosen(record), !reader.isRemark(record) else { return true }
+            rows += 1
+            for energy in columns.energies {
+                let text = RowReader.withoutUnit(reader.text(energy.column, record)).0
+                    .withPlainDigits
+                let digits = text.drop { $0 == "-" }
+                let size = try? EnergyUnit.wattHour.energy(String(digits), reader.decimal)
+                guard let size, size.rawValue > 0 else { continue }
+                if digits.count == text.count {
+                    positive += Double(size.rawValue)
+                } else {
+                    (negative, negativeRows) = (negative + Double(size.rawValue), negativeRows + 1)
+                }
+            }
+            return rows < 2_000
+        }
+        guard negativeRows >= 3, negative * 5 > positive else { return }
+        guard columns.isNamedGeneration, positive * 20 < negative else {
+            // The user's own choice stands; its negative rows are refused one by one.
+            guard columns.needsEvidence else { return }
+            throw .question(.netEnergy(column: energyColumns.first ?? ""))
+        }
+        reader.isNegated = true
+    }
+
+    /// Adds up rows of one window, if `--only` names several texts of a column.
+    private mutating func addRows() throws(IntakeError) {
+        guard columns.conditions.contains(where: { $0.texts.count > 1 }) else { return }
+        var rows = AddedRows(reader)
+        try forEachRecord { record in
+            rows.add(record)
+            return rows.count <= ReadRows.sortedLimit
+        }
+        guard rows.count <= ReadRows.sortedLimit else {
+            throw .unsuitable(
+                path: table.name, reason: "has over a million rows to add up: split it")
+        }
+        (reader.prepared, addedLines) = rows.result()
     }
 
     /// Calls `body` for each record below the header until it gives false.
@@ -182,6 +242,7 @@ package struct ReadFile: Sendable {
         var firstProblem: RowProblem?
         let isChecked = options.deviceExternalID != nil && !columns.isOwn
         let reader = reader
+        var repeats = RepeatedTimes()
         try forEachRecord { record in
             do throws(RowProblem) {
                 for outcome in try reader.read(record) {
@@ -192,6 +253,7 @@ package struct ReadFile: Sendable {
                         if isChecked, let column = columns.device, meters.count < 5 {
                             meters.insert(reader.text(column, record))
                         }
+                        if !columns.isOwn { repeats.add(value, record) }
                         if let time = value.start ?? value.end {
                             series[value.device, default: SeriesSurvey()].add(
                                 time, value.energy, until: value.start == nil ? nil : value.end)
@@ -214,24 +276,42 @@ package struct ReadFile: Sendable {
         guard meters.count < 2 else {
             let name = columns.name(columns.device) ?? "device"
             let names = meters.sorted()
+            let meanings = names.map { ($0, ColumnName([$0]).meaningOfLabel) }
+            let choice =
+                (meanings.first { $0.1 == .generation } ?? meanings.first { $0.1 == nil })?.0
+                ?? "TEXT"
             throw .open(
                 question: "The file has reads of \(names.prefix(4).joined(separator: ", ")), which "
                     + "cannot all be one device: leave --device out, or choose, as --only "
-                    + "\"\(name)=\(names[0])\"")
+                    + "\"\(name)=\(choice)\"")
         }
+        if let question = repeats.question(columns) { throw .question(question) }
+    }
+
+    /// The values can refute what the names suggest.
+    private func checkEvidence() throws(IntakeError) {
+        guard columns.needsEvidence else { return }
+        if let device = series.filter({ $0.value.hasNoNight(kind) }).keys.min() {
+            throw .question(.energyAtNight(column: energyColumns.first ?? "", device: device))
+        }
+        if let doubt = columns.doubt { throw .question(doubt) }
     }
 
     private mutating func findKind(_ options: ReadOptions) throws(IntakeError) {
-        // Rows that say their kind or their window say what they are.
-        guard !columns.hasWindows, columns.kind == nil else { return }
+        let names = columns.energies.map { ColumnName([self.names($0)]) }
+        let isLifetime = names.allSatisfy(\.isLifetime)
+        let isReading = !columns.isOwn && names.allSatisfy(Vocabulary.counter.matches)
+        // Rows that say their kind or their window say what they are, unless the name differs.
+        guard columns.kind == nil, !columns.hasWindows || isReading || isLifetime else { return }
         var votes: [ValueKind: Int] = [:]
         var isOpen = false
-        let isLifetime = columns.energies.allSatisfy { ColumnName([names($0)]).isLifetime }
         for survey in series.values {
             guard let step = survey.spacing.common else { continue }
             if isLifetime, survey.shape.isSteady, survey.shape.rises > 0 {
                 votes[.counter, default: 0] += survey.rows
-            } else if let kind = survey.shape.kind(step: step) {
+            } else if let kind = survey.shape.kind(step: step),
+                kind != .energy || !mayBeCounter(survey.shape, step, isReading: isReading)
+            {
                 votes[kind, default: 0] += survey.rows
             } else {
                 isOpen = true
@@ -239,16 +319,20 @@ package struct ReadFile: Sendable {
         }
         let likely = votes.max { $0.value < $1.value }?.key
         switch options.kind {
-        case .aggregate: kind = likely == .counterOfDay ? .counterOfDay : .counter
+        case .aggregate: kind = likely.flatMap { $0 == .energy ? nil : $0 } ?? .counter
         case nil:
-            guard likely != nil || !isOpen else {
-                throw .open(
-                    question: "The values only rise: say whether they are a counter, as --kind "
-                        + "aggregate, or the energy of each row, as --kind history")
-            }
+            guard likely != nil || !isOpen else { throw .question(.counterOrEnergy) }
             kind = likely ?? .energy
         default: kind = .energy
         }
+        if columns.hasWindows, kind != .energy { kind = .counter }
+    }
+
+    /// Whether a series too short to prove it may be a counter. drec's own layouts say energy.
+    private func mayBeCounter(_ shape: SeriesShape, _ step: Step, isReading: Bool) -> Bool {
+        guard !columns.isOwn, shape.isSteady else { return false }
+        return isReading && shape.rises > 0
+            || step.seconds >= SeriesShape.longRow && shape.isLikeCounter
     }
 
     private func names(_ energy: ReadColumns.Energy) -> String {
@@ -293,61 +377,5 @@ package struct ReadFile: Sendable {
         {
             commonStep = .seconds(Int(usual))
         }
-    }
-}
-
-extension ReadFile {
-    /// Whether times without an offset are read as UTC.
-    package var isUTC: Bool { reader.options.timeZone == .utc }
-
-    /// The names of the columns that have the energy.
-    package var energyColumns: [String] {
-        columns.energies.map { columns.name($0.column) ?? "" }
-    }
-
-    /// How long the window of a row is, where its own cells do not say it.
-    package var windowLength: String? {
-        guard !columns.hasWindows, let step = settledStep else { return nil }
-        return switch step {
-        case .months(1): "a month"
-        case .months(let months): "\(months) months"
-        case .seconds(86_400): "a day"
-        case .seconds(3_600): "an hour"
-        case .seconds(let seconds) where seconds.isMultiple(of: 86_400): "\(seconds / 86_400) days"
-        case .seconds(let seconds) where seconds.isMultiple(of: 60): "\(seconds / 60) minutes"
-        case .seconds(let seconds): "\(seconds) s"
-        }
-    }
-
-    private var settledStep: Step? {
-        reader.options.intervalSeconds.map { .seconds(Int($0)) } ?? commonStep ?? .day
-    }
-
-    /// Options that make the same of a part of the file as of all of it.
-    package var settledOptions: [(name: String, value: String)] {
-        let options = reader.options
-        var settled: [(name: String, value: String)] = []
-        if let device = options.deviceExternalID { settled.append(("--device", device.text)) }
-        for name in options.columns { settled.append(("--column", name)) }
-        for condition in options.only {
-            settled.append(("--only", "\(condition.column)=\(condition.text)"))
-        }
-        if let unit = options.unit { settled.append(("--unit", unit.symbol)) }
-        if let order = reader.order { settled.append(("--dates", order.rawValue)) }
-        if case .known(let mark) = reader.decimal { settled.append(("--decimal", mark.rawValue)) }
-        if options.timeZone != .utc { settled.append(("--time-zone", options.timeZone.name)) }
-        guard !columns.hasWindows else { return settled }
-        if options.timestampMeans == .end { settled.append(("--timestamp", "end")) }
-        if kind == .energy, case .seconds(let seconds)? = settledStep, seconds != 86_400 {
-            settled.append(("--interval", "\(seconds)"))
-        }
-        if kind != .energy { settled.append(("--kind", "aggregate")) }
-        return settled
-    }
-
-    /// Some lines of the file as CSV below its header, each with a reason in a column of its own.
-    package func text(of reasons: [Int: String]) throws(IntakeError) -> String {
-        try table.text(
-            of: reasons, header: (columns.headerLine, columns.names.count))
     }
 }

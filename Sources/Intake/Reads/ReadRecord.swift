@@ -4,13 +4,14 @@ package import Wire
 
 /// One meter read as a file has it, in units that every file can be told in.
 package struct ReadRecord: Hashable, Sendable {
-    /// Where a record is in its file: a row may have one of each of several devices.
+    /// Where a record is in its file: a row may have several devices, or several hours.
     package struct Place: Hashable, Sendable {
         let line: Int
         let device: ExternalID
+        let slot: Int
     }
 
-    package var place: Place { Place(line: line, device: externalID) }
+    package var place: Place { Place(line: line, device: externalID, slot: slot) }
 
     /// Line in the file, from 1.
     package let line: Int
@@ -24,6 +25,8 @@ package struct ReadRecord: Hashable, Sendable {
     package private(set) var kind: ProtoReadKind
     /// Whether the file or an option says the kind; else it follows from the registration.
     package let isKindTold: Bool
+    /// Which of its row's times of day it is, if the row has a column for each.
+    var slot = 0
 
     package init(
         line: Int, externalID: ExternalID, start: Timestamp?, end: Timestamp,
@@ -91,7 +94,8 @@ package struct ReadOptions: Sendable {
     package var unit: EnergyUnit?
     /// Columns of energy, where the file has several; their values are added up.
     package var columns: [String] = []
-    /// Columns and the text that rows must have there.
+    /// Columns and a text that rows must have there. Rows of one window that have different texts
+    /// of one column are added up.
     package var only: [(column: String, text: String)] = []
     package var dateOrder: DateOrder?
     package var decimalMark: DecimalMark?

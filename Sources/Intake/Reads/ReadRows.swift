@@ -78,9 +78,11 @@ package struct ReadRows {
         case .success(let record):
             guard record.line > file.columns.headerLine, !record.isEmpty else { return }
             do throws(RowProblem) {
-                for case .value(let value) in try file.reader.read(record) {
+                for case (let slot, .value(let value)) in try file.reader.read(record).enumerated()
+                {
                     lastDigit = min(lastDigit, value.lastDigit)
-                    guard let read = try read(value, record) else { continue }
+                    guard var read = try read(value, record) else { continue }
+                    if file.columns.energies.first?.slot != nil { read.slot = slot }
                     waiting.append(.success(read))
                     if value.zone != .utc { latest[value.device] = read.start ?? read.end }
                 }
@@ -98,7 +100,14 @@ package struct ReadRows {
     ) throws(RowProblem) -> ReadRecord? {
         let columns = file.columns
         if columns.hasWindows || columns.kind != nil || file.kind == .counter {
-            let read = try windowed(value, record)
+            guard let read = try windowed(value, record) else { return nil }
+            if file.kind == .counter, let series = file.series[value.device], series.beginsTooHigh,
+                value.key?.time == series.first
+            {
+                throw file.reader.problem(
+                    columns.energies.first?.column, record,
+                    ValueProblem("the first counter is far above all later ones"))
+            }
             // An inverter that sleeps shows 0, from which nothing is counted.
             let isAsleep =
                 file.kind == .counter && read.nanoWattHours.rawValue == 0
@@ -124,21 +133,51 @@ package struct ReadRows {
             other.wallSeconds = step.shift(stamp.wallSeconds, isBack: isEnd)
             shifted = try self.moment(other, columns.start, value, record)
         } else {
-            let seconds = step.shift(Int(moment.rawValue), isBack: isEnd)
+            var seconds = step.shift(Int(moment.rawValue), isBack: isEnd)
+            if let offset = stamp.offset, isCalendar, stamp.isMidnight {
+                let wall = step.shift(stamp.wallSeconds, isBack: isEnd)
+                // The neighbouring row or the time zone knows whether the clocks change.
+                let isZone = value.zone.offset(at: stamp.axis) == offset
+                let zoned = isZone ? value.zone.offset(at: wall - offset) : offset
+                seconds = wall - (file.series[value.device]?.offsets[wall] ?? zoned)
+            }
             do {
                 shifted = try WrittenTime.timestamp(seconds)
             } catch {
                 throw file.reader.problem(columns.start?.column, record, error)
             }
         }
-        return record.read(
-            value, isEnd ? shifted : moment, isEnd ? moment : shifted, value.energy)
+        let (start, end) = isEnd ? (shifted, moment) : (moment, shifted)
+        guard file.kind == .energy else { return ofMonthOrYear(value, stamp, start, end, record) }
+        return record.read(value, start, end, value.energy)
+    }
+
+    /// What a counter that starts again each month or year counted until the end of its row.
+    private mutating func ofMonthOrYear(
+        _ value: RowReader.Value, _ stamp: WrittenTime, _ start: Timestamp, _ end: Timestamp,
+        _ record: TableRecord
+    ) -> ReadRecord? {
+        defer { counters[value.device] = (end, value.energy) }
+        let day = CivilDay(Timestamp(UInt64(clamping: stamp.wallSeconds)))
+        let month = file.kind == .counterOfYear ? 1 : day.month
+        guard let first = CivilDay(year: day.year, month: month, day: 1),
+            let begin = try? stamp.later(by: Int(first.start.rawValue) - stamp.wallSeconds)
+                .moment(in: value.zone)
+        else { return nil }
+        guard let last = counters[value.device] else {
+            return record.read(value, min(begin, start), end, value.energy)
+        }
+        guard last.time < end else { return nil }
+        // An hour's difference is a change of the clocks.
+        let isSamePeriod = last.time.rawValue > begin.rawValue + 3_600 && last.value <= value.energy
+        let gain = NanoWattHours(value.energy.rawValue - (isSamePeriod ? last.value.rawValue : 0))
+        return gain.map { record.read(value, max(last.time, min(begin, start)), end, $0) }
     }
 
     /// A window between two times. A delta may lack its start; a counter needs one time.
     private func windowed(
         _ value: RowReader.Value, _ record: TableRecord
-    ) throws(RowProblem) -> ReadRecord {
+    ) throws(RowProblem) -> ReadRecord? {
         let columns = file.columns
         let isCounter = value.kind == .aggregate || (value.kind == nil && file.kind == .counter)
         if isCounter {
@@ -153,12 +192,10 @@ package struct ReadRows {
             return record.read(value, nil, end, value.energy)
         }
         let start = try moment(value.start, columns.start, value, record)
-        var end = try moment(value.end, columns.end, value, record, after: start)
-        if columns.end?.clock != nil {
-            // Utilities name the last minute: 00:00 to 00:59.
-            if end.rawValue % 900 == 840 { end = Timestamp(end.rawValue + 60) }
-            // 23:00 to 00:00, both beside the date of the first.
-            if end <= start { end = Timestamp(end.rawValue + Timestamp.secondsPerDay) }
+        let end = try moment(value.end, columns.end, value, record, after: start)
+        // The hour that clocks skip in spring still has its column.
+        if start == end, value.energy.rawValue == 0, columns.energies.first?.slot != nil {
+            return nil
         }
         guard start < end else {
             throw file.reader.problem(
@@ -188,7 +225,16 @@ package struct ReadRows {
             else { return nil }
             return record.read(value, max(last.time, start), moment, gain)
         }
-        guard start < moment else { return nil }
+        // In a file of UTC times, the plant's day goes on across the file's midnight.
+        if let last = counters[value.device], last.time < moment, last.value.rawValue > 0,
+            moment.rawValue - last.time.rawValue <= 7_200, last.value < value.energy,
+            let gain = NanoWattHours(value.energy.rawValue - last.value.rawValue)
+        {
+            return record.read(value, last.time, moment, gain)
+        }
+        let isFirstOfDay = counters[value.device].map { $0.time < start } ?? true
+        let isStale = file.series[value.device]?.staleDays.contains(stamp.dayNumber) == true
+        guard start < moment, !(isFirstOfDay && isStale) else { return nil }
         let from = counters[value.device].map { max($0.time, start) } ?? start
         return from < moment ? record.read(value, from, moment, value.energy) : nil
     }
@@ -214,7 +260,10 @@ extension ReadFile {
         if let interval = reader.options.intervalSeconds { return .seconds(Int(interval)) }
         if time.precision == .month { return .months(1) }
         let usual = reader.options.usualSeconds[device].map { Step.seconds(Int($0)) }
-        return lengths[device]?.step(at: time.axis, isEnd: isEnd) ?? usual ?? commonStep ?? .day
+        // Distances between midnights were measured on the wall clock.
+        let isDaily = time.isMidnight && lengths[device]?.common.seconds ?? 0 >= SeriesShape.longRow
+        let place = isDaily ? time.wallSeconds : time.axis
+        return lengths[device]?.step(at: place, isEnd: isEnd) ?? usual ?? commonStep ?? .day
     }
 }
 

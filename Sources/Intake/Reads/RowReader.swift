@@ -10,13 +10,32 @@ struct RowReader: Sendable {
         /// Start of the window, or the row's one time; nil where a row may leave it out.
         let start: WrittenTime?
         let end: WrittenTime?
-        let energy: NanoWattHours
+        var energy: NanoWattHours
         /// Nil where neither row nor option tells.
         let kind: ProtoReadKind?
         let zone: Zone
         /// The value of the energy's last written digit, as a power of ten of 10⁻⁹ Wh.
         var lastDigit = 0
+        /// Whether it is a sum that lacks one of its parts.
+        var isPartial = false
+
+        var key: Key? { (start ?? end).map { Key(device: device, time: $0.axis) } }
+
+        mutating func add(_ other: Value, line: Int) throws(RowProblem) {
+            guard let sum = NanoWattHours(energy.rawValue + other.energy.rawValue) else {
+                throw RowProblem(line: line, message: "the sum is beyond 2⁶⁴ Wh")
+            }
+            (energy, lastDigit) = (sum, min(lastDigit, other.lastDigit))
+        }
     }
+
+    /// What two rows have in common that are of the same window.
+    struct Key: Hashable {
+        let device: ExternalID
+        let time: Int
+    }
+
+    typealias Prepared = [Int: Result<[Outcome], RowProblem>]
 
     enum Outcome {
         case value(Value)
@@ -32,19 +51,44 @@ struct RowReader: Sendable {
     var decimal: DecimalRule
     /// Whether a window that ends with a day has all of it.
     var hasWholeEnds = false
-    /// By line, where the file has payments and no energy of its own.
-    var derived: [Int: Result<Outcome, RowProblem>]?
+    /// Whether generation is written as negative numbers.
+    var isNegated = false
+    /// A missing part counts as 0 in a sum of energy, but would make a sum of counters fall.
+    var needsAllParts = false
+    /// By line, where the outcome depends on other rows: payments, and rows that are added up.
+    var prepared: Prepared?
 
     /// Reads a record, a value for each column of energy.
     func read(_ record: TableRecord) throws(RowProblem) -> [Outcome] {
-        if let derived { return [try derived[record.line]?.get() ?? .skipped] }
-        guard !columns.conditions.contains(where: { text($0.column, record).nameKey != $0.text })
-        else { return [.skipped] }
+        let outcomes: [Outcome] =
+            if let prepared { try prepared[record.line]?.get() ?? [.skipped] } else {
+                try cells(of: record)
+            }
+        guard needsAllParts else { return outcomes }
+        return outcomes.map { outcome in
+            if case .value(let value) = outcome, value.isPartial { .blank } else { outcome }
+        }
+    }
+
+    /// Whether `--only` keeps a row.
+    func isChosen(_ record: TableRecord) -> Bool {
+        columns.conditions.allSatisfy { $0.texts[text($0.column, record).nameKey] != nil }
+    }
+
+    private func cells(of record: TableRecord) throws(RowProblem) -> [Outcome] {
+        guard isChosen(record) else { return [.skipped] }
         if columns.isOwn { try record.check(columns: columns.names.count) }
         if isRemark(record) { return [.skipped] }
         var outcomes: [Outcome] = []
         for energy in columns.energies { outcomes.append(try read(record, energy)) }
-        return outcomes
+        guard columns.isSum else { return outcomes }
+        var (sum, parts): (Value?, Int) = (nil, 0)
+        for case .value(let value) in outcomes {
+            parts += 1
+            if sum == nil { sum = value } else { try sum?.add(value, line: record.line) }
+        }
+        sum?.isPartial = parts < outcomes.count
+        return [sum.map(Outcome.value) ?? .blank]
     }
 
     private func read(
@@ -53,18 +97,32 @@ struct RowReader: Sendable {
         let device = try device(of: record, column)
         let kind = try told(columns.kind, record, RowReader.kind)
         let zone = try told(columns.zone, record, Zone.named)
-        let start = try time(columns.start, record)
+        var start = try time(columns.start, record)
         var end = try time(columns.end, record)
+        if let slot = column.slot {
+            (start, end) = (start?.later(by: slot.lowerBound), start?.later(by: slot.upperBound))
+        } else if let from = start, let until = end, hasClockAsEnd(record) {
+            // Utilities name the last minute: 00:00 to 00:59.
+            if until.wallSeconds % 900 == 840 { end?.wallSeconds += 60 }
+            // 23:00 to 00:00, both beside the date of the first.
+            if end?.wallSeconds ?? 0 <= from.wallSeconds { end?.wallSeconds += 86_400 }
+        }
         if hasWholeEnds, end?.isDay == true { end?.wallSeconds += 86_400 }
         let written = text(column.column, record)
         guard !written.isNoValue else { return .blank }
-        let (text, own) = RowReader.withoutUnit(written)
+        var (text, own) = RowReader.withoutUnit(written)
+        if isNegated {
+            text = text.withPlainDigits.hasPrefix("-") ? String(text.dropFirst()) : "-" + text
+        }
         // 12.5 kWh
         let unit: EnergyUnit = if let own { own } else { try unit(of: record, column) }
         let energy: NanoWattHours
         let lastDigit: Int
         do throws(ValueProblem) {
             (energy, lastDigit) = try unit.measurement(text, decimal)
+            guard text.utf8.count < 10 || !RowReader.errorValues.contains(text.nameKey) else {
+                throw ValueProblem("\(ValueProblem.shown(text)) is a logger's code for no value")
+            }
         } catch {
             throw problem(column.column, record, error)
         }
@@ -128,14 +186,30 @@ struct RowReader: Sendable {
         _ time: ReadColumns.Time?, _ record: TableRecord
     ) throws(RowProblem) -> WrittenTime? {
         guard let time else { return nil }
-        var written = text(time.column, record)
-        guard !written.isEmpty else { return nil }
-        if let clock = time.clock { written += " " + text(clock, record) }
+        guard !text(time.column, record).isEmpty else { return nil }
+        var written = date(time, record)
+        if let clock = time.clock { written += " " + half(time.half, of: text(clock, record)) }
         do {
             return try WrittenTime(written, order: order)
         } catch {
             throw problem(time.column, record, error)
         }
+    }
+
+    /// The text of a time without a clock that has its own column.
+    func date(_ time: ReadColumns.Time, _ record: TableRecord) -> String {
+        half(time.clock == nil ? time.half : nil, of: text(time.column, record))
+    }
+
+    private func half(_ half: ReadColumns.Time.Half?, of text: String) -> String {
+        guard let half, let period = PeriodText(text) else { return text }
+        return half == .start ? period.start : period.fullEnd
+    }
+
+    private func hasClockAsEnd(_ record: TableRecord) -> Bool {
+        guard let end = columns.end else { return false }
+        return end.clock != nil
+            || end.half != nil && PeriodText(text(end.column, record))?.endsWithClock == true
     }
 
     /// When a row is of, on the clock of the file.
@@ -156,6 +230,9 @@ struct RowReader: Sendable {
         let device = text(place, record).lowercased()
         return device.isEmpty || RowReader.totals.contains(device)
     }
+
+    /// The digits of the largest 32-bit numbers, which Modbus devices send instead of a value.
+    private static let errorValues: Set = ["2147483647", "2147483648", "4294967295"]
 
     static let totals: Set = [
         "total", "totals", "sum", "summe", "gesamt", "grand total", "totale", "somme", "suma",

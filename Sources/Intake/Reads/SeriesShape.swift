@@ -8,6 +8,10 @@ package enum ValueKind: String, Sendable {
     case counter
     /// A counter that starts again each day.
     case counterOfDay
+    /// A counter that starts again each month, in rows of a day or more.
+    case counterOfMonth
+    /// The same for each year.
+    case counterOfYear
 }
 
 /// How the values of one device go on in time.
@@ -17,6 +21,8 @@ package enum ValueKind: String, Sendable {
 /// day. A counter does.
 struct SeriesShape: Sendable {
     private static let longestMorning = 9 * 3_600
+    /// Rows from this length on show no course of the day.
+    static let longRow = 12 * 3_600
 
     private(set) var rises = 0
     private var falls = 0
@@ -30,6 +36,11 @@ struct SeriesShape: Sendable {
     private var largest: UInt128 = 0
     private var earliest = Int.max
     private var latest = Int.min
+    /// Falls from one month to the next, and from one year to the next.
+    private var monthlyFalls = 0
+    private var yearlyFalls = 0
+    private var smallestRise = UInt128.max
+    private var largestRise: UInt128 = 0
 
     /// Takes two values that follow each other in time.
     mutating func add(_ before: (time: Int, value: UInt128), _ after: (time: Int, value: UInt128)) {
@@ -40,6 +51,8 @@ struct SeriesShape: Sendable {
         if after.value > before.value {
             rises += 1
             climbRises += 1
+            smallestRise = min(smallestRise, after.value - before.value)
+            largestRise = max(largestRise, after.value - before.value)
             let climb =
                 min(
                     climb?.lowerBound ?? .max, before.time)...max(
@@ -51,17 +64,38 @@ struct SeriesShape: Sendable {
         } else if after.value < before.value {
             if after.value <= before.value / 5 { resets += 1 } else { falls += 1 }
             (climb, climbRises) = (nil, 0)
+            guard after.time - before.time >= SeriesShape.longRow else { return }
+            // Local midnight with an offset lies in the day before, by UTC.
+            let (one, other) = (CivilDay(noonAfter: before.time), CivilDay(noonAfter: after.time))
+            if one.year != other.year { yearlyFalls += 1 }
+            if (one.year, one.month) != (other.year, other.month) { monthlyFalls += 1 }
         }
     }
 
     /// Whether the values never fall.
     var isSteady: Bool { resets == 0 && falls == 0 }
 
+    /// Whether a few rising values go on like a counter: in even steps, from near 0 or far from it.
+    var isLikeCounter: Bool {
+        isSteady && rises >= 2 && largestRise / 3 <= smallestRise
+            && (largest / 2 >= smallest || largestRise < smallest / 100)
+    }
+
     /// What the values must be; nil where they can be either.
     ///
     /// - Parameter step: the usual distance between rows.
     func kind(step: Step) -> ValueKind? {
-        guard step.seconds < 12 * 3_600 else {
+        guard step.seconds < SeriesShape.longRow else {
+            let drops = falls + resets
+            if drops > 0, rises >= 6 * drops {
+                let isDaily = step.seconds < 20 * Int(Timestamp.secondsPerDay)
+                if drops == yearlyFalls, !isDaily || rises > 31 * (drops + 1) {
+                    return .counterOfYear
+                }
+                if drops == monthlyFalls, isDaily { return .counterOfMonth }
+                // A counter with a wrong value or a new meter.
+                if rises >= 12 * drops { return nil }
+            }
             // Six days, each sunnier than the one before, are luck; thirteen do not come.
             guard isSteady, rises >= 5 else { return .energy }
             return rises >= 12 ? .counter : nil
@@ -74,5 +108,12 @@ struct SeriesShape: Sendable {
         // A counter of years changes little in a morning.
         if isSteady, rises >= 4, smallest > largest - smallest { return .counter }
         return .energy
+    }
+}
+
+extension CivilDay {
+    fileprivate init(noonAfter time: Int) {
+        let isMidnight = time.isMultiple(of: Int(Timestamp.secondsPerDay))
+        self.init(Timestamp(UInt64(clamping: isMidnight ? time : time + SeriesShape.longRow)))
     }
 }

@@ -2,6 +2,9 @@ package import Primitives
 
 /// What a file has of one device.
 package struct SeriesSurvey: Sendable {
+    /// Longer rows do not show when the sun shone.
+    private static let longestHourlyRow = 3 * 3_600
+
     /// Rows with a value.
     package private(set) var rows = 0
     /// The first and the last time, on the clock of the file.
@@ -37,12 +40,23 @@ package struct SeriesSurvey: Sendable {
     /// What the values rose by, and what they began with after each fall.
     private var gain: UInt128 = 0
     private var restarts: UInt128 = 0
-    private var previous: (time: Int, value: UInt128)?
+    private var previous: (time: WrittenTime, value: UInt128)?
+    /// The value of the earliest row, and the largest of all others.
+    private var firstValue: UInt128 = 0
+    private var firstDay = 0
+    private var mostOfOthers: UInt128 = 0
+    /// The offsets of rows next to a change of the clocks, by their time on the wall clock.
+    private(set) var offsets: [Int: Int] = [:]
+    /// Days on which a counter first shows the day before, and then falls.
+    private(set) var staleDays: Set<Int> = []
+    private var firstChange = (day: Int.min, time: Int.min)
+    private var shortestWindow = Int.max
     private var day = (start: Int.min, sum: UInt128(0), gain: UInt128(0))
     private var biggest = (sum: UInt128(0), gain: UInt128(0))
     private var bestStart = 0
     /// Energy by the hour of the file's clock.
-    private var hours = [UInt128](repeating: 0, count: 24)
+    private var hours = DayCurve()
+    private var gainHours = DayCurve()
     /// The first value above 0, where a 0 stands before it, and the most that came later.
     private var firstJump: UInt128?
     private var mostLater: UInt128 = 0
@@ -58,33 +72,72 @@ package struct SeriesSurvey: Sendable {
             rowsWithEnergy += 1
             digest &+= SeriesSurvey.mixed(UInt64(bitPattern: Int64(axis)), UInt64(clamping: value))
         }
+        mostOfOthers = max(mostOfOthers, axis < first ? firstValue : value)
+        if axis < first { (firstValue, firstDay) = (value, time.dayNumber) }
         first = min(first, axis)
         last = max(last, axis)
         if let end { self.end = max(self.end, end.axis) }
         hasClock = hasClock || (!time.isDay && !axis.isMultiple(of: Int(Timestamp.secondsPerDay)))
         sum &+= value
-        if axis >= 0 { hours[axis / 3_600 % 24] &+= value }
+        if !time.isDay { hours.add(value, at: axis) }
+        if let end { shortestWindow = min(shortestWindow, end.axis - axis) }
         let start = axis - axis % Int(Timestamp.secondsPerDay)
         if start != day.start { day = (start, 0, 0) }
         // A month in one row is no day.
         let length = end.map { $0.axis - axis } ?? 0
         let days = UInt128(max(1, length / Int(Timestamp.secondsPerDay)))
         day.sum &+= value / days
-        if let previous, previous.time != axis {
-            spacing.add(previous.time, axis)
-            isUnordered = isUnordered || axis < previous.time
-            let isLater = previous.time < axis
-            let before = isLater ? previous : (time: axis, value: value)
-            let after = isLater ? (time: axis, value: value) : previous
-            shape.add(before, after)
-            rise(from: before.value, to: after.value, within: after.time - before.time)
-        } else if previous == nil {
-            restarts = value
+        if let previous, previous.time.axis < axis {
+            follow(previous, (time, value))
+        } else if let previous, previous.time.axis > axis {
+            isUnordered = true
+            follow((time, value), previous)
         }
         if day.sum > biggest.sum { bestStart = day.start }
         biggest = (max(biggest.sum, day.sum), max(biggest.gain, day.gain))
-        previous = (axis, value)
+        previous = (time, value)
     }
+
+    private mutating func follow(
+        _ before: (time: WrittenTime, value: UInt128), _ after: (time: WrittenTime, value: UInt128)
+    ) {
+        let (from, to) = (before.time, after.time)
+        // Days and months with offsets are even on the wall clock only.
+        if from.isMidnight, to.isMidnight {
+            spacing.add(from.wallSeconds, to.wallSeconds)
+        } else {
+            spacing.add(from.axis, to.axis)
+        }
+        if from.offset != to.offset, from.isMidnight, to.isMidnight {
+            (offsets[from.wallSeconds], offsets[to.wallSeconds]) = (from.offset, to.offset)
+        }
+        shape.add((from.axis, before.value), (to.axis, after.value))
+        rise(from: before.value, to: after.value, within: to.axis - from.axis)
+        if after.value > before.value, to.axis - from.axis <= SeriesSurvey.longestHourlyRow {
+            gainHours.add(after.value - before.value, at: to.axis)
+        }
+        let day = from.dayNumber
+        guard day == to.dayNumber, before.value != after.value,
+            firstChange.day != day || from.axis < firstChange.time
+        else { return }
+        firstChange = (day, from.axis)
+        let isMorning = from.wallSeconds % Int(Timestamp.secondsPerDay) < SeriesShape.longRow
+        if after.value < before.value, isMorning {
+            staleDays.insert(day)
+        } else {
+            staleDays.remove(day)
+        }
+    }
+
+    /// Whether the rows show the course of the day, and no four hours of it are dark.
+    func hasNoNight(_ kind: ValueKind) -> Bool {
+        let length = shortestWindow < .max ? shortestWindow : spacing.common?.seconds ?? .max
+        return length <= SeriesSurvey.longestHourlyRow
+            && (kind == .energy ? hours : gainHours).hasNoNight
+    }
+
+    /// Whether a counter's first value is far above all later ones, which it would block.
+    var beginsTooHigh: Bool { rows > 2 && firstValue / 2 > mostOfOthers }
 
     /// Two numbers as one in which each of their bits counts (as in SplitMix64).
     private static func mixed(_ one: UInt64, _ other: UInt64) -> UInt64 {
@@ -123,7 +176,10 @@ package struct SeriesSurvey: Sendable {
         return switch kind {
         case .energy: whole(sum)
         case .counter: whole(counted)
-        case .counterOfDay: whole(counted &+ restarts)
+        case .counterOfDay, .counterOfMonth, .counterOfYear:
+            whole(
+                gain &+ (firstJump ?? 0) &+ restarts
+                    &+ (staleDays.contains(firstDay) ? 0 : firstValue))
         }
     }
 
@@ -144,7 +200,7 @@ package struct SeriesSurvey: Sendable {
         guard sum > 0, let step = spacing.common, step.seconds <= 3_600, !shape.isSteady else {
             return nil
         }
-        let night = hours.indices.filter { hour in
+        let night = (0..<24).filter { hour in
             let local = (Double(hour) + 0.5 + longitude / 15 + 24)
                 .truncatingRemainder(dividingBy: 24)
             return local < 3 || local >= 21
@@ -154,7 +210,10 @@ package struct SeriesSurvey: Sendable {
 
     /// Rows of a day or more that are missing between others, and the day of the first one.
     package var missing: (count: Int, first: CivilDay)? {
-        spacing.missing.map { ($0.count, CivilDay(Timestamp(UInt64(max(0, $0.first))))) }
+        guard let gaps = spacing.missing, let step = spacing.common?.seconds else { return nil }
+        // A row out of order looks like a gap, but leaves no room for more rows.
+        let count = min(gaps.count, (last - first + step / 2) / step + 1 - rows)
+        return count > 0 ? (count, CivilDay(Timestamp(UInt64(max(0, gaps.first))))) : nil
     }
 
     /// The day with the most energy.
@@ -162,7 +221,10 @@ package struct SeriesSurvey: Sendable {
 
     /// The most in a day.
     package func biggestDay(_ kind: ValueKind) -> WattHours {
-        whole(kind == .energy ? biggest.sum : biggest.gain)
+        guard kind == .energy else { return whole(biggest.gain) }
+        // A row with one time lasts until the next: a week's energy is not a day's.
+        let days = end == .min ? (spacing.common?.seconds ?? 0) / Int(Timestamp.secondsPerDay) : 1
+        return whole(biggest.sum / UInt128(max(1, days)))
     }
 
     private func whole(_ value: UInt128) -> WattHours {

@@ -101,7 +101,9 @@ struct Spacing: Sendable {
         }
         var found: (count: Int, first: Int)?
         for run in runs {
-            guard case .seconds(let step) = run.step, step > length, step.isMultiple(of: length)
+            // A longer distance is a mistyped year.
+            guard case .seconds(let step) = run.step, step > length, step.isMultiple(of: length),
+                step <= ReadOptions.maximumIntervalSeconds
             else { continue }
             let first = run.from + length
             found = (

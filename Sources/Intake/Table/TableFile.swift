@@ -9,7 +9,7 @@ package struct TableFile: Sendable {
         case member(OpenFile, ZipArchive.Member)
         /// What a program has in its hands.
         case memory([UInt8])
-        case workbook([UInt8])
+        case workbook(sheet: String, [UInt8])
     }
 
     /// As people named it.
@@ -19,9 +19,14 @@ package struct TableFile: Sendable {
     /// Size on the disk; nil where it is not read from there.
     package let byteCount: UInt64?
 
+    /// The name of the sheet that is read, if the file is a workbook.
+    package var sheet: String? {
+        if case .workbook(let name, _) = content { name } else { nil }
+    }
+
     /// Opens a file.
     ///
-    /// - Parameter sheet: which sheet of a workbook; else the first with rows in it.
+    /// - Parameter sheet: which sheet of a workbook; else the first visible one with rows in it.
     /// - Throws: ``IntakeError/unreadable(path:reason:)``,
     ///   ``IntakeError/unsuitable(path:reason:)``.
     package init(path: String, sheet: String? = nil) throws(IntakeError) {
@@ -64,7 +69,8 @@ package struct TableFile: Sendable {
         guard start.starts(with: FileKind.zip) else { return .plain(file) }
         let members = try ZipArchive(file).members()
         if members.contains(where: { $0.name == "xl/workbook.xml" }) {
-            return .workbook(try Workbook(file, members).text(ofSheet: sheet))
+            let text = try Workbook(file, members).text(ofSheet: sheet)
+            return .workbook(sheet: text.sheet, text.bytes)
         }
         let tables = members.filter { member in
             // What macOS adds, and folders.
@@ -86,7 +92,7 @@ extension TableFile.Content {
         case .plain(let file): PlainBytes(file)
         case .gzip(let file): try GzipBytes(file)
         case .member(let file, let member): try ZipMemberBytes(file, member)
-        case .memory(let bytes), .workbook(let bytes): MemoryBytes(bytes)
+        case .memory(let bytes), .workbook(_, let bytes): MemoryBytes(bytes)
         }
     }
 }

@@ -6,6 +6,7 @@ struct Workbook {
         let name: String
         /// The relation that names its file.
         let relation: String
+        let isHidden: Bool
     }
 
     /// Most text of a sheet that is held: ten times what a year of hours of 100 devices has.
@@ -22,8 +23,8 @@ struct Workbook {
 
     /// The rows of a sheet as text that ``WorkbookText/form`` describes.
     ///
-    /// - Parameter wanted: the sheet's name; else the first sheet with a table in it.
-    func text(ofSheet wanted: String?) throws(IntakeError) -> [UInt8] {
+    /// - Parameter wanted: the sheet's name; else the first visible sheet with a table in it.
+    func text(ofSheet wanted: String?) throws(IntakeError) -> (sheet: String, bytes: [UInt8]) {
         var sheets: [Sheet] = []
         var isFrom1904 = false
         try read("xl/workbook.xml") { name, attributes in
@@ -32,7 +33,8 @@ struct Workbook {
                 sheets.append(
                     Sheet(
                         name: attributes["name"] ?? "",
-                        relation: attributes.first { $0.key.hasSuffix(":id") }?.value ?? ""))
+                        relation: attributes.first { $0.key.hasSuffix(":id") }?.value ?? "",
+                        isHidden: attributes["state", default: "visible"] != "visible"))
             case "workbookPr": isFrom1904 = ["1", "true"].contains(attributes["date1904"])
             default: break
             }
@@ -54,13 +56,13 @@ struct Workbook {
         }
         let styles = try WorkbookStyles(self, isFrom1904: isFrom1904)
         let strings = try sharedStrings()
-        for sheet in sheets {
+        for sheet in sheets where wanted != nil || !sheet.isHidden {
             guard let target = targets[sheet.relation] else { continue }
             let path = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/\(target)"
             let text = try rows(of: path, strings: strings, styles: styles)
-            if text.isTable { return text.bytes }
+            if text.isTable { return (sheet.name, text.bytes) }
         }
-        throw .unsuitable(path: file.name, reason: "has no sheet with a table in it")
+        throw .unsuitable(path: file.name, reason: "has no visible sheet with a table in it")
     }
 
     /// Calls `begin` for each element of a part; one that is missing has none.

@@ -7,6 +7,8 @@ final class ZipArchive {
         let byteCount: UInt64
         let compressedByteCount: UInt64
         let isEncrypted: Bool
+        /// Where its entry is. A name in a legacy code page would not be found again.
+        fileprivate let position: (offset: UInt64, number: UInt64)
     }
 
     /// Most files in an archive that are looked at.
@@ -37,15 +39,20 @@ final class ZipArchive {
             }
             var facts = unz_file_info64()
             var title = [CChar](repeating: 0, count: 1_024)
-            guard
+            var position = unz64_file_pos()
+            guard unzGetFilePos64(handle, &position) == UNZ_OK,
                 unzGetCurrentFileInfo64(
                     handle, &facts, &title, UInt(title.count - 1), nil, 0, nil, 0) == UNZ_OK
             else { throw damaged }
             members.append(
                 Member(
-                    name: String(decoding: title.prefix { $0 != 0 }.map(UInt8.init), as: UTF8.self),
+                    name: String(
+                        decoding: title.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)),
+                        as: UTF8.self),
                     byteCount: facts.uncompressed_size,
-                    compressedByteCount: facts.compressed_size, isEncrypted: facts.flag & 1 != 0))
+                    compressedByteCount: facts.compressed_size, isEncrypted: facts.flag & 1 != 0,
+                    position: (UInt64(position.pos_in_zip_directory), UInt64(position.num_of_file)))
+            )
             code = unzGoToNextFile(handle)
         }
         guard code == UNZ_END_OF_LIST_OF_FILE else { throw damaged }
@@ -57,7 +64,10 @@ final class ZipArchive {
         guard !member.isEncrypted else {
             throw .unsuitable(path: name, reason: "is protected by a password: save it without one")
         }
-        guard unzLocateFile(handle, member.name, 1) == UNZ_OK,
+        var position = unz64_file_pos(
+            pos_in_zip_directory: ZPOS64_T(member.position.offset),
+            num_of_file: ZPOS64_T(member.position.number))
+        guard unzGoToFilePos64(handle, &position) == UNZ_OK,
             unzOpenCurrentFile(handle) == UNZ_OK
         else { throw damaged }
     }

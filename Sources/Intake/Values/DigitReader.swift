@@ -97,6 +97,7 @@ extension String {
                 plain.append(Unicode.Scalar(UInt8(ascii: "0") + UInt8(digit)))
             case (0x066B, _), (0xFF0E, _): plain.append(".")
             case (0x066C, _), (0xFF0C, _): plain.append(",")
+            case (0x2212, _), (0xFF0D, _): plain.append("-")
             default: plain.append(scalar)
             }
         }

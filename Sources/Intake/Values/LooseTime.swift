@@ -199,6 +199,8 @@ struct Clock {
         }
         guard hour < 24 || (hour == 24 && minute == 0 && second == 0) else { return nil }
         seconds = hour * 3_600 + minute * 60 + second
+        // Some portals mark summer time, but do not name the zone.
+        if reader.skipWord("DST") { reader.skipBlanks() }
         if reader.isAtEnd { return }
         if let year = reader.number(4), reader.isAtEnd {
             self.year = year

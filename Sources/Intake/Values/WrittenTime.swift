@@ -23,6 +23,21 @@ struct WrittenTime {
     /// Seconds by which a file's times are compared: UTC where it has offsets, else its wall clock.
     var axis: Int { wallSeconds - (offset ?? 0) }
 
+    private init(wallSeconds: Int, offset: Int?) {
+        (self.wallSeconds, self.offset, precision) = (wallSeconds, offset, .moment)
+    }
+
+    /// A later time on the same clock.
+    func later(by seconds: Int) -> WrittenTime {
+        seconds == 0 ? self : WrittenTime(wallSeconds: wallSeconds + seconds, offset: offset)
+    }
+
+    /// Days since 1970 on its own clock.
+    var dayNumber: Int { wallSeconds / Int(Timestamp.secondsPerDay) }
+
+    /// Whether its clock shows 00:00.
+    var isMidnight: Bool { wallSeconds.isMultiple(of: Int(Timestamp.secondsPerDay)) }
+
     init(_ moment: Timestamp) {
         (wallSeconds, offset, precision) = (Int(moment.rawValue), 0, .moment)
     }

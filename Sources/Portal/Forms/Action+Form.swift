@@ -28,6 +28,9 @@ extension Action {
                 let text = input.isRequired ? try await values.plain(input.field, client) : nil
                 if input.fill(&value, text) { continue }
                 problems[input.field.name] = "\(input.wanted.beginningSentence), please."
+                if case .units = input.field.type, values.filled(input.field.name) != nil {
+                    _ = values.number(input.field.name, places: 6, &problems)
+                }
             } catch let unclear as UnclearName {
                 problems[input.field.name] = unclear.description
             }
@@ -42,7 +45,7 @@ extension FormValues {
     {
         switch field.type {
         case .account: "\(try await client.account(called: self[field.name]))"
-        case .units: millionths(field.name).flatMap { $0 > 0 ? $0.millionth : nil }
+        case .units: number(field.name, places: 6).flatMap { $0 > 0 ? $0.millionth : nil }
         case .text: filled(field.name)
         default: self[field.name].filter { !$0.isWhitespace }
         }

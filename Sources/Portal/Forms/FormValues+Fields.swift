@@ -1,12 +1,24 @@
 import Catalogue
 import Client
+import Intake
 import Markup
 import Primitives
 
 extension FormValues {
-    /// Millionths of an amount of EDM, with a point or a comma before its fraction.
-    func millionths(_ name: String) -> UInt64? {
-        UInt64(millionth: self[name].filter { !$0.isWhitespace }.replacing(",", with: "."))
+    /// A number in units of 10^−places; nil if the field has none.
+    func number(_ name: String, places: Int = 0) -> UInt64? {
+        try? TypedValue.number(self[name], places: places)
+    }
+
+    /// The same; nil comes with a problem that says why.
+    func number(_ name: String, places: Int = 0, _ problems: inout [String: String]) -> UInt64? {
+        do {
+            return try TypedValue.number(self[name], places: places)
+        } catch {
+            problems[name] =
+                self[name].isEmpty ? "A number, please." : "“\(self[name].prefix(40))” \(error)."
+            return nil
+        }
     }
 
     /// Fields with what was typed into them before, and what is wrong with it.

@@ -24,18 +24,14 @@ struct OneReading {
         } else if let to = days[1], to.rawValue + Timestamp.secondsPerDay > Entrance.now {
             problems["to"] = "That day has not ended yet."
         }
-        let energy = Decimal(
-            string: values["energy"].replacing(",", with: "."),
-            locale: Locale(identifier: "en_US_POSIX"))
-        let isNumber = values["energy"].allSatisfy { "0123456789.,".contains($0) }
-        if energy == nil || !isNumber { problems["energy"] = "A number, such as 12.5." }
+        let energy = values.number("energy", places: 6, &problems)
         if values["device"].isEmpty { problems["device"] = "Which one?" }
         guard problems.isEmpty, let from = days[0], let to = days[1], let energy else { return }
         // Up to the end of its last day.
         let end = Timestamp(to.rawValue + 86_400)
         table =
             DelimitedText.line(["device", "start", "end", "wh"])
-            + DelimitedText.line([values["device"], "\(from)", "\(end)", "\(energy * 1_000)"])
+            + DelimitedText.line([values["device"], "\(from)", "\(end)", energy.thousandth])
     }
 
     func fields(_ names: [String]) -> HTML {

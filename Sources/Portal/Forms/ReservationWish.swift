@@ -53,7 +53,7 @@ struct ReservationWish {
         var search = wish.criteria
         search.buyer = buyer
         problems = wish.problems
-        let amount = UInt64(decimal: values["amount"])
+        let amount = values.number("amount")
         if amount == nil { problems["amount"] = "A whole number of kWh, or 0 for all." }
         let frequency = ProtoFrequency(word: values.filled("frequency") ?? "unspecified")
         if frequency == nil { problems["frequency"] = "Choose one, such as monthly." }

@@ -3,12 +3,16 @@ import Intake
 
 /// An array of objects as the table that importers read.
 enum JSONTable {
+    /// Every row gets a cell for every name, so their number must be small.
+    static let nameLimit = 100
+
     /// CSV with a column for each name, nil where the bytes are something else.
     static func text(_ bytes: Data) -> String? {
         guard let rows = try? JSONSerialization.jsonObject(with: bytes) as? [[String: Any]],
             !rows.isEmpty
         else { return nil }
         let columns = Set(rows.flatMap(\.keys)).sorted()
+        guard columns.count <= nameLimit else { return nil }
         var text = DelimitedText.line(columns)
         for row in rows {
             var cells: [String] = []
@@ -16,7 +20,10 @@ enum JSONTable {
                 switch row[column] {
                 case nil, is NSNull: cells.append("")
                 case let cell as String: cells.append(cell)
-                case let number as NSNumber: cells.append("\(number)")
+                case let number as NSNumber:
+                    // Foundation gives truth values as numbers of the type `c`.
+                    let isFlag = number.objCType.pointee == UInt8(ascii: "c")
+                    cells.append(isFlag ? "\(number.boolValue)" : "\(number)")
                 default: return nil
                 }
             }

@@ -182,7 +182,9 @@ struct MachineRoutes: Sendable {
             let body = try await request.body.collect(upTo: MachineRoutes.jsonLimit)
             guard let table = JSONTable.text(Data(body.readableBytesView)) else {
                 throw MachineAnswer.problem(
-                    .badRequest, "The body is not an array of objects with strings and numbers.")
+                    .badRequest,
+                    "The body is not an array of objects with strings and numbers, under at most "
+                        + "\(JSONTable.nameLimit) different names.")
             }
             try write(Array(table.utf8))
         } else {

@@ -73,7 +73,7 @@ struct CertificateDeed {
                     problems["drecs"] = reason
                 }
             }
-        } else if let amount = UInt64(decimal: values["amount"]), amount > 0 {
+        } else if let amount = values.number("amount"), amount > 0 {
             let year = values.filled("year").map { UInt32($0) }
             if case .some(.none) = year { problems["year"] = "A year, such as 2025." }
             do {

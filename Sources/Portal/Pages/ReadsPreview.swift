@@ -62,6 +62,7 @@ struct ReadsPreview: Sendable {
         let rest = series.count - rows.count
         return """
             <p class="lead">\(user: ReadSummary(reads).sentence)</p>
+            \(ReadSummary(reads).columnUses.map { "<p>\(user: $0)</p>\n" } ?? .empty)\
             <section><h2>Device by device</h2>
             \(HTML.table(
                 "Nothing is recorded yet",
@@ -212,13 +213,15 @@ struct ReadsPreview: Sendable {
             choice(
                 "kind", "Values",
                 [("aggregate", "a counter that only rises"), ("history", "energy of each time")]),
-            text("column", "Column of energy", "The header of the generation column."),
+            text(
+                "column", "Column of energy",
+                "Its header or number. Join several with + to add them up."),
             text("device", "Device", "Where the file names none, or uses another name."),
             text(
                 "time-zone", "Time zone",
                 "For times without a zone: Africa/Nairobi, or +05:30; default UTC."),
             text("interval", "Length of a row in seconds", "3600 for an hour."),
-            text("only", "Only rows with", "COLUMN=TEXT, as Direction=export."),
+            text("only", "Only rows with", "COLUMN=TEXT, as Flow=Generation."),
         ]
     }
 }

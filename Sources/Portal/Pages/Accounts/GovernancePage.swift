@@ -214,7 +214,7 @@ struct GovernancePage: VisitorPage {
         from values: FormValues, _ problems: inout [String: String]
     ) -> ProtoTransactionBody.OneOf_Action? {
         let country = values.country("country", &problems)
-        let yield = UInt64(decimal: values["yield"])
+        let yield = values.number("yield")
         let limits = ParameterBounds.yieldKwhPerKwp
         if yield.map({ !limits.contains($0) }) ?? true {
             problems["yield"] =

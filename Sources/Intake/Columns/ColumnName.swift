@@ -4,6 +4,12 @@ struct ColumnName {
     let text: String
     /// Lower-case words: `PV-Erzeugung (kWh)` → pv, erzeugung, kwh.
     let words: Set<String>
+    /// The text without accents, in lower case.
+    let folded: String
+    /// The words in their order, without accents and digits: `PV1 Énergie` → pv, energie.
+    let terms: [String]
+    /// The terms that had digits, such as a model's name.
+    let numbered: Set<String>
 
     init(_ parts: [String]) {
         var seen: [String] = []
@@ -16,20 +22,15 @@ struct ColumnName {
             seen.append(part)
         }
         text = seen.joined(separator: " ")
-        words = Set(seen.flatMap(ColumnName.words))
+        let all = seen.flatMap(ColumnName.words)
+        words = Set(all)
+        folded = text.withoutAccents
+        terms = all.map { $0.withoutAccents.filter(\.isLetter) }
+        numbered = Set(zip(all, terms).filter { $0.0.contains(where: \.isNumber) }.map(\.1))
     }
 
     /// The unit of energy that the name has: `Energy (kWh)`, `[Wh]`, `UsageKwh`.
     var unit: EnergyUnit? { EnergyUnit.allCases.first { words.contains($0.rawValue) } }
-
-    /// Whether the name has a unit of something else.
-    var isNoEnergy: Bool { has(ColumnName.otherUnits) && unit == nil }
-
-    /// How likely the column is what the device generated; negative for another flow.
-    var generation: Int {
-        if has(ColumnName.otherFlows) { return -1 }
-        return has(ColumnName.generation) ? 1 : 0
-    }
 
     /// Whether the name speaks of a count since the meter was installed.
     var isLifetime: Bool {
@@ -57,26 +58,14 @@ struct ColumnName {
     ]
     static let unit: Set = ["unit", "units", "einheit", "uom", "unidad", "unite", "unité"]
     static let direction: Set = ["direction", "flow", "richtung", "sens", "sentido", "register"]
+    /// Something that happens at a time of day.
+    static let event: Set = [
+        "peak", "max", "maximum", "min", "minimum", "sunrise", "sunset", "pico", "spitze", "pic",
+    ]
     static let zone: Set = ["zone", "timezone", "tz", "zeitzone"]
 
-    private static let generation: Set = [
-        "production", "produced", "generation", "generated", "yield", "pv", "solar", "erzeugung",
-        "ertrag", "produktion", "erzeugt", "produccion", "producción", "generacion", "generación",
-        "producao", "produção", "geração", "geracao", "produzione", "prodotta", "opwek",
-        "opbrengst", "produite", "totwhout", "eac", "eday", "etotal",
-    ]
-    private static let otherFlows: Set = [
-        "consumption", "consumed", "load", "import", "imported", "purchased", "purchase", "grid",
-        "gridms", "feed", "export", "exported", "fed", "injection", "sold", "battery", "charge",
-        "charged", "discharge", "discharged", "home", "house", "self", "used", "returned",
-        "theoretical", "expected", "forecast", "revenue", "anticipated", "co2", "verbrauch",
-        "bezug", "einspeisung", "eigenverbrauch", "netz", "batterie", "hausverbrauch", "consumo",
-        "consommation", "prelievi", "immissioni", "autoconsumo", "verbruik", "levering",
-        "teruglevering", "powerwall", "vehicle", "generator", "irradiation", "price", "cost",
-        "costs",
-    ]
-    private static let otherUnits: Set = [
-        "w", "kw", "mw", "kwp", "va", "kva", "var", "kvar", "v", "a", "ma", "hz", "ohm", "°c", "c",
+    static let otherUnits: Set = [
+        "kwp", "va", "kva", "var", "kvar", "v", "a", "ma", "hz", "ohm", "°c", "c",
         "percent", "eur", "usd", "kg", "m3", "s", "min", "h",
     ]
 
@@ -108,7 +97,10 @@ struct ColumnName {
         let phrase = words.joined(separator: " ")
         // A register of SMA: all that went out of the inverter.
         if phrase.contains("metering tot wh out") { words.append("totwhout") }
-        if phrase.contains("own use") { words.append("used") }
+        // Some utilities call every quantity a usage.
+        if phrase.contains("production usage") || phrase.contains("generation usage") {
+            words.removeAll { $0 == "usage" }
+        }
         return words
     }
 }

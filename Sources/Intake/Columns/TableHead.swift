@@ -13,6 +13,17 @@ struct TableHead {
         var unit: EnergyUnit?
         /// Different texts, some of them.
         var texts: Set<String> = []
+        /// Cells that equal the one above.
+        var repeats = 0
+        fileprivate var previous = ""
+        fileprivate var periods = 0
+        /// The different ends of periods that could also be a time with its offset: `10:00-11:00`.
+        fileprivate var tightEnds: Set<String> = []
+
+        /// Whether the cells have both ends of a period. An offset takes two values at most.
+        func isPeriod(rows: Int) -> Bool {
+            isMostly(periods, of: rows) && (tightEnds.isEmpty || tightEnds.count > 2)
+        }
 
         /// Whether most of what is in it is of a kind.
         func isMostly(_ count: Int, of rows: Int) -> Bool {
@@ -87,8 +98,17 @@ struct TableHead {
         }
     }
 
+    /// Periods are costly to recognise, and stand among the first columns.
+    fileprivate static func period(_ text: String, at place: Int) -> PeriodText? {
+        place < 16 ? PeriodText(text) : nil
+    }
+
     private static func timePlace(_ record: TableRecord) -> Int? {
-        record.fields.indices.first { isTime(record.fields[$0].trimmed, at: $0) }
+        record.fields.indices.first { place in
+            let text = record.fields[place].trimmed
+            return isTime(text, at: place)
+                || period(text, at: place).map { isTime($0.start) } == true
+        }
     }
 
     /// A number that can be a spreadsheet's count of days since 1900, in the first column or one
@@ -108,7 +128,7 @@ struct TableHead {
         return days.count == rows.count ? days.first : nil
     }
 
-    fileprivate static func isTime(_ text: String, at place: Int) -> Bool {
+    static func isTime(_ text: String, at place: Int = 1) -> Bool {
         guard text.utf8.count >= 6, text.contains(where: \.isNumber) else { return false }
         // A counter of energy may look like 20250601: only in the first column it is a day.
         if text.utf8.count < 10, place > 0, UInt64(decimal: text) != nil { return false }
@@ -116,12 +136,12 @@ struct TableHead {
         return (try? WrittenTime(text, order: .monthFirst))?.isLikely ?? false
     }
 
-    fileprivate static func isNumber(_ text: String) -> Bool {
+    static func isNumber(_ text: String) -> Bool {
         (try? DecimalText(text, .known(.point))) != nil
             || (try? DecimalText(text, .known(.comma))) != nil
     }
 
-    fileprivate static func isClock(_ text: String) -> Bool {
+    static func isClock(_ text: String) -> Bool {
         text.utf8.count <= 11 && Clock(Array(text.utf8)[...]) != nil
     }
 }
@@ -132,11 +152,20 @@ extension TableHead.Column {
             blanks += 1
             return
         }
+        let period = TableHead.period(text, at: place)
+        if let period {
+            periods += 1
+            if period.endsWithClock, text == "\(period.start)-\(period.end)" {
+                tightEnds.insert(period.end)
+            }
+        }
         if TableHead.isClock(text) {
             clocks += 1
-        } else if TableHead.isTime(text, at: place) {
+        } else if TableHead.isTime(text, at: place) || TableHead.isTime(period?.start ?? "") {
             times += 1
         }
+        if text == previous { repeats += 1 }
+        previous = text
         let (number, unit) = RowReader.withoutUnit(text)
         self.unit = self.unit ?? unit
         if TableHead.isNumber(number) { numbers += 1 }

@@ -2,8 +2,12 @@
 struct ReadColumns: Sendable {
     /// A time in one column, or its date and its clock in two.
     struct Time: Equatable, Sendable {
+        enum Half { case start, end }
+
         var column: Int
         var clock: Int?
+        /// Which end is meant, if one cell has both: that of the clock, or else that of the date.
+        var half: Half?
     }
 
     /// Energy, in the file's unit or that of its column.
@@ -12,6 +16,8 @@ struct ReadColumns: Sendable {
         var unit: EnergyUnit?
         /// The device that the column is of, where each has its own.
         var device: ExternalID?
+        /// The seconds of the row's day that the column is for, where each hour has its own.
+        var slot: Range<Int>?
     }
 
     /// Line of the header's last row: what is above has no reads.
@@ -36,11 +42,24 @@ struct ReadColumns: Sendable {
     /// Whether the header is one of our own: then a name in a row is a device, and a row whose
     /// value cannot be read is told.
     var isOwn = false
+    /// What the columns of numbers were taken for.
+    var uses: [ColumnUse] = []
+    /// Whether drec chose the column, so that its values must look like solar energy.
+    var needsEvidence = false
+    /// Whether the user or the column's name says that it is generation.
+    var isNamedGeneration = false
+    /// The question to ask unless the values give a better reason to refuse the column.
+    var doubt: ReadQuestion?
+
+    /// Whether the columns of energy are parts of one value.
+    var isSum: Bool {
+        energies.count > 1 && energies.allSatisfy { $0.device == nil && $0.slot == nil }
+    }
 
     struct Condition: Equatable, Sendable {
         let column: Int
-        /// As ``Swift/String/nameKey`` makes it.
-        let text: String
+        /// As the user wrote them, by their ``Swift/String/nameKey``.
+        let texts: [String: String]
     }
 
     func name(_ column: Int?) -> String? {
@@ -64,7 +83,7 @@ extension ReadColumns {
     /// - Throws: ``IntakeError/missingColumns(_:layout:)``, ``IntakeError/duplicateColumn(_:)``.
     init?(own record: TableRecord) throws(IntakeError) {
         let header = Header(record)
-        if header.contains("deviceExternalId") || header.contains("startDate") {
+        if header.contains("deviceExternalId") || ReadColumns.isPlatform(header) {
             try header.require(
                 ["type", "unit", "value", "startDate", "endDate"], layout: ReadColumns.ownHeaders[1]
             )
@@ -96,6 +115,11 @@ extension ReadColumns {
         names = header.names
         headerLine = record.line
         isOwn = true
+    }
+
+    /// The platform's layout without its device column. Others use `startDate` as well.
+    private static func isPlatform(_ header: Header) -> Bool {
+        ["startDate", "type", "value"].allSatisfy(header.contains) && !saysMore(header)
     }
 
     /// Whether rows are of several meters or directions that our own layout does not know.

@@ -1,0 +1,46 @@
+import Client
+import Intake
+package import Ledger
+import Primitives
+
+/// A table of `country,kwh_per_kwp,source`, and optionally `jan_ppm` to `dec_ppm`.
+package enum YieldTable {
+    private static let months = [
+        "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",
+    ].map { $0 + "_ppm" }
+
+    /// - Returns: the yields in the order of their countries' codes.
+    package static func yields(in path: String) throws -> [GenesisDocument.CountryYield] {
+        var yields: [CountryCode: GenesisDocument.CountryYield] = [:]
+        do {
+            let rows = try NamedTable.rows(
+                of: TableFile(path: path), requiring: ["country", "kwh_per_kwp", "source"],
+                freeText: "source")
+            for row in rows {
+                let yield = try yield(row)
+                guard yields.updateValue(yield, forKey: yield.country) == nil else {
+                    throw RowProblem(line: row.line, message: "\(yield.country) appears twice")
+                }
+            }
+        } catch let problem as RowProblem {
+            throw ClientFailure.failed("\(path), \(problem)")
+        }
+        return yields.values.sorted { $0.country < $1.country }
+    }
+
+    private static func yield(_ row: NamedTable.Row) throws -> GenesisDocument.CountryYield {
+        let (name, source) = (row["country"] ?? "", row["source"] ?? "")
+        guard let country = CountryCode(name) ?? Country.named(name)?.code else {
+            throw RowProblem(line: row.line, column: "country", message: "no such country")
+        }
+        guard let value = try row.whole("kwh_per_kwp"), !source.isEmpty else {
+            throw RowProblem(line: row.line, message: "country,kwh_per_kwp,source expected")
+        }
+        let factors = try months.compactMap(row.whole)
+        guard factors.isEmpty || factors.count == months.count else {
+            throw RowProblem(line: row.line, message: "twelve month factors or none expected")
+        }
+        return GenesisDocument.CountryYield(
+            country: country, kwhPerKwp: value, monthFactorsPpm: factors, source: source)
+    }
+}

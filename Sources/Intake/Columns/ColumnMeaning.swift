@@ -1,0 +1,115 @@
+/// What a column of numbers holds, judged by all words of its name.
+package enum ColumnMeaning: Hashable, Sendable {
+    case generation
+    /// One of the flows into which generation divides: `PV to battery`.
+    case partOfGeneration
+    /// Energy, with no word on where it came from: `Energy (kWh)`, `Value`.
+    case energy
+    /// The name has words that drec does not know, and none that it knows to matter.
+    case unknown
+    case consumption
+    /// Energy from or to the grid.
+    case grid
+    case battery
+    /// Diesel, wind and the like.
+    case otherSource
+    /// A target, a forecast or a loss: energy that nobody measured.
+    case plan
+    /// Energy per square metre or per kWp.
+    case relative
+    case power
+    /// Money, voltage, an id.
+    case noEnergy
+
+    /// Whether the name leaves it possible that the column is all the solar generation.
+    package var mayBeGeneration: Bool { [.generation, .energy, .unknown].contains(self) }
+
+    /// Whether the file also has energy that the plant did not generate.
+    var isOtherFlow: Bool { [.consumption, .grid, .battery, .otherSource].contains(self) }
+}
+
+extension ColumnMeaning: CustomStringConvertible {
+    package var description: String {
+        switch self {
+        case .generation: "generation"
+        case .partOfGeneration: "a part of the generation"
+        case .energy: "energy of an unnamed kind"
+        case .unknown: "unknown"
+        case .consumption: "consumption"
+        case .grid: "energy from or to the grid"
+        case .battery: "energy from or to a battery"
+        case .otherSource: "another source"
+        case .plan: "a plan or an estimate"
+        case .relative: "energy per m² or per kWp"
+        case .power: "power"
+        case .noEnergy: "not energy"
+        }
+    }
+}
+
+/// A column of numbers, and what it was taken for.
+package struct ColumnUse: Hashable, Sendable {
+    /// Its name, or its number from 1 if it has no name of its own. `--column` takes either.
+    package let name: String
+    package let meaning: ColumnMeaning
+}
+
+extension ColumnUse: CustomStringConvertible {
+    package var description: String { "\(ValueProblem.shown(name)): \(meaning)" }
+}
+
+extension ColumnName {
+    /// - Parameter hasEnergyUnit: whether the name, the cells or a column of units say Wh or kWh.
+    func meaning(hasEnergyUnit: Bool) -> ColumnMeaning {
+        if folded.contains(/wh ?(?:\/|per|pro|par) ?(?:m2|m\^2|sqm|k?wp|kwc|kw\b)/) {
+            return .relative
+        }
+        if !hasEnergyUnit, let other = otherQuantity { return other }
+        if Vocabulary.relative.matches(self) { return .relative }
+        if Vocabulary.plan.matches(self) { return .plan }
+        if Vocabulary.otherSource.matches(self) { return .otherSource }
+        if let flow = otherFlow {
+            let isFromPanels = zip(terms, terms.dropFirst()).contains {
+                Vocabulary.solar.matches($0) && Vocabulary.towards.matches($1)
+            }
+            return isFromPanels ? .partOfGeneration : flow
+        }
+        if isSolar || Vocabulary.generation.matches(self) { return .generation }
+        return hasUnknownWords ? .unknown : .energy
+    }
+
+    /// What a cell says of its row, such as `Electric usage`; nil if it says nothing. Only plain
+    /// words for flows count, since a site may well be called "House 4".
+    var meaningOfLabel: ColumnMeaning? {
+        let flows: [(Vocabulary, ColumnMeaning)] = [
+            (.consumption, .consumption), (.exchange, .grid), (.otherSource, .otherSource),
+            (.generation, .generation), (.solar, .generation),
+        ]
+        return flows.first { $0.0.matches(self) }?.1
+    }
+
+    var isSolar: Bool { Vocabulary.solar.matches(self) }
+
+    /// Whether a word could turn the name into something else. Numbers of models cannot.
+    var hasUnknownWords: Bool {
+        terms.contains { term in
+            term.count > 1 && EnergyUnit(term) == nil && !numbered.contains(term)
+                && !Vocabulary.harmless.contains { $0.matches(term) }
+        }
+    }
+
+    private var otherFlow: ColumnMeaning? {
+        // The OBIS codes of a utility's registers for import and export.
+        if folded.contains(/(?:^|[^0-9.])[12]\.8\.[0-9]/) { return .grid }
+        let flows: [(Vocabulary, ColumnMeaning)] = [
+            (.consumption, .consumption), (.exchange, .grid), (.battery, .battery),
+            (.grid, .grid), (.premises, .consumption),
+        ]
+        return flows.first { $0.0.matches(self) }?.1
+    }
+
+    private var otherQuantity: ColumnMeaning? {
+        if has(["w", "kw", "mw"]) || Vocabulary.power.matches(self) { return .power }
+        return has(ColumnName.otherUnits) || Vocabulary.noEnergy.matches(self) ? .noEnergy : nil
+    }
+}

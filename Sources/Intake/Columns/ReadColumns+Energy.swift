@@ -1,0 +1,219 @@
+import Foundation
+
+/// Chooses the column of energy. A column is taken only on evidence that it is solar generation.
+extension ReadColumns {
+    /// Joins several columns, or several texts of `--only`, in one option.
+    static let plus = " + "
+
+    private struct Candidate {
+        let place: Int
+        let column: TableHead.Column
+        var use: ColumnUse
+        /// The device that the column is named after.
+        let device: ExternalID?
+    }
+
+    mutating func findEnergies(
+        _ head: TableHead, _ options: ReadOptions, besides taken: Set<Int?>
+    ) throws(IntakeError) {
+        var candidates = candidates(in: head, options, besides: taken)
+        uses = candidates.map(\.use)
+        guard options.columns.isEmpty else { return try takeNamed(options.columns, head) }
+        needsEvidence = true
+        let label = try meaningOfRows(head, besides: taken, candidates)
+        if let slots = DaySlots(candidates.map(\.column.name.text)) {
+            energies = zip(candidates, slots.windows).map { Energy(column: $0.place, slot: $1) }
+            (uses, hasWindows) = ([], true)
+            guard let label, label != .generation else { return }
+            throw .question(.column([ColumnUse(name: "the rows", meaning: label)], suggestion: []))
+        }
+        // Where a column says that it is energy, those without a unit are something else.
+        if candidates.contains(where: {
+            $0.column.energyUnit != nil && $0.use.meaning.mayBeGeneration
+        }) {
+            candidates.removeAll { $0.column.energyUnit == nil && $0.use.meaning.mayBeGeneration }
+        }
+        apply(label, to: &candidates)
+        uses = candidates.map(\.use)
+        try choose(among: candidates, options)
+    }
+
+    private func candidates(
+        in head: TableHead, _ options: ReadOptions, besides taken: Set<Int?>
+    ) -> [Candidate] {
+        let isAllPower = head.columns.contains { column in
+            column.name.has(ColumnName.unit) && !column.texts.isEmpty
+                && column.texts.allSatisfy { ["w", "kw", "mw"].contains($0.nameKey) }
+        }
+        let deviceWords = options.deviceExternalID.map { ColumnName([$0.text]).words }
+        var counts: [String: Int] = [:]
+        for name in names { counts[name.nameKey, default: 0] += 1 }
+        return head.columns.enumerated().compactMap { place, column in
+            guard !taken.contains(place) else { return nil }
+            let hasUnit = column.energyUnit != nil
+            var meaning = column.name.meaning(hasEnergyUnit: hasUnit)
+            // What is no number in a column of generation is a fault of its row.
+            guard
+                column.isMostly(column.numbers, of: head.rowCount)
+                    || hasUnit && meaning == .generation && column.blanks < head.rowCount
+            else { return nil }
+            if isAllPower, !hasUnit, meaning.mayBeGeneration { meaning = .power }
+            let id = ExternalID(written: names[place])
+            let device = id.flatMap { options.devices.contains($0) ? $0 : nil }
+            let words = column.name.words.filter { EnergyUnit($0) == nil }
+            if device != nil || meaning == .unknown && words == deviceWords {
+                meaning = .generation
+            }
+            let isNamed = !names[place].nameKey.isEmpty && counts[names[place].nameKey] == 1
+            let use = ColumnUse(name: isNamed ? names[place] : "\(place + 1)", meaning: meaning)
+            return Candidate(place: place, column: column, use: use, device: device)
+        }
+    }
+
+    /// What cells such as `Electric usage` say of all rows that are read; nil if nothing.
+    ///
+    /// - Throws: a question if the rows are of several flows.
+    private func meaningOfRows(
+        _ head: TableHead, besides taken: Set<Int?>, _ candidates: [Candidate]
+    ) throws(IntakeError) -> ColumnMeaning? {
+        let isNamed = candidates.contains { $0.use.meaning == .generation }
+        var found: ColumnMeaning?
+        for (place, column) in head.columns.enumerated()
+        where (!taken.contains(place) || place == device) && column.numbers == 0 {
+            if let chosen = conditions.first(where: { $0.column == place }) {
+                let meanings = chosen.texts.values.map { ColumnName([$0]).meaningOfLabel }
+                if meanings.allSatisfy({ $0 == .generation }) { return .generation }
+                continue
+            }
+            // A remark in a few rows says nothing of the others.
+            guard column.blanks == 0 || column.name.has(ColumnName.direction) else { continue }
+            let meanings = Set(column.texts.map { ColumnName([$0]).meaningOfLabel })
+            if meanings.count == 1, let only = meanings.first ?? nil,
+                place != device || only != .generation
+            {
+                found = found == nil || found == .generation ? only : found
+            }
+            let hasFlows =
+                !isNamed && meanings.count > 1 && meanings.contains { $0?.isOtherFlow == true }
+            if column.texts.count > 1, place != device,
+                hasFlows || column.name.has(ColumnName.direction)
+            {
+                throw .question(.severalSeries(column: names[place], texts: column.texts.sorted()))
+            }
+        }
+        return found
+    }
+
+    /// Utilities call the one column of energy "usage" even if the rows are generation.
+    private func apply(_ label: ColumnMeaning?, to candidates: inout [Candidate]) {
+        guard let label else { return }
+        let open: [ColumnMeaning] =
+            label == .generation ? [.energy, .unknown, .consumption] : [.energy, .unknown]
+        let energies = candidates.indices.filter {
+            candidates[$0].use.meaning.mayBeGeneration || candidates[$0].use.meaning.isOtherFlow
+        }
+        guard label != .generation || energies.count == 1 else { return }
+        for index in energies where open.contains(candidates[index].use.meaning) {
+            candidates[index].use = ColumnUse(name: candidates[index].use.name, meaning: label)
+        }
+    }
+
+    private mutating func choose(
+        among candidates: [Candidate], _ options: ReadOptions
+    ) throws(IntakeError) {
+        var possible = candidates.filter(\.use.meaning.mayBeGeneration)
+        if !possible.isEmpty, possible.allSatisfy({ $0.device != nil }),
+            possible.count > 1 || options.deviceExternalID == nil
+        {
+            energies = possible.map {
+                Energy(column: $0.place, unit: $0.column.energyUnit, device: $0.device)
+            }
+            return
+        }
+        let generated = possible.filter { $0.use.meaning == .generation }
+        // Huawei has the panels' side and the grid's side of the inverter: a device's capacity, and
+        // so what is certified, is that of the latter.
+        if let alternating = generated.first(where: { $0.use.name.nameKey == "inverteryieldkwh" }) {
+            possible = [alternating]
+        } else if generated.count == 1, let name = generated.first?.column.name, name.isSolar,
+            !name.hasUnknownWords, name.numbered.isEmpty
+        {
+            possible = generated
+        }
+        guard let only = possible.first, possible.count == 1 else {
+            let parts = uses.filter { $0.meaning == .partOfGeneration }.map(\.name)
+            let suggestion =
+                possible.isEmpty && parts.count > 1
+                ? parts : generated.count == 1 ? generated.map(\.use.name) : []
+            throw .question(.column(uses, suggestion: suggestion))
+        }
+        energies = [Energy(column: only.place, unit: only.column.energyUnit)]
+        isNamedGeneration = only.use.meaning == .generation
+        if !isEvident(only, among: candidates) {
+            doubt = .column(uses, suggestion: [only.use.name])
+        }
+    }
+
+    /// Whether the only possible column needs no question, as far as the names tell.
+    private func isEvident(_ candidate: Candidate, among all: [Candidate]) -> Bool {
+        let name = candidate.column.name
+        switch candidate.use.meaning {
+        case .generation:
+            // Beside a diesel generator, "Production" may be that of both.
+            let isMixed = !name.isSolar && all.contains { $0.use.meaning == .otherSource }
+            // The weather never gives the same value each day, but a target in any language does.
+            let isConstant = candidate.column.texts.count == 1 && candidate.column.numbers > 2
+            return !isMixed && !(name.hasUnknownWords && isConstant)
+        case .energy:
+            // Beside other flows or a bill, "Energy" is most often what was bought.
+            return !all.contains {
+                $0.use.meaning.isOtherFlow || $0.use.meaning == .partOfGeneration
+            }
+                && !names.contains { ColumnName([$0]).has(["cost", "costs", "kosten", "bill"]) }
+        default: return false
+        }
+    }
+
+    // MARK: Columns that the user names
+
+    private mutating func takeNamed(_ given: [String], _ head: TableHead) throws(IntakeError) {
+        let parts = given.flatMap { name in
+            names.contains { $0.nameKey == name.nameKey }
+                ? [name] : name.components(separatedBy: ReadColumns.plus)
+        }
+        for name in parts {
+            let place = try column(named: name)
+            let column = head.columns[place]
+            guard column.name.meaning(hasEnergyUnit: true) != .relative else {
+                throw .question(.notEnergy(ColumnUse(name: names[place], meaning: .relative)))
+            }
+            guard !energies.contains(where: { $0.column == place }) else { continue }
+            energies.append(Energy(column: place, unit: column.energyUnit))
+        }
+        isNamedGeneration = true
+    }
+
+    /// A column by its name, a unique part of its name, or its number from 1.
+    ///
+    /// - Throws: ``IntakeError/question(_:)``.
+    func column(named name: String) throws(IntakeError) -> Int {
+        let key = name.nameKey
+        let same = names.indices.filter { names[$0].nameKey == key }
+        if let place = same.first { return place }
+        if let number = Int(name.trimmed), names.indices.contains(number &- 1) { return number - 1 }
+        let near = names.indices.filter { names[$0].nameKey.contains(key) }
+        guard let only = near.first, near.count == 1, !key.isEmpty else {
+            guard names.contains(where: { !$0.isEmpty }) else {
+                throw .question(.noSuchColumn(name, count: names.count))
+            }
+            throw .missingColumns(
+                [name], layout: names.filter { !$0.isEmpty }.joined(separator: ","))
+        }
+        return only
+    }
+}
+
+extension TableHead.Column {
+    /// The unit of energy in the header or in the cells.
+    var energyUnit: EnergyUnit? { name.unit ?? unit }
+}

@@ -1,0 +1,68 @@
+import Primitives
+
+/// What was understood of a file, for summaries and for repeating an import.
+extension ReadFile {
+    /// Whether times without an offset are read as UTC.
+    package var isUTC: Bool { reader.options.timeZone == .utc }
+
+    /// The names of the columns that have the energy.
+    package var energyColumns: [String] {
+        guard columns.energies.first?.slot == nil else {
+            return ["\(columns.energies.count) columns for the times of the day"]
+        }
+        return columns.energies.map { columns.name($0.column) ?? "" }
+    }
+
+    /// What the columns of numbers were taken for; empty for drec's own layouts.
+    package var columnUses: [ColumnUse] { columns.uses }
+
+    /// How long the window of a row is, where its own cells do not say it.
+    package var windowLength: String? {
+        guard !columns.hasWindows, let step = settledStep else { return nil }
+        return switch step {
+        case .months(1): "a month"
+        case .months(let months): "\(months) months"
+        case .seconds(86_400): "a day"
+        case .seconds(3_600): "an hour"
+        case .seconds(let seconds) where seconds.isMultiple(of: 86_400): "\(seconds / 86_400) days"
+        case .seconds(let seconds) where seconds.isMultiple(of: 60): "\(seconds / 60) minutes"
+        case .seconds(let seconds): "\(seconds) s"
+        }
+    }
+
+    private var settledStep: Step? {
+        reader.options.intervalSeconds.map { .seconds(Int($0)) } ?? commonStep ?? .day
+    }
+
+    /// Options that make the same of a part of the file as of all of it.
+    package var settledOptions: [(name: String, value: String)] {
+        let options = reader.options
+        var settled: [(name: String, value: String)] = []
+        if let device = options.deviceExternalID { settled.append(("--device", device.text)) }
+        for name in options.columns { settled.append(("--column", name)) }
+        for condition in options.only {
+            settled.append(("--only", "\(condition.column)=\(condition.text)"))
+        }
+        if let unit = options.unit { settled.append(("--unit", unit.symbol)) }
+        if let order = reader.order { settled.append(("--dates", order.rawValue)) }
+        if case .known(let mark) = reader.decimal { settled.append(("--decimal", mark.rawValue)) }
+        if options.timeZone != .utc { settled.append(("--time-zone", options.timeZone.name)) }
+        guard !columns.hasWindows else { return settled }
+        if options.timestampMeans == .end { settled.append(("--timestamp", "end")) }
+        if kind == .energy, case .seconds(let seconds)? = settledStep, seconds != 86_400 {
+            settled.append(("--interval", "\(seconds)"))
+        }
+        if kind != .energy { settled.append(("--kind", "aggregate")) }
+        return settled
+    }
+
+    /// Some lines of the file as CSV below its header, each with a reason in a column of its own.
+    package func text(of reasons: [Int: String]) throws(IntakeError) -> String {
+        // A sum can only be submitted again with all its rows.
+        let added = reasons.flatMap { line, reason in (addedLines[line] ?? []).map { ($0, reason) }
+        }
+        return try table.text(
+            of: reasons.merging(added) { own, _ in own },
+            header: (columns.headerLine, columns.names.count))
+    }
+}

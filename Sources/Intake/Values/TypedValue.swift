@@ -1,0 +1,55 @@
+/// Reads a single value from a form or a small table, by the same rules as a file of readings.
+package enum TypedValue {
+    /// Why a text is not the value that is wanted.
+    package enum Problem: Error, Hashable, Sendable {
+        case notANumber
+        /// `1,000` is a thousand in one country and one in another.
+        case ambiguous
+        case negative
+        case tooFine(places: Int)
+        case tooLarge
+        case notTrueOrFalse
+    }
+
+    /// A number in units of 10^−places, exactly.
+    ///
+    /// `1.234` has a fraction, as forms and programs write it. Where only whole numbers are
+    /// allowed, it is as ambiguous as `1,234`.
+    package static func number(_ text: String, places: Int = 0) throws(Problem) -> UInt64 {
+        guard let decimal = try? DecimalText(text.trimmed, places > 0 ? .plain : .open) else {
+            throw (try? DecimalText(text.trimmed, .known(.point))) == nil ? .notANumber : .ambiguous
+        }
+        guard !decimal.isNegative else { throw .negative }
+        guard decimal.isExact(places: places) else { throw .tooFine(places: places) }
+        guard let value = decimal.truncated(places: places).flatMap({ UInt64(exactly: $0) }) else {
+            throw .tooLarge
+        }
+        return value
+    }
+
+    /// Spreadsheets write truth values in capitals and in their user's language. Blank is false.
+    package static func flag(_ text: String) throws(Problem) -> Bool {
+        switch text.trimmed.lowercased() {
+        case "true", "yes", "y", "1", "wahr", "vrai", "verdadero", "verdadeiro", "vero", "waar":
+            true
+        case "false", "no", "n", "0", "", "falsch", "faux", "falso", "onwaar": false
+        default: throw .notTrueOrFalse
+        }
+    }
+}
+
+extension TypedValue.Problem: CustomStringConvertible {
+    /// What follows the text in a sentence.
+    package var description: String {
+        switch self {
+        case .notANumber: "is not a number"
+        case .ambiguous:
+            "can be thousands or have a fraction: write it without thousands separators"
+        case .negative: "is negative"
+        case .tooFine(0): "is not a whole number"
+        case .tooFine(let places): "has more than \(places) decimal places"
+        case .tooLarge: "is too large"
+        case .notTrueOrFalse: "is neither true nor false"
+        }
+    }
+}

@@ -1,0 +1,94 @@
+import Foundation
+import Intake
+import Primitives
+import Testing
+import Wire
+
+@Suite("Counters are not added up")
+struct CounterTests {
+    private func rows(_ name: String, from day: Int, _ values: [Int], step: Int = 86_400) -> String
+    {
+        let lines = values.enumerated().map { index, value in
+            let time = Date(timeIntervalSince1970: Double(day * 86_400 + index * step))
+            return "\(time.ISO8601Format()),\(value)\n"
+        }
+        return "Time,\(name) (Wh)\n" + lines.joined()
+    }
+
+    /// 1 January 2026.
+    private let newYear = 20_454
+
+    @Test(
+        "A short series that may be a counter is a question",
+        arguments: [
+            ("Lectura", [900, 950]), ("Yield", [40, 390, 760]),
+            ("Energy", [81_000, 81_020, 81_045]),
+        ])
+    func short(name: String, values: [Int]) throws {
+        let text = rows(name, from: newYear, values)
+        #expect(try TestFiles.question(text) == .counterOrEnergy)
+        #expect(
+            try TestFiles.wattHours(text) { $0.kind = .aggregate } == (values.last ?? 0) - values[0]
+        )
+        #expect(try TestFiles.wattHours(text) { $0.kind = .history } == values.reduce(0, +))
+    }
+
+    @Test("Three sunnier days are energy")
+    func weather() throws {
+        #expect(try TestFiles.wattHours(rows("Yield", from: newYear, [180, 195, 215])) == 590)
+    }
+
+    @Test("Readings beside their periods are a question too")
+    func windows() throws {
+        let text =
+            "From,To,Meter reading (Wh)\n2026-01-01,2026-02-01,500\n2026-02-01,2026-03-01,800\n"
+        #expect(try TestFiles.question(text) == .counterOrEnergy)
+        #expect(try TestFiles.wattHours(text) { $0.kind = .aggregate } == 300)
+    }
+
+    @Test("A counter of the month or the year gives each row's energy, in any order")
+    func toDate() throws {
+        let month = rows(
+            "Yield", from: newYear + 19, (20...31).map { $0 * 10 } + (1...9).map { $0 * 10 })
+        let year =
+            "Month,Yield (Wh)\n"
+            + (1...14).map {
+                "\(2025 + $0 / 13)-\(($0 - 1) % 12 + 1),\((($0 - 1) % 12 + 1) * 300)\n"
+            }.joined()
+        for (text, total) in [(month, 400), (year, 4_200)] {
+            let lines = text.split(separator: "\n")
+            let backwards = (lines.prefix(1) + lines.dropFirst().reversed()).joined(separator: "\n")
+            #expect(try TestFiles.wattHours(text) == total)
+            #expect(try TestFiles.wattHours(backwards) == total)
+        }
+    }
+
+    @Test("A day's counter that still shows yesterday does not count yesterday")
+    func stale() throws {
+        let day = [
+            0, 0, 1, 5, 14, 29, 49, 72, 95, 115, 130, 139, 143, 144, 144, 144, 144, 144, 144, 144,
+        ]
+        let values = [139, 139, 139, 139] + day + [144, 144, 144, 144] + day
+        #expect(
+            try TestFiles.wattHours(rows("Yield today", from: newYear, values, step: 3_600)) == 288)
+    }
+
+    @Test("A day's counter goes on across the midnight of UTC")
+    func acrossMidnight() throws {
+        let day =
+            [1, 5, 14, 29, 49, 72, 95, 115, 130, 139, 143, 144] + Array(repeating: 0, count: 12)
+        let values = Array(repeating: 0, count: 19) + day + day
+        #expect(
+            try TestFiles.wattHours(rows("Yield today", from: newYear, values, step: 3_600)) == 288)
+    }
+
+    @Test(
+        "A wrong first counter does not become the baseline", arguments: [2_147_483_647, 9_999_999])
+    func firstTooHigh(first: Int) throws {
+        let text = rows("Total", from: newYear, [first] + (1...20).map { 5_000 + $0 * 10 })
+        let items = try TestFiles.reads(
+            text, ReadOptions(deviceExternalID: ExternalID("d"), kind: .aggregate))
+        #expect(items.compactMap(\.problem).map(\.line) == [2])
+        #expect(items.compactMap(\.value).first?.nanoWattHours.wattHours.rawValue == 5_010)
+    }
+}

@@ -1,0 +1,142 @@
+import Foundation
+import Intake
+import Primitives
+import Testing
+
+@Suite("Layouts of ordinary exports")
+struct LayoutTests {
+    private func windows(_ text: String, zone: String = "") throws -> [String] {
+        var options = ReadOptions(deviceExternalID: ExternalID("roof"))
+        (options.unit, options.timeZone) = (.wattHour, try ReadOptions.timeZone(named: zone))
+        return try TestFiles.reads(text, options).map { item in
+            let read = try item.get()
+            return [read.start ?? read.end, read.end].map { "\($0)".dropFirst(5).prefix(11) }
+                .joined(separator: "/")
+        }
+    }
+
+    private func survey(_ text: String) throws -> SeriesSurvey {
+        let file = try ReadFile(
+            TableFile(bytes: Array(text.utf8)), ReadOptions(deviceExternalID: ExternalID("d")))
+        return try #require(file.series.values.first)
+    }
+
+    @Test(
+        "A period in one cell",
+        arguments: [
+            "Period,Yield\n"
+                + "2026-03-13 21:00 - 2026-03-13 22:00,1\n"
+                + "2026-03-13 22:00 - 2026-03-13 23:00,2\n"
+                + "2026-03-13 23:00 - 2026-03-14 00:00,1",
+            "Period,Yield\n"
+                + "2026-03-13T21:00Z/2026-03-13T22:00Z,1\n"
+                + "2026-03-13T22:00Z/2026-03-13T23:00Z,2\n"
+                + "2026-03-13T23:00Z/2026-03-14T00:00Z,1",
+            "Zeit;Ertrag\n"
+                + "13.03.2026 21:00-22:00;1\n"
+                + "13.03.2026 22:00-23:00;2\n"
+                + "13.03.2026 23:00-00:00;1",
+            "Date,Hour,Yield\n"
+                + "3/13/2026,9:00 PM – 10:00 PM,1\n"
+                + "3/13/2026,10:00 PM – 11:00 PM,2\n"
+                + "3/13/2026,11:00 PM – 12:00 AM,1",
+            "Made,Time,Yield\n"
+                + "2026-04-01,2026-03-13 21:00 DST,1\n"
+                + "2026-04-01,2026-03-13 22:00 DST,2\n"
+                + "2026-04-01,2026-03-13 23:00 DST,1",
+        ] as [String])
+    func periods(text: String) throws {
+        #expect(
+            try windows(text) == [
+                "03-13T21:00/03-13T22:00", "03-13T22:00/03-13T23:00", "03-13T23:00/03-14T00:00",
+            ])
+    }
+
+    @Test("Whole months in one cell, and an offset that is no period")
+    func months() throws {
+        #expect(
+            try windows("Zeitraum;Ertrag\n01.01.2026 - 31.01.2026;9\n01.02.2026 - 28.02.2026;8")
+                == ["01-01T00:00/02-01T00:00", "02-01T00:00/03-01T00:00"])
+        #expect(
+            try windows("Time,Yield\n2026-03-13T09:00-05:00,2\n2026-03-13T10:00-05:00,1")
+                == ["03-13T14:00/03-13T15:00", "03-13T15:00/03-13T16:00"])
+    }
+
+    @Test("A day per row gives a reading for each column, also when clocks change")
+    func dayPerRow() throws {
+        let header = "Date," + (1...24).map { "\($0 % 24):00" }.joined(separator: ",")
+        let values = (0..<24).map { (8..<17).contains($0) ? "5" : "0" }.joined(separator: ",")
+        let text = "\(header)\n2026-03-29,\(values)\n2026-10-25,\(values)\n"
+        let found = try windows(text, zone: "Europe/Berlin")
+        #expect(found.count == 47)
+        #expect(found[0] == "03-28T23:00/03-29T00:00" && found[22] == "03-29T21:00/03-29T22:00")
+        #expect(found[46] == "10-25T22:00/10-25T23:00")
+        let question = try TestFiles.question(
+            text.replacing(values, with: values.replacing("0", with: "3"))
+        ) {
+            $0.unit = .wattHour
+        }
+        guard case .energyAtNight = question else { throw TestFiles.Unexpected(question) }
+    }
+
+    @Test("The time of a day's maximum is not the row's")
+    func peak() throws {
+        #expect(
+            try windows("Date,Time of max,Yield\n2026-03-13,12:05,2\n2026-03-14,11:40,1")
+                == ["03-13T00:00/03-14T00:00", "03-14T00:00/03-15T00:00"])
+    }
+
+    @Test("Without a header, columns have numbers")
+    func noHeader() throws {
+        let text = "2026-03-13,4,20\n2026-03-14,5,18\n"
+        #expect(try TestFiles.question(text).description.contains("“2”: energy"))
+        #expect(try TestFiles.question(text) { $0.columns = ["4"] } == .noSuchColumn("4", count: 3))
+        #expect(try TestFiles.wattHours(text) { ($0.columns, $0.unit) = (["3"], .wattHour) } == 38)
+    }
+
+    @Test("Local days and months with offsets touch when clocks change")
+    func offsets() throws {
+        let days = ["28T00:00+01:00,3", "29T00:00+01:00,2", "30T00:00+02:00,4"].map {
+            "\n2026-03-" + $0
+        }
+        #expect(
+            try windows("Time,Yield" + days.joined())
+                == [
+                    "03-27T23:00/03-28T23:00", "03-28T23:00/03-29T22:00", "03-29T22:00/03-30T22:00",
+                ])
+        #expect(
+            try windows("Time,Yield" + days.prefix(2).joined(), zone: "Europe/Berlin").last
+                == "03-28T23:00/03-29T22:00")
+        #expect(
+            try windows(
+                "Time,Yield\n"
+                    + "2026-02-01T00:00+01:00,3\n"
+                    + "2026-03-01T00:00+01:00,2\n"
+                    + "2026-04-01T00:00+02:00,4"
+            )
+                == [
+                    "01-31T23:00/02-28T23:00", "02-28T23:00/03-31T22:00", "03-31T22:00/04-30T22:00",
+                ])
+    }
+
+    @Test("The D-REC platform's export names its devices")
+    func platform() throws {
+        let zone = "00:00:00 GMT+0000 (Coordinated Universal Time)"
+        let text =
+            "Device ID,DREC Device ID,startDate,endDate,value,unit\n"
+            + "roof,77,Fri Mar 13 2026 \(zone),Sat Mar 14 2026 \(zone),2.5,kWh\n"
+        let read = try #require(try TestFiles.reads(text).first).get()
+        #expect(read.externalID.text == "roof" && read.nanoWattHours.wattHours.rawValue == 2_500)
+        #expect("\(read.end)" == "2026-03-14T00:00:00Z")
+    }
+
+    @Test("Repeated rows, mistyped years and weeks raise no false alarm")
+    func alarms() throws {
+        let month = (10...29).map { "2026-03-\($0),\(20 + $0 % 3)\n" }
+        #expect(try survey("Date,Wh\n" + month.joined() + month[0]).missing == nil)
+        #expect(try survey("Date,Wh\n" + month.joined() + "2062-03-30,20\n").missing == nil)
+        #expect(try survey("Date,Wh\n" + (month[..<5] + month[7...]).joined()).missing?.count == 2)
+        let weeks = try survey("Date,Wh\n2026-03-02,140\n2026-03-09,133\n2026-03-16,139\n")
+        #expect(weeks.biggestDay(.energy).rawValue == 20)
+    }
+}
