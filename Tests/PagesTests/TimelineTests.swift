@@ -83,8 +83,8 @@ struct TimelineTests {
                     range: whole, sources: [], steps: steps, lots: [], redemptions: []))
             #expect(items.count == told)
             #expect(items.last?.contains("entry \(count - 1)<") == true)
-            let words = between.map { "<li>and \($0) more events</li>" }
-            #expect(items.filter { $0.contains("more events") } == [words].compactMap(\.self))
+            let words = between.map { "<li>and \($0) more \($0 == 1 ? "event" : "events")</li>" }
+            #expect(items.filter { $0.contains("more event") } == [words].compactMap(\.self))
         }
     }
 

@@ -97,12 +97,8 @@ struct ActivityFeed {
                 let count = Digits.count(UInt64(registered.count), "device", "devices")
                 sentence = "\(who) registered \(count)"
             case .certificatesMoved(let moved) where moved.status == .cancelled:
-                icon = .cross
-                let count = moved.last &- moved.first &+ 1
-                sentence = """
-                    \(who) cancelled \
-                    \(count: count, "official certificate", "official certificates")
-                    """
+                let count = (moved.last &- moved.first &+ 1).counted("official certificate")
+                (icon, sentence) = (.cross, "\(who) cancelled \(count)")
             case .energyIssued(let issued):
                 guard let owner = issued.issues.first?.owner else { continue }
                 icon = .sun
