@@ -74,7 +74,7 @@ struct DeviceList: Sendable {
         """
         <form action="/my/devices" method="get">
         <input name="q" value="\(wanted)" aria-label="Name, number, kind or country" \
-        placeholder="Name, number, kind or country">
+        placeholder="Name, kind, country">
         <button type="submit">Find</button></form>
 
         """
