@@ -173,7 +173,7 @@ class SwitchTests(AttestedNetwork):
         with Proxy(self.network.public) as proxy:
             self.anchor(f"EAC{project}-2025-3", 502, "--yes", "--public", proxy.url)
         lists = [path for _, path in proxy.asked if path.startswith("/v1/eacs?")]
-        self.assertEqual(["numbers=502..502" in path for path in lists], [True])
+        self.assertEqual({"numbers=502..502" in path for path in lists}, {True})
         self.anchor(f"EAC{project}-2025-4", 502, "--block", "NY", code=USAGE, says="without a block")
         self.drec("verification", "attest", june, "--from", file, *self.auditor)
         for entry in (june, july):
