@@ -3,6 +3,7 @@ import Ledger
 import Primitives
 import SampleNetworks
 import Verifier
+import Wire
 
 extension Decoder {
     private static let founding = SampleNetwork(
