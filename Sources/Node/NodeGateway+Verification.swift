@@ -1,4 +1,5 @@
 package import Catalogue
+import Gateway
 package import Primitives
 import Store
 
@@ -25,6 +26,18 @@ extension NodeGateway {
     }
 
     package func reading(claim id: Digest) async throws -> ReadRecord? {
-        try await read { try $0.reading(claim: id) }
+        do {
+            return try await gate.pass { () -> ReadRecord? in
+                // A few steps catch up with the last minute; ``ClaimIndexer`` does the rest.
+                var isComplete = false
+                for _ in 0..<5 where !isComplete { isComplete = try await claims.advance() }
+                let found = try await claims.reading(id)
+                guard found == nil, !isComplete else { return found }
+                throw GatewayError.unavailable("The node is still indexing claim ids.")
+            }
+        } catch let error as StoreError {
+            // The index mends itself, so even its damage is worth another try.
+            throw GatewayError.unavailable(error.description)
+        }
     }
 }

@@ -26,6 +26,7 @@ package struct NodeGateway: LedgerGateway {
     let shelf: CosignatureShelf
     let audience: ProfileAudience
 
+    var claims: ClaimIndex { ClaimIndex(of: store, network: network.hash) }
     var now: Timestamp { Timestamp(environment.time() / 1_000) }
 
     /// A question to the store.

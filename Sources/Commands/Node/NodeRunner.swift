@@ -47,7 +47,7 @@ enum NodeRunner {
         // driver goes last.
         let optional: [(any Service)?] = [node.peering, node.follower, node.erasures]
         var services: [any Service] = [node.driver, DamageWatch(node, logger: logger)]
-        services += optional.compactMap(\.self)
+        services += optional.compactMap(\.self) + [ClaimIndexer(node, logger: logger)]
         services += [node.cosigner, webhooks(node, events, configuration, logger)]
         let start = StartNotice(ports: 2)
         for (audience, host, port, name) in [

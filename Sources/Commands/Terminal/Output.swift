@@ -14,8 +14,13 @@ enum Output {
     /// Why answers cannot be written, once one could not.
     private static let fault = Mutex<String?>(nil)
 
+    /// A task-local value of a bare function type crashes optimised builds of Swift 6.3.
+    struct Redirection {
+        let write: @Sendable (_ bytes: [UInt8], _ isError: Bool) -> Void
+    }
+
     /// Replaces both streams for commands that run inside another program, such as a test.
-    @TaskLocal static var redirection: (@Sendable (_ bytes: [UInt8], _ isError: Bool) -> Void)?
+    @TaskLocal static var redirection: Redirection?
 
     static func line(_ text: String) { bytes(Array((printable(text) + "\n").utf8)) }
 
@@ -67,7 +72,7 @@ enum Output {
 
     /// As they are.
     static func bytes(_ bytes: [UInt8]) {
-        if let redirection { return redirection(bytes, false) }
+        if let redirection { return redirection.write(bytes, false) }
         fault.withLock { fault in
             guard fault == nil else { return }
             do {
@@ -84,7 +89,7 @@ enum Output {
 
     /// To standard error as it is; there is nobody to tell that this failed.
     fileprivate static func error(_ text: String) {
-        if let redirection { return redirection(Array(text.utf8), true) }
+        if let redirection { return redirection.write(Array(text.utf8), true) }
         try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
     }
 

@@ -1,5 +1,6 @@
 /// A small table whose cells are found by the names of their columns, such as one of programmes.
 package struct NamedTable: RowLayout {
+    /// The cells of one line.
     package struct Row: Sendable {
         package let line: Int
         fileprivate let cells: [String: String]

@@ -117,13 +117,16 @@ struct ActivityFeed {
             }
         }
         if case .setAttestor(let action) = record.body.action {
-            let whom = try await names.plain(AccountID(action.account))
-            sentence =
-                action.banned
-                ? "\(who) banned \(whom) from vouching for readings"
-                : "\(who) let \(whom) vouch for readings"
+            sentence = try await attestor(action, who)
         }
         return (icon, sentence, energy)
+    }
+
+    private mutating func attestor(_ action: ProtoSetAttestor, _ who: HTML) async throws -> HTML {
+        let whom = try await names.plain(AccountID(action.account))
+        return action.banned
+            ? "\(who) banned \(whom) from vouching for readings"
+            : "\(who) let \(whom) vouch for readings"
     }
 
     /// What became of certificates.

@@ -129,10 +129,10 @@ struct Search: Sendable {
         if let device = try await gateway.device(externalID: digest) {
             return "/devices/\(device.id)"
         }
-        if let reading = try await gateway.reading(claim: digest) {
-            return "/verifications/\(reading.entry.rawValue)"
+        if await gateway.isPending(digest) { return "/transactions/\(digest)" }
+        return try await gateway.reading(claim: digest).map {
+            "/verifications/\($0.entry.rawValue)"
         }
-        return await gateway.isPending(digest) ? "/transactions/\(digest)" : nil
     }
 
     private func hint(for id: Identifier) -> HTML {

@@ -82,16 +82,6 @@ enum ChainSchema {
                     """)
             try ChainAccess(db).indexAllRetirements()
         }
-        migrator.registerMigration("claim ids of attested readings") { db in
-            // The head is the first 8 bytes of the id.
-            try db.execute(
-                sql: """
-                    CREATE TABLE claim (
-                        head INTEGER NOT NULL, entry INTEGER NOT NULL,
-                        PRIMARY KEY (head, entry)) STRICT, WITHOUT ROWID
-                    """)
-            try ChainAccess(db).indexAllClaims()
-        }
         migrator.registerMigration("meters, plants and facilities") {
             try ChainAccess($0).indexAllLookups()
         }
@@ -208,7 +198,7 @@ enum ChainSchema {
     static let readModels = [
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
-        "name", "standing", "registry_retirement", "claim", "suspect", "serial", "double_claim",
+        "name", "standing", "registry_retirement", "suspect", "serial", "double_claim",
         "freeze", "cancellation", "footprint",
     ]
 

@@ -62,7 +62,7 @@ enum DirectSQL: Int, CaseIterable {
     case entryIndex, entries, insertEntry, recordedRead
     case insertRead, insertReads, insertPlacement, insertPlacements
     case insertBlock, tile, setTile, lineageEntry
-    case insertAccountEntry, insertClaim, addDeviceTotal, addTotal
+    case insertAccountEntry, addDeviceTotal, addTotal
     case addOwned, takeOwned, forgetOwned, addInStatus, takeInStatus, forgetInStatus
 
     var text: String {
@@ -101,7 +101,6 @@ enum DirectSQL: Int, CaseIterable {
         case .insertPlacement: "INSERT INTO placement VALUES \(RowInserts.row)"
         case .insertPlacements: "INSERT OR FAIL INTO placement VALUES \(RowInserts.rows)"
         case .insertAccountEntry: "INSERT OR IGNORE INTO account_entry VALUES (?1, ?2)"
-        case .insertClaim: "INSERT OR IGNORE INTO claim VALUES (?1, ?2)"
         case .addDeviceTotal:
             """
             INSERT INTO device_total VALUES (?1, ?2, ?3) ON CONFLICT (device) DO UPDATE

@@ -29,7 +29,6 @@ extension ChainAccess {
         try index.finish()
         for (key, value) in block.changes { try indexName(key, value) }
         try recordSources(of: block)
-        try indexClaims(of: block)
     }
 
     /// Makes all that lists, names and statistics are found by, where none of it is there.

@@ -65,7 +65,7 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("Nothing is pending", registrar.ask("GET", "/my/registry")[2])
         self.drec("eac", "export", eacs, self.path("again"), *codes, code=1, says="from number 501 on")
         page = seller.ask("POST", "/my/market", {"do": "sell", "range": eacs, "price": "x", "until": "2099"})[2]
-        self.assertIn("A number, such as 85", page)
+        self.assertIn("“x” is not a number", page)
         until = str(datetime.date.today() + datetime.timedelta(90))
         page = seller.ask("POST", "/my/market", {
             "do": "sell", "range": eacs, "price": "85", "until": until, "sure": "yes"})[2]

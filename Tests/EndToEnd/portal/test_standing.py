@@ -10,6 +10,7 @@ import html
 import io
 import itertools
 import json
+import pathlib
 import re
 import shlex
 
@@ -365,6 +366,16 @@ class StandingTests(PortalNetwork):
         self.assertEqual([one["eacs"] for one in self.json("eac", "due")["items"]], [f"EAC{self.series}-11"])
         moved = self.json("trade", f"{held}kWh", "--to", self.owner, *self.school)["action"]["ranges"]
         self.assertEqual(self.verdicts(moved), ["available"] * held)
+
+    def test_a_lost_or_damaged_index_of_claims_is_made_again(self):
+        address = "/v1/search?q=" + self.get(f"/v1/entries/{self.entries[1]}/reads")["items"][0]["claimId"]
+        found = self.get(address)
+        index, = pathlib.Path(self.path("")).rglob("claims.sqlite")
+        index.unlink()
+        self.assertEqual(self.get(address), found)
+        index.write_bytes(b"damaged" * 1_000)
+        self.assertEqual(self.network.get(address)[0], 503)
+        self.assertEqual(self.get(address), found)
 
     def test_claims_and_granules_are_shown_and_found(self):
         offer = next(one for one in self.get("/v1/offers")["items"] if one["range"] == self.name(5_971, 6_100))

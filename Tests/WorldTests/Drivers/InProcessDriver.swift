@@ -86,7 +86,7 @@ struct InProcessDriver: Driver {
             outcome.withLock { if isError { $0.errors += bytes } else { $0.output += bytes } }
         }
         do {
-            try await Output.$redirection.withValue(record) {
+            try await Output.$redirection.withValue(Output.Redirection(write: record)) {
                 var command = try type.parseAsRoot(Array(rest))
                 guard var verb = command as? any AsyncParsableCommand else {
                     return try command.run()

@@ -74,11 +74,11 @@ extension PublicRoutes {
         if let key = PublicKey(hex: hex), try await gateway.key(key) != nil {
             return ("key", hex, "/v1/keys/\(hex)")
         }
-        if let reading = try await gateway.reading(claim: digest) {
-            return ("claim", hex, "/v1/entries/\(reading.entry.rawValue)/reads")
+        if let device = try await gateway.device(externalID: digest) {
+            return ("device", "\(device.id)", "/v1/devices/\(device.id)")
         }
-        return try await gateway.device(externalID: digest).map { device in
-            ("device", "\(device.id)", "/v1/devices/\(device.id)")
+        return try await gateway.reading(claim: digest).map { reading in
+            ("claim", hex, "/v1/entries/\(reading.entry.rawValue)/reads")
         }
     }
 }
