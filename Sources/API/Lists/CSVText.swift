@@ -61,24 +61,12 @@ package enum CSVText {
         case .null: return ""
         case .boolean(let flag): return flag ? "true" : "false"
         case .integer(let number): return String(number)
-        case .string(let text): return guarded(text)
+        case .string(let text): return SpreadsheetCell.guarded(text)
         case .array(let items):
             let isPlain = items.allSatisfy { $0.object == nil && $0.array == nil }
             return isPlain ? items.map { cell($0) }.joined(separator: " ") : value.canonicalText
         case .object: return value.canonicalText
         }
-    }
-
-    /// What makes a spreadsheet take a text for a formula when a cell begins with it, also in full
-    /// width; and the mark itself, so that it can be taken off again.
-    private static let dangerous: Set<Unicode.Scalar> = [
-        "=", "+", "-", "@", "\t", "\r", "\n", "'", "\u{FF1D}", "\u{FF0B}", "\u{FF0D}", "\u{FF20}",
-    ]
-
-    /// A text with an apostrophe before it where a spreadsheet might run it.
-    private static func guarded(_ text: String) -> String {
-        guard let first = text.unicodeScalars.first, dangerous.contains(first) else { return text }
-        return "'" + text
     }
 
     /// In quotes where the cell has a comma, a quote or a line break.

@@ -24,6 +24,8 @@ package enum YieldTable {
             }
         } catch let problem as RowProblem {
             throw ClientFailure.failed("\(path), \(problem)")
+        } catch let error as IntakeError {
+            throw ClientFailure.failed("\(error)")
         }
         return yields.values.sorted { $0.country < $1.country }
     }

@@ -24,9 +24,11 @@ struct MarketCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func line(_ item: CanonicalJSON) -> String {
-            "#\(item.text("entry"))  \(item.text("units")) \(item.text("unit"))  "
+            let end = Moment(argument: item.text("until"))?.timestamp
+            let expiry = end.map { $0 < SystemClock.now ? "  expired \($0)" : "" } ?? ""
+            return "#\(item.text("entry"))  \(item.text("units")) \(item.text("unit"))  "
                 + "\(item.text("price")) EDM each  \(item.text("range"))  "
-                + "by \(item.text("seller"))" + item.standingRemark
+                + "by \(item.text("seller"))" + expiry + item.standingRemark
         }
     }
 

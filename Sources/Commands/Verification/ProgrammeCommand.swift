@@ -93,6 +93,8 @@ struct ProgrammeTable {
                 .map { try ProgrammeTable.action($0, over: known) }
         } catch let problem as RowProblem {
             throw ClientFailure.failed("\(path), \(problem)")
+        } catch let error as IntakeError {
+            throw ClientFailure.failed("\(error)")
         }
     }
 

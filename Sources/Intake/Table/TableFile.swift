@@ -47,7 +47,7 @@ package struct TableFile: Sendable {
 
     /// Its records from the beginning.
     package func records() throws(IntakeError) -> TableRecords {
-        TableRecords(try content.stream(), form: form)
+        TableRecords(try content.stream(), form: form, name: name)
     }
 
     private static func form(
@@ -99,14 +99,20 @@ extension TableFile.Content {
 
 /// The records of a table, some at a time.
 package struct TableRecords {
+    /// The longest stretch without a row, such as one endless line or only blank ones.
+    private static let gapLimit = 16 * 1_024 * 1_024
+
     private let stream: any ByteStream
+    private let name: String
+    private var gap = 0
     private var records: DelimitedRecords
     private var transcoder: UTF16Transcoder?
     private var skippedLines: Int
     private var isFinished = false
 
-    init(_ stream: any ByteStream, form: TableForm) {
+    init(_ stream: any ByteStream, form: TableForm, name: String) {
         self.stream = stream
+        self.name = name
         records = DelimitedRecords(separator: form.separator)
         skippedLines = form.skippedLines
         if case .utf16(let isBigEndian) = form.encoding {
@@ -125,6 +131,10 @@ package struct TableRecords {
         if transcoder != nil { chunk = transcoder?.utf8(chunk, isEnd: isFinished) ?? [] }
         var found = records.feed(chunk)
         if isFinished { found += records.finish() }
+        gap = found.isEmpty ? gap + chunk.count : 0
+        guard gap <= TableRecords.gapLimit else {
+            throw .unsuitable(path: name, reason: "has 16 MB without a row: it may be damaged")
+        }
         if skippedLines > 0, !found.isEmpty {
             found.removeFirst(skippedLines)
             skippedLines = 0
@@ -154,7 +164,7 @@ extension TableFile {
                 while fields.count < known.columns { fields.append("") }
                 let isLast = record.line == known.line
                 fields.append(reasons[record.line] ?? (isLast ? "reason" : ""))
-                text += DelimitedText.line(fields)
+                text += DelimitedText.line(fields.map(DelimitedText.guarded))
             }
         }
         return text

@@ -16,9 +16,9 @@ enum TextEncoding: Equatable {
                 sample.indices.count { $0 % 2 == parity && sample[$0] == 0 }
             }
             let most = sample.count / 2 * 3 / 4
-            if most > 0, zeros(1) > most {
+            if most > 0, zeros(1) > most, zeros(0) <= most {
                 self = .utf16(isBigEndian: false)
-            } else if most > 0, zeros(0) > most {
+            } else if most > 0, zeros(0) > most, zeros(1) <= most {
                 self = .utf16(isBigEndian: true)
             } else {
                 self = .utf8

@@ -12,6 +12,10 @@ struct Workbook {
     /// Most text of a sheet that is held: ten times what a year of hours of 100 devices has.
     private static let textLimit = 512 * 1_024 * 1_024
 
+    private static let tooLarge = "has more than 512 MB of text: save the sheet as CSV"
+    private static let longRow =
+        "has a row with more than \(DelimitedRecords.maximumRecordBytes) bytes of text"
+
     private let file: OpenFile
     private let members: [String: ZipArchive.Member]
 
@@ -86,19 +90,34 @@ struct Workbook {
         var strings: [String] = []
         var text = ""
         var (isText, isPhonetic) = (false, false)
+        var byteCount = 0
         let reader = XMLReader()
         reader.begin = { name, _ in
             if name == "si" { text = "" }
             if name == "rPh" { isPhonetic = true }
             isText = name == "t" && !isPhonetic
         }
-        reader.text = { if isText { text += $0 } }
+        func count(_ bytes: Int) {
+            byteCount += bytes
+            if byteCount > Workbook.textLimit { reader.stop() }
+        }
+        reader.text = { part in
+            guard isText else { return }
+            text += part
+            count(part.utf8.count)
+        }
         reader.end = { name in
-            if name == "si" { strings.append(text) }
+            if name == "si" {
+                strings.append(text)
+                count(MemoryLayout<String>.stride)
+            }
             if name == "rPh" { isPhonetic = false }
             isText = false
         }
         try read("xl/sharedStrings.xml", by: reader)
+        guard byteCount <= Workbook.textLimit else {
+            throw .unsuitable(path: file.name, reason: Workbook.tooLarge)
+        }
         return strings
     }
 
@@ -117,7 +136,16 @@ struct Workbook {
             default: break
             }
         }
-        reader.text = { if cell.isValue { cell.text += $0 } }
+        func checkRow(adding bytes: Int) {
+            guard text.rowByteCount + bytes > DelimitedRecords.maximumRecordBytes else { return }
+            problem = Workbook.longRow
+            reader.stop()
+        }
+        reader.text = { part in
+            guard cell.isValue else { return }
+            cell.text += part
+            checkRow(adding: cell.text.utf8.count)
+        }
         reader.end = { name in
             switch name {
             case "v", "t": cell.isValue = false
@@ -128,10 +156,12 @@ struct Workbook {
                     return reader.stop()
                 }
                 text.put(cell.value(strings, styles), in: column)
-            case "row":
+                // Every cell may refer to the same long shared string.
+                checkRow(adding: 0)
+            case "row" where problem == nil:
                 text.endRow()
                 guard text.bytes.count <= Workbook.textLimit else {
-                    problem = "is too large: save the sheet as CSV"
+                    problem = Workbook.tooLarge
                     return reader.stop()
                 }
             default: break
@@ -192,6 +222,8 @@ struct WorkbookText {
     /// Lines written.
     private var lines = 0
     private var fields: [String] = []
+    /// The text of the current row so far.
+    private(set) var rowByteCount = 0
     /// Of the widest row so far: a header. Spreadsheets leave blank cells at the end out.
     private var width = 0
 
@@ -202,6 +234,7 @@ struct WorkbookText {
 
     mutating func beginRow(_ number: Int?) {
         fields = []
+        rowByteCount = 0
         // Rows that are left out are blank.
         guard let number, number > lines + 1, number <= 1_048_576 else { return }
         bytes += Array(repeating: UInt8(ascii: "\n"), count: number - lines - 1)
@@ -211,6 +244,7 @@ struct WorkbookText {
     mutating func put(_ value: String, in column: Int) {
         while fields.count <= column { fields.append("") }
         fields[column] = value
+        rowByteCount += value.utf8.count
     }
 
     mutating func endRow() {
