@@ -99,6 +99,8 @@ let package = Package(
         // QR codes of printed statements.
         .systemLibrary(
             name: "CQRCode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
+        // The strength of passwords.
+        .systemLibrary(name: "CZxcvbn", providers: [.apt(["libzxcvbn-dev"])]),
         // Compressed files and workbooks of meter reads.
         .systemLibrary(
             name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev"])]),
@@ -255,7 +257,8 @@ let package = Package(
             name: "Portal",
             dependencies: [
                 "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client", "Markup",
-                "CSodium", crypto, grdb, hummingbird, httpTypes, lifecycle, logging, nioCore,
+                "CSodium", "CZxcvbn", crypto, grdb, hummingbird, httpTypes, lifecycle, logging,
+                nioCore,
                 nioPosix, protobuf, subprocess, system,
             ], swiftSettings: house),
         .target(
@@ -264,7 +267,7 @@ let package = Package(
                 "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "Replica",
                 "Store",
                 "Registry", "Gateway", "Intake", "Client", "Peering", "Node", "API", "Markup",
-                "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite,
+                "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite, crypto,
                 hummingbird, httpTypes, lifecycle, logging, metrics, protobuf, nioCore, nioPosix,
                 nioSSL,
                 .product(name: "NIOHTTP1", package: "swift-nio"),

@@ -52,6 +52,8 @@ missing_libraries() {
         minizip:libminizip-dev expat:libexpat1-dev; do
         pkg-config --exists "${pair%:*}" 2>/dev/null || echo "${pair#*:}"
     done
+    # It has no file for pkg-config.
+    [ -e /usr/include/zxcvbn.h ] || [ -e /usr/local/include/zxcvbn.h ] || echo libzxcvbn-dev
 }
 
 # Prints the Debian names of the missing tools that make a Debian package.

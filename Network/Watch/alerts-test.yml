@@ -54,14 +54,16 @@ tests:
   - name: a node that is gone
     interval: 1m
     input_series:
-      - {series: 'drec_build_info{instance="c",version="1"}', values: "1x10 _x100"}
-      - {series: 'drec_build_info{instance="d",version="1"}', values: "1x110"}
+      - {series: 'drec_build_info{instance="c",version="1"}', values: "1x10 _x3000"}
+      - {series: 'up{instance="c"}', values: "1x10 0x3000"}
+      - {series: 'drec_build_info{instance="d",version="1"}', values: "1x3010"}
     alert_rule_test:
       - {alertname: DrecNodeGone, eval_time: 5m, exp_alerts: []}
       - alertname: DrecNodeGone
         eval_time: 30m
-        exp_alerts:
-          - exp_labels: {severity: page, instance: c, version: "1"}
+        exp_alerts: &gone
+          - exp_labels: {severity: page, instance: c}
             exp_annotations:
               summary: "c does not answer"
               do: "systemctl status drec-node, then journalctl -u drec-node -n 50"
+      - {alertname: DrecNodeGone, eval_time: 48h, exp_alerts: *gone}

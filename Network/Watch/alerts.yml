@@ -5,7 +5,11 @@ groups:
     rules:
       # A node that is gone answers nothing, so no metric of its own can say it.
       - alert: DrecNodeGone
-        expr: last_over_time(drec_build_info[1d]) unless on (instance) drec_build_info
+        # While its scrapes fail, the alert also keeps itself firing, however long that takes.
+        expr: >-
+          (max by (instance) (last_over_time(drec_build_info[1d]))
+            or max by (instance) (ALERTS{alertname="DrecNodeGone"}) and on (instance) up == 0)
+          unless on (instance) drec_build_info
         for: 2m
         labels: {severity: page}
         annotations:

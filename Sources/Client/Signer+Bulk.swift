@@ -34,6 +34,7 @@ extension Signer {
     ) async throws -> [Result<FinalReceipt, any Error>] {
         let signed = try await sign(firstOf: submissions, channel: channel)
         try sending(Array(zip(signed.indices, signed)))
+        try await Signer.journal?.record(signed.map { try SignedBytes($0) })
         let batch = try TransactionBatch(signed, isMinimal: isMinimal)
         let answers = try await client.sayingWhatFor { try await client.submit(batch) }
         var results: [Result<FinalReceipt, any Error>] = []

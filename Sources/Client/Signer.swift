@@ -15,6 +15,9 @@ package struct Signer: Sendable {
     /// Whether the user has accepted the doubts that ``ClaimGuard`` raises.
     package var isConfirmed = false
 
+    /// Receives every transaction of the current task before it is sent.
+    @TaskLocal package static var journal: (any TransactionJournal)?
+
     /// How often a transaction is signed anew because its nonce was used by another one.
     private static let tries = 12
 
@@ -55,14 +58,16 @@ package struct Signer: Sendable {
         var tries = 0
         while true {
             var signers: [(key: SigningKey, nonce: Nonce)] = []
+            var choice = Signer.journal?.nonceChoice() ?? .next
             for key in keys {
                 let next = try await client.nextNonce(of: key.publicKey, leavingOut: gap)
-                signers.append((key, Signer.take(next, of: key.publicKey)))
+                signers.append((key, Signer.take(next, of: key.publicKey, choice)))
+                choice = .next
             }
             do {
                 let bytes = Transaction.sign(body, reads: reads, keys: signers)
                 try sending(bytes)
-                return try await client.submit(bytes, itemsOf: list)
+                return try await send(bytes, itemsOf: list)
             } catch let taken as NonceTaken {
                 tries += 1
                 guard tries < Signer.tries else { throw taken.failure }
@@ -70,6 +75,24 @@ package struct Signer: Sendable {
                 // of nonces that may still come.
                 gap = UInt64.random(in: 0..<(8 << UInt64(min(tries, 5))))
             }
+        }
+    }
+
+    private func send(_ bytes: Data, itemsOf list: String?) async throws -> FinalReceipt {
+        guard let journal = Signer.journal else {
+            return try await client.submit(bytes, itemsOf: list)
+        }
+        let signed = try SignedBytes(bytes)
+        try await journal.record([signed])
+        do {
+            return try await client.submit(bytes, itemsOf: list)
+        } catch {
+            if error is NonceTaken || error is ItemRefused
+                || (error as? ClientFailure)?.isRefusal == true
+            {
+                try await journal.discard(signed)
+            }
+            throw error
         }
     }
 
@@ -89,13 +112,14 @@ package struct Signer: Sendable {
     }
 
     /// A nonce, or the first one after it that was not sent.
-    static func take(_ next: Nonce, of key: PublicKey) -> Nonce {
+    static func take(_ next: Nonce, of key: PublicKey, _ choice: NonceChoice = .next) -> Nonce {
         sent.withLock { sent in
             var nonce = next
             if let last = sent[key], last >= next, last.rawValue < .max {
                 nonce = Nonce(last.rawValue + 1)
             }
-            sent[key] = nonce
+            nonce = choice.nonce(from: nonce)
+            sent[key] = max(nonce, sent[key] ?? nonce)
             return nonce
         }
     }

@@ -8,6 +8,7 @@ public enum Program {
         FirstProcess.hearSignals()
         drec_storage_stop_counting_memory()
         do {
+            if PortalWorker.isRequested { return try await PortalWorker.run() }
             var command = try await DRECCommand.asyncParseAsRoot()
             guard var verb = command as? any AsyncParsableCommand else { return try command.run() }
             try await Output.run { try await verb.run() }

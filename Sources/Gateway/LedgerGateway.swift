@@ -123,8 +123,8 @@ package protocol LedgerGateway: Sendable {
     func selection(_ criteria: DeviceCriteria) async throws -> DeviceSelection
     /// Available D-RECs of an account that are wholly of some origin: the oldest first.
     func matching(
-        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64
-    ) async throws -> [DRECRange]
+        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, after: LotPosition?
+    ) async throws -> ListPage<DRECRange, LotPosition>
     /// Programmes of registries, each as it is latest, ascending.
     func programmes() async throws -> [ProgrammeRecord]
     /// Unresolved double claims from rules before 7, ascending by their numbers.

@@ -58,9 +58,11 @@ extension NodeGateway {
     }
 
     package func matching(
-        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64
-    ) async throws -> [DRECRange] {
-        try await readNow { try $0.matching(origin, of: owner, atMost: count, at: $1) }
+        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, after: LotPosition?
+    ) async throws -> ListPage<DRECRange, LotPosition> {
+        try await readNow {
+            try $0.matching(origin, of: owner, atMost: count, after: after, at: $1)
+        }
     }
 
     package func named(_ text: String, limit: Int) async throws -> NameMatches {

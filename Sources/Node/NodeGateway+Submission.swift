@@ -109,7 +109,7 @@ extension NodeGateway {
     }
 
     /// Waits until the state has all that is final by now.
-    private func catchUp() async throws {
+    package func catchUp() async throws {
         let verdict = Verdict()
         inbox.put(.inquired(verdict))
         let decision = await verdict.decision(

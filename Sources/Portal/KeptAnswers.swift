@@ -7,6 +7,7 @@ final class KeptAnswers: Sendable {
     private struct Kept {
         let page: PortalPage
         let key: PublicKey
+        let account: AccountID
         let until: UInt64
     }
 
@@ -25,9 +26,15 @@ final class KeptAnswers: Sendable {
             if kept.count >= KeptAnswers.limit { kept = kept.filter { $0.value.until > now } }
             if kept.count >= KeptAnswers.limit { kept = [:] }
             kept[id] = Kept(
-                page: page, key: visitor.key.publicKey, until: now + KeptAnswers.seconds)
+                page: page, key: visitor.key.publicKey, account: visitor.account,
+                until: now + KeptAnswers.seconds)
         }
         return "\(path)?\(KeptAnswers.name)=\(id)"
+    }
+
+    /// The pages may show data that has been erased since.
+    func forget(of account: AccountID) {
+        kept.withLock { $0 = $0.filter { $0.value.account != account } }
     }
 
     /// Nil for one that is not there any more, or another person's.

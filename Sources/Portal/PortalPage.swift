@@ -1,3 +1,4 @@
+import Client
 import HTTPTypes
 import Hummingbird
 import Ledger
@@ -112,6 +113,25 @@ extension PortalAnswer {
         .page(.problem(title, body, status))
     }
 
+    /// Explains a failure that any page may meet; nil for other errors.
+    init?(_ error: any Error) {
+        switch error {
+        case ClientFailure.refused(let reason):
+            self = .problem("Refused by the ledger", "<p>\(user: reason)</p>", .conflict)
+        case ClientFailure.unsettled(let transaction, _):
+            self = .redirect("/my/sent/\(transaction)")
+        case ClientFailure.failed(let reason):
+            self = .problem(
+                "That did not work", "<p>\(user: reason)</p><p>Try again in a minute.</p>",
+                .serviceUnavailable)
+        case let full as UploadQuota.Exceeded:
+            self = .problem("Too many uploads", "<p>\(full.description)</p>", .tooManyRequests)
+        case _ where FullDisk.isCause(of: error):
+            self = .problem("The disk is full", "<p>\(FullDisk.advice)</p>", .serviceUnavailable)
+        default: return nil
+        }
+    }
+
     /// - Parameters:
     ///   - isSecure: whether browsers reach the portal by https.
     func response(for visitor: Visitor?, isSecure: Bool) -> Response {
@@ -119,6 +139,7 @@ extension PortalAnswer {
         headers[.contentSecurityPolicy] = PageScript.contentSecurityPolicy
         headers[.xContentTypeOptions] = "nosniff"
         headers[.cacheControl] = "no-store"
+        if isSecure { headers[.strictTransportSecurity] = "max-age=31536000" }
         // With `no-referrer` browsers would say `Origin: null` of a form.
         if let name = HTTPField.Name("Referrer-Policy") { headers[name] = "same-origin" }
         func keep(_ name: String, _ value: String, seconds: UInt64) {

@@ -25,7 +25,7 @@ extension PortalRoutes {
         }
         router.get("/my/you") { request, _ in
             try await answer(request) { visitor, cookie in
-                YouPage(entrance: entrance, visitor: visitor, cookie: cookie).page()
+                try await YouPage(entrance: entrance, visitor: visitor, cookie: cookie).page()
             }
         }
         router.post("/my/you") { request, _ in
@@ -84,17 +84,15 @@ extension PortalRoutes {
             return try await make()
         }
         var notice: HTML?
-        let answer = try await store.once(number) {
-            do {
-                notice = try await make()
-                return "done"
-            } catch ClientFailure.unsettled(let transaction, _) {
-                return transaction
-            }
+        let answer = try await entrance.outbox.once(
+            Outbox.Operation(number: number), recovered: { _ in "done" }
+        ) {
+            notice = try await make()
+            return "done"
         }
         if let notice { return notice }
         if let answer, answer != "done" {
-            // The page that tells what comes of it, also where the form is sent again.
+            // Version 0.6.0 stored the id of a pending transaction.
             throw ClientFailure.unsettled(transaction: answer, "it waits to become final")
         }
         return answer == nil

@@ -16,7 +16,7 @@ package struct PortalRoutes: Sendable {
     let sponsor: AccountID?
     let origins: Origins
     let periods: ReadPeriods
-    private let answers = KeptAnswers()
+    let answers = KeptAnswers()
     private var isSecure: Bool { address.hasPrefix("https:") }
 
     private var pages: EntrancePages {
@@ -141,9 +141,10 @@ package struct PortalRoutes: Sendable {
         open(.post, "/my/recover", router) { form, _ in try await recovery.recover(form) }
         router.get("/my/login") { request, _ in
             try await answer(request) { visitor in
-                visitor == nil
-                    ? .page(pages.login(FormValues(encoded: request.uri.query ?? "")))
-                    : .redirect("/my")
+                // Anybody can write a link, so it carries no form through the login.
+                var values = FormValues()
+                values.add(FormValues(encoded: request.uri.query ?? "")["to"], as: "to")
+                return visitor == nil ? .page(pages.login(values)) : .redirect("/my")
             }
         }
         open(.post, "/my/login", router) {
@@ -248,7 +249,7 @@ package struct PortalRoutes: Sendable {
         var visitor: Visitor?
         let answer: PortalAnswer
         do {
-            guard request.method != .post || PortalRoutes.isOwnForm(request) else {
+            guard request.method != .post || isOwnForm(request) else {
                 return PortalAnswer.problem(
                     "Not from here",
                     "<p>This form was sent by another site, so nothing was done.</p>",
@@ -261,6 +262,10 @@ package struct PortalRoutes: Sendable {
                 let application = try await entrance.application(cookie)
             {
                 answer = ApplyPages.waiting(application)
+            } else if let visitor, visitor.needsSecond, !visitor.hasSecond,
+                !["/my/you", "/my/leave"].contains(request.uri.path)
+            {
+                answer = .redirect("/my/you")
             } else {
                 let known = visitor
                 answer = try await HTML.$everyForm.withValue(FormOwner.field(known)) {
@@ -273,27 +278,23 @@ package struct PortalRoutes: Sendable {
             answer =
                 visitor.map { .page(other.page(for: $0, name: name ?? number)) }
                 ?? .redirect("/my")
-        } catch ClientFailure.refused(let reason) {
-            answer = .problem("Refused by the ledger", "<p>\(user: reason)</p>", .conflict)
-        } catch ClientFailure.unsettled(let transaction, _) {
-            answer = .redirect("/my/sent/\(transaction)")
-        } catch ClientFailure.failed(let reason) {
-            answer = .problem(
-                "That did not work",
-                "<p>\(user: reason)</p><p>Try again in a minute.</p>", .serviceUnavailable)
+        } catch {
+            guard let problem = PortalAnswer(error) else { throw error }
+            answer = problem
         }
         return answer.response(for: visitor, isSecure: isSecure)
     }
 
     /// Whether a form came from a page of this portal: another site could use the session.
-    private static func isOwnForm(_ request: Request) -> Bool {
+    private func isOwnForm(_ request: Request) -> Bool {
         if let name = HTTPField.Name("Sec-Fetch-Site"), let site = request.headers[name] {
             return site == "same-origin"
         }
-        guard let origin = request.headers[.origin], let host = request.head.authority else {
-            return false
-        }
-        return origin == "http://\(host)" || origin == "https://\(host)"
+        guard let origin = request.headers[.origin]?.lowercased() else { return false }
+        // A proxy may pass on another host, or requests for other sites.
+        if origin == address.lowercased() { return true }
+        // Without HTTPS the portal is local, and may be reached through a tunnel at any port.
+        return !isSecure && request.head.authority.map { origin == "http://\($0)" } ?? false
     }
 
     func cookie(of request: Request) -> String? {

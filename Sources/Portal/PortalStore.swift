@@ -1,11 +1,12 @@
+import Client
 import Foundation
 import GRDB
 import Primitives
 
 /// `portal.sqlite` of one member: people, their closed keys, sessions, invitations and jobs.
 ///
-/// Nothing of it is on the chain or at another member, and neither the file nor a browser's cookie
-/// alone can sign.
+/// Nothing of it is on the chain or at another member. Each key in it is encrypted: with a
+/// password, a token or an invitation's secret, or with `portal.key` for background work.
 package struct PortalStore: Sendable {
     let queue: DatabaseQueue
 
@@ -23,7 +24,12 @@ package struct PortalStore: Sendable {
             try db.execute(sql: "PRAGMA synchronous = FULL")
         }
         queue = try DatabaseQueue(path: path, configuration: configuration)
-        try PortalStore.migrator.migrate(queue)
+        let migrator = PortalStore.migrator
+        guard try !queue.read({ try migrator.hasBeenSuperseded($0) }) else {
+            throw ClientFailure.failed(
+                "\(path) was written by a newer version of drec: install that version again")
+        }
+        try migrator.migrate(queue)
     }
 
     package func close() throws { try queue.close() }
@@ -50,6 +56,11 @@ package struct PortalStore: Sendable {
         migrator.registerMigration("8: attestors' own readings") { db in
             // The entry that a file is compared with; null for files that are recorded.
             try db.execute(sql: "ALTER TABLE job ADD COLUMN evidence INTEGER")
+        }
+        migrator.registerMigration("9: outbox, upload keys, erasures, required codes") { db in
+            for table in outboxTables + keyTables + erasureTables + [codeRuleTable] {
+                try db.execute(sql: table)
+            }
         }
         return migrator
     }

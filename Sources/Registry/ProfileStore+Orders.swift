@@ -40,6 +40,17 @@ extension ProfileStore {
         }
     }
 
+    /// The roots of all erased profiles; nil if there are still `count` of them.
+    package func erasedRoots(unlessCount count: Int?) async throws -> [Digest]? {
+        try await reading { db in
+            guard try Int.fetchOne(db, sql: "SELECT count(*) FROM erased") != count else {
+                return nil
+            }
+            return try Data.fetchAll(db, sql: "SELECT root FROM erased")
+                .compactMap { Digest(bytes: $0) }
+        }
+    }
+
     /// Orders ascending by root.
     ///
     /// - Parameter root: where to go on; nil to begin.

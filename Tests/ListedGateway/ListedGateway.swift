@@ -144,8 +144,8 @@ extension ListedGateway {
     }
 
     package func matching(
-        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64
-    ) async throws -> [DRECRange] { [] }
+        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, after: LotPosition?
+    ) async throws -> ListPage<DRECRange, LotPosition> { ListPage(items: [], next: nil) }
 
     package func reservedMonths(of projects: [ProjectID]) async throws -> [ReservedMonth] {
         [ReservedMonth(CivilMonth(Timestamp(1_640_995_200)), WattHours(5_000), late: .zero)]

@@ -70,31 +70,61 @@ struct PortalStoreTests {
         }
     }
 
-    @Test("After five failures the wait doubles, for that login and browser alone")
+    @Test("After five attempts the wait doubles, for that login and browser only")
     func failures() async throws {
         try await withStore { store in
+            var now: UInt64 = 100
             for count in 1...20 {
-                try await store.fail("jane", of: "", at: 100)
-                let wait = try await store.wait(for: "jane", of: "", at: 100)
-                #expect(wait == (count < 5 ? 0 : min(900, 1 << UInt64(count - 5))), "\(count)")
+                #expect(try await store.attempt("jane", of: "", at: now) == 0, "\(count)")
+                guard count >= 5 else { continue }
+                let wait = try await store.attempt("jane", of: "", at: now)
+                #expect(wait == min(900, 10 << UInt64(count - 5)), "\(count)")
+                if count < 20 { now += wait }
             }
-            #expect(try await store.wait(for: "jane", of: "known", at: 100) == 0)
-            #expect(try await store.wait(for: "bob", of: "", at: 100) == 0)
+            #expect(try await store.attempt("jane", of: "known", at: now) == 0)
+            #expect(try await store.attempt("bob", of: "", at: now) == 0)
             try await store.forgive("jane", of: "")
-            #expect(try await store.wait(for: "jane", of: "", at: 100) == 0)
+            #expect(try await store.attempt("jane", of: "", at: now) == 0)
         }
     }
 
-    @Test("A form is taken once, and its answer is found again")
-    func forms() async throws {
+    @Test("Of attempts that come together, five are checked")
+    func attemptsAtOnce() async throws {
         try await withStore { store in
-            #expect(try await store.take([1], at: 5) == .new)
-            #expect(try await store.take([1], at: 5) == .working)
-            try await store.settle([1], "/entries/7")
-            #expect(try await store.take([1], at: 5) == .answered("/entries/7"))
-            #expect(try await store.take([2], at: 5) == .new)
-            try await store.settle([2], nil)
-            #expect(try await store.take([2], at: 5) == .new)
+            let checked = try await withThrowingTaskGroup(of: UInt64.self) { group in
+                for _ in 0..<40 { group.addTask { try await store.attempt("jane", of: "", at: 7) } }
+                return try await group.reduce(0) { $0 + ($1 == 0 ? 1 : 0) }
+            }
+            #expect(checked == 5)
+        }
+    }
+
+    @Test("An operation's result is kept for a week")
+    func results() async throws {
+        try await withStore { store in
+            let operation = Outbox.Operation(number: [1, 2, 3, 4])
+            #expect(try await store.result(of: operation.number) == nil)
+            try await store.finish(operation, "/entries/7", at: 5)
+            try await store.forgetOldOperations(at: 5 + 7 * 86_400)
+            #expect(try await store.result(of: operation.number) == "/entries/7")
+            try await store.forgetOldOperations(at: 6 + 7 * 86_400)
+            #expect(try await store.result(of: operation.number) == nil)
+        }
+    }
+
+    @Test("Uploads beyond an account's quota are refused until one is recorded")
+    func quota() async throws {
+        try await withStore { store in
+            let key = try key(3).publicKey
+            func upload(_ size: Int, for account: UInt64 = 2) async throws -> Int64 {
+                try await store.upload(
+                    "a.csv", .reads, size: size, for: AccountID(account), key, .init(), at: 1)
+            }
+            let first = try await upload(1 << 30)
+            await #expect(throws: UploadQuota.Exceeded.self) { try await upload(1) }
+            _ = try await upload(1, for: 3)
+            try await store.end(first, .done, reason: "", at: 2)
+            _ = try await upload(1)
         }
     }
 
@@ -119,8 +149,12 @@ struct PortalStoreTests {
             #expect(try await store.job(id)?.seed == nil)
             let other = try await store.upload(
                 "old.csv", .reads, size: 9, for: AccountID(2), key, choices, at: 1)
-            #expect(try await store.forgetJobs(before: 1) == [])
-            #expect(try await store.forgetJobs(before: 2) == [other])
+            try await store.forgetJobs(before: 1)
+            #expect(try await store.keepsFiles(ofJob: other, doneSince: 9))
+            try await store.forgetJobs(before: 2)
+            #expect(try await !store.keepsFiles(ofJob: other, doneSince: 0))
+            #expect(try await store.keepsFiles(ofJob: id, doneSince: 8))
+            #expect(try await !store.keepsFiles(ofJob: id, doneSince: 9))
             // What is done is not begun again.
             try await store.start(id, seed: [5], choices)
             #expect(try await store.nextJob() == nil)

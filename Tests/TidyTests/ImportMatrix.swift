@@ -46,6 +46,7 @@ struct ImportMatrix {
         return ImportMatrix([
             Row("CSodium", level: 0, own: []),
             Row("CQRCode", level: 0, own: []),
+            Row("CZxcvbn", level: 0, own: []),
             Row("CMinizip", level: 0, own: []),
             Row("CExpat", level: 0, own: []),
             Row("CStorage", level: 0, own: []),
@@ -109,7 +110,7 @@ struct ImportMatrix {
                 "Portal", level: 6,
                 own: [
                     "CSodium", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
-                    "Markup",
+                    "Markup", "CZxcvbn",
                 ],
                 // Mutex and atomics come with the toolchain.
                 others: [

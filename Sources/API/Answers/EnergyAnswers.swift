@@ -29,8 +29,9 @@ enum EnergyAnswers {
         Field("standingParts", .list(.record(Standing.Part.fields))) { $0.parts }
     }
 
-    static let matching = Fields<[DRECRange]>("Matching") {
-        Field("kilowattHours", .kilowattHours) { $0.reduce(0) { $0 + $1.count } }
-        Field("ranges", .list(.drecs)) { $0.map { ProtoRange($0) } }
+    static let matching = Fields<ListPage<DRECRange, LotPosition>>("Matching") {
+        Field("kilowattHours", .kilowattHours) { $0.items.reduce(0) { $0 + $1.count } }
+        Field("ranges", .list(.drecs)) { $0.items.map { ProtoRange($0) } }
+        Field("next", .optional(.text), "The cursor of the next page.") { $0.next?.description }
     }
 }

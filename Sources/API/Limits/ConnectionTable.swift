@@ -94,6 +94,7 @@ final class ConnectionTable: Sendable {
         var address = ClientAddress(channel.remoteAddress)
         // Whoever comes through a proxy is known by its requests alone.
         if address?.isLoopback == true, !limits.limitsLoopback { address = nil }
+        if limits.isProxy(channel.remoteAddress) { address = nil }
         let connection = Connection(channel, address, at: now)
         let (isIn, leaving) = state.withLock { state -> (Bool, Connection?) in
             if let address {

@@ -7,11 +7,11 @@ package struct PortResponder: HTTPResponder {
     /// A request's context, before the routes have one.
     package struct Context: InitializableFromSource {
         let routes: BasicRequestContext
-        let address: ClientAddress?
+        let address: SocketAddress?
 
         package init(source: ApplicationRequestContextSource) {
             routes = BasicRequestContext(source: source)
-            address = ClientAddress(source.channel.remoteAddress)
+            address = source.channel.remoteAddress
         }
     }
 
@@ -55,7 +55,7 @@ package struct PortResponder: HTTPResponder {
     }
 
     /// The same without a task; nil where it is not ready or not allowed, and nothing was counted.
-    func replyAtOnce(to request: HTTPRequest, from address: ClientAddress?) -> ReadyAnswers.Reply? {
+    func replyAtOnce(to request: HTTPRequest, from address: SocketAddress?) -> ReadyAnswers.Reply? {
         guard var reply = ready.reply(to: request) else { return nil }
         guard let verdict = count(client(of: request, from: address)) else { return reply }
         guard verdict.isAllowed else { return nil }
@@ -101,9 +101,9 @@ package struct PortResponder: HTTPResponder {
     }
 
     /// Whose allowance a request is taken from; nil where it is nobody's.
-    private func client(of request: HTTPRequest, from address: ClientAddress?) -> ClientAddress? {
-        guard let address else { return nil }
-        guard address.isLoopback else { return address }
+    private func client(of request: HTTPRequest, from remote: SocketAddress?) -> ClientAddress? {
+        guard let address = ClientAddress(remote) else { return nil }
+        guard address.isLoopback || limits.isProxy(remote) else { return address }
         // The last address is the one that the proxy itself has seen.
         if let clientHeader, let text = request.headerFields[values: clientHeader].last,
             let last = text.split(separator: ",", omittingEmptySubsequences: false).last,
@@ -111,7 +111,7 @@ package struct PortResponder: HTTPResponder {
         {
             return named
         }
-        return limits.limitsLoopback ? address : nil
+        return limits.limitsLoopback || !address.isLoopback ? address : nil
     }
 }
 

@@ -15,7 +15,7 @@ final class ReadyHandler: ChannelInboundHandler, RemovableChannelHandler {
     private static let copiedBytes = 8_192
 
     private let responder: PortResponder
-    private var address: ClientAddress?
+    private var address: SocketAddress?
     /// For the request whose head came last.
     private var reply: ReadyAnswers.Reply?
     /// Whether a request came behind which nothing is answered.
@@ -32,7 +32,7 @@ final class ReadyHandler: ChannelInboundHandler, RemovableChannelHandler {
             guard !hasSeenLast, head.method == .get, !head.headerFields.contains(.contentLength),
                 !head.headerFields.contains(.transferEncoding)
             else { break }
-            if address == nil { address = ClientAddress(context.remoteAddress) }
+            if address == nil { address = context.remoteAddress }
             reply = responder.replyAtOnce(to: head, from: address)
             if reply != nil { return }
         case .end:

@@ -54,10 +54,14 @@ package struct ServerLimits: Equatable, Sendable {
     /// A field in which a proxy on the node's own machine says whose request it passes on, such as
     /// `X-Forwarded-For`; nil where there is none.
     package var clientHeader: String?
+    /// Proxies on other addresses, such as in another container. They count as local.
+    package var proxies: [AddressRange] = []
 
     static let serverName = "drec"
 
     package init() {}
+
+    func isProxy(_ address: SocketAddress?) -> Bool { proxies.contains { $0.contains(address) } }
 
     /// Where a server listens, and how many it lets in.
     ///

@@ -27,47 +27,101 @@ package struct Holdings {
         ranges.sorted { ($0.series.vintage, $1.count) < ($1.series.vintage, $0.count) }
     }
 
-    /// So many D-RECs that are wholly of some origin, the oldest first.
+    /// Exactly `count` D-RECs that are wholly of some origin, for one transaction.
     ///
-    /// - Throws: where the account holds less of it.
+    /// - Throws: a refusal if the account holds fewer, or in too many runs.
     package static func matching(
         _ origin: EnergyOrigin, of account: AccountID, _ count: UInt64, _ client: NodeClient
     ) async throws -> [DRECRange] {
-        let found = try await matching(origin, of: account, upTo: count, client)
-        let held = found.number("kilowattHours") ?? 0
-        let ranges = (found["ranges"]?.array ?? []).compactMap {
-            $0.string.flatMap { DRECRange($0) }
-        }
+        let runs = try await runs(of: origin, of: account, upTo: count, client)
+        let held = runs.reduce(0) { $0 + $1.count }
         guard held == count else {
-            let isCut = ranges.count == LedgerLimits.rangesPerAction
             throw ClientFailure.refused(
-                isCut
-                    ? "\(held) kWh of that origin can be moved at once: request no more than that"
-                    : "the account holds \(held) kWh that are wholly of that origin, not \(count)")
+                "the account holds \(held) kWh that are wholly of that origin, not \(count)")
         }
-        return ranges.sorted()
+        guard runs.count <= LedgerLimits.rangesPerAction else {
+            let most = runs.prefix(LedgerLimits.rangesPerAction).reduce(0) { $0 + $1.count }
+            throw ClientFailure.refused(
+                "\(most) kWh of that origin can be moved at once: request no more than that")
+        }
+        return runs.sorted()
     }
 
-    /// How many D-RECs are wholly of some origin, as far as one transaction can take them.
-    package static func count(
+    /// All available D-RECs that are wholly of some origin, the oldest vintage first. No range
+    /// spans two lots.
+    package static func all(
         of origin: EnergyOrigin, of account: AccountID, _ client: NodeClient
-    ) async throws -> UInt64 {
-        try await matching(origin, of: account, upTo: nil, client).number("kilowattHours") ?? 0
+    ) async throws -> [DRECRange] {
+        let lots = try await Holdings(
+            of: account, vintage: origin.vintage, country: origin.country, client
+        ).ranges.sorted()
+        var found = lots
+        if origin.kind != nil || origin.offTaker != nil {
+            let runs = try await runs(of: origin, of: account, upTo: .max, client)
+            found = intersection(lots, runs.sorted())
+        }
+        return found.sorted { ($0.series.vintage, $0) < ($1.series.vintage, $1) }
     }
 
-    private static func matching(
-        _ origin: EnergyOrigin, of account: AccountID, upTo count: UInt64?, _ client: NodeClient
-    ) async throws -> CanonicalJSON {
-        try await client.json(
-            NodeClient.address(
-                "/v1/accounts/\(account)/matching",
-                [
-                    ("country", origin.country.map(\.description)),
-                    ("vintage", origin.vintage.map(String.init)),
-                    ("kind", origin.kind.map { "\($0)" }),
-                    ("offTaker", origin.offTaker.map { "\($0)" }),
-                    ("kilowattHours", count.map(String.init)),
-                ]))
+    /// The common parts of two ascending lists of disjoint ranges.
+    private static func intersection(_ left: [DRECRange], _ right: [DRECRange]) -> [DRECRange] {
+        var (left, right) = (left[...], right[...])
+        var common: [DRECRange] = []
+        while let one = left.first, let other = right.first {
+            if let part = one.intersection(other) { common.append(part) }
+            if (one.series, one.last) < (other.series, other.last) {
+                left.removeFirst()
+            } else {
+                right.removeFirst()
+            }
+        }
+        return common
+    }
+
+    /// The start of a result of ``all(of:of:_:)`` that one transaction can move, at most `count`
+    /// D-RECs. It is removed from the list.
+    package static func portion(of lots: inout ArraySlice<DRECRange>, upTo count: UInt64)
+        -> [DRECRange]
+    {
+        var runs: [DRECRange] = []
+        var missing = count
+        for _ in 0..<LedgerLimits.lotsConsumedPerTransaction {
+            guard missing > 0, let lot = lots.first else { break }
+            let part = take(missing, from: [lot])
+            if let last = runs.last, case let joined = ([last] + part).merged, joined.count == 1 {
+                runs[runs.count - 1] = joined[0]
+            } else {
+                guard runs.count < LedgerLimits.rangesPerAction else { break }
+                runs += part
+            }
+            missing -= min(missing, lot.count)
+            lots.removeFirst()
+        }
+        return runs.sorted()
+    }
+
+    private static func runs(
+        of origin: EnergyOrigin, of account: AccountID, upTo count: UInt64, _ client: NodeClient
+    ) async throws -> [DRECRange] {
+        var runs: [DRECRange] = []
+        var missing = count
+        var cursor: String?
+        repeat {
+            let page = try await client.json(
+                NodeClient.address(
+                    "/v1/accounts/\(account)/matching",
+                    [
+                        ("country", origin.country.map(\.description)),
+                        ("vintage", origin.vintage.map(String.init)),
+                        ("kind", origin.kind.map { "\($0)" }),
+                        ("offTaker", origin.offTaker.map { "\($0)" }),
+                        ("kilowattHours", count == .max ? nil : "\(missing)"), ("cursor", cursor),
+                    ]))
+            runs += (page["ranges"]?.array ?? []).compactMap { DRECRange($0.plainText) }
+            missing -= min(missing, page.number("kilowattHours") ?? 0)
+            cursor = page["next"]?.string
+        } while cursor != nil && missing > 0
+        return runs
     }
 
     /// By vintage, in kWh.

@@ -72,6 +72,14 @@ struct ParametersCommand: AsyncParsableCommand {
             let items = try await signing.client.all("/v1/parameters")
             var action = ProtoSetParameters()
             let (before, later) = try ParametersCommand.base(items, at: effective?.timestamp)
+            if let rules = given.numbers["rules"], let later,
+                later.item["parameters"]?.number("rules") ?? 0 < rules
+            {
+                throw ClientFailure.refused(
+                    "the pending change from \(later.time) has older rules and would switch these "
+                        + "off again. Cancel it with drec pending cancel and set it again "
+                        + "afterwards, or give an --effective time after it")
+            }
             if before.rules < 7, given.numbers["rules"] ?? 0 >= 7 { try await listHoles() }
             action.parameters = before
             var changes: [String] = []
@@ -85,7 +93,7 @@ struct ParametersCommand: AsyncParsableCommand {
             let receipt = try await signing.submit(.setParameters(action))
             let time = receipt.event("governanceChanged")?.text("effective") ?? ""
             signing.report(receipt, "from \(time): \(changes.joined(separator: ", "))")
-            if later {
+            if later != nil {
                 Output.note("note: a pending change will replace this one later")
             }
         }
@@ -126,10 +134,10 @@ struct ParametersCommand: AsyncParsableCommand {
         }
     }
 
-    /// What holds when a change takes effect, and whether something that waits comes after it.
+    /// What holds when a change takes effect, and the next pending change after it.
     static func base(
         _ items: [CanonicalJSON], at requested: Timestamp?
-    ) throws -> (ProtoParameters, hasLater: Bool) {
+    ) throws -> (ProtoParameters, later: (time: Timestamp, item: CanonicalJSON)?) {
         let rows = items.compactMap { item in
             Moment(argument: item.text("effective")).map { ($0.timestamp, item) }
         }
@@ -145,7 +153,7 @@ struct ParametersCommand: AsyncParsableCommand {
             throw ClientFailure.failed(
                 "the node's parameters are not in a format that this program knows")
         }
-        return (parameters, rows.contains { $0.0 > time })
+        return (parameters, rows.last { $0.0 > time })
     }
 
     /// The moment from which something holds; what genesis says holds from the beginning.

@@ -10,6 +10,10 @@ package enum AdmittedObservers: Equatable, Sendable {
     /// what follows a `#` say nothing.
     case listed(String)
 
+    var file: String? {
+        if case .listed(let path) = self { path } else { nil }
+    }
+
     /// Reads the file, where there is one.
     ///
     /// - Throws: ``ClientFailure/failed(_:)`` naming file and line.

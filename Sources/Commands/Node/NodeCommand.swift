@@ -8,8 +8,8 @@ struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node", abstract: "Create, run and inspect a node.",
         subcommands: [
-            Init.self, Run.self, Status.self, Inspect.self, Snapshot.self, Webhook.self,
-            SourceCommand.self,
+            Init.self, Run.self, Status.self, Inspect.self, BackupCommand.self,
+            RestoreCommand.self, Snapshot.self, Webhook.self, SourceCommand.self,
         ])
 
     struct Init: AsyncParsableCommand {

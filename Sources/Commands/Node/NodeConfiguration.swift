@@ -61,6 +61,8 @@ package struct NodeConfiguration: Equatable, Sendable {
         package var sponsor: AccountID?
         /// A program that sends mail as `sendmail -t` does; nil for no mail.
         package var mail: String?
+        /// The sender's address; nil for `drec@` the portal's host.
+        package var mailFrom: String?
 
         /// As links have it.
         package var link: String {
@@ -84,11 +86,13 @@ package struct NodeConfiguration: Equatable, Sendable {
         "limits.connectionsPerAddress": "DREC_NODE_LIMITS_CONNECTIONS_PER_ADDRESS",
         "limits.loopback": "DREC_NODE_LIMITS_LOOPBACK",
         "limits.clientHeader": "DREC_NODE_LIMITS_CLIENT_HEADER",
+        "limits.proxies": "DREC_NODE_LIMITS_PROXIES",
         "public.address": "DREC_NODE_PUBLIC_ADDRESS",
         "public.members": "DREC_NODE_PUBLIC_MEMBERS",
         "portal.host": "DREC_NODE_PORTAL_HOST", "portal.port": "DREC_NODE_PORTAL_PORT",
         "portal.address": "DREC_NODE_PORTAL_ADDRESS",
         "portal.sponsor": "DREC_NODE_PORTAL_SPONSOR", "portal.mail": "DREC_NODE_PORTAL_MAIL",
+        "portal.mailFrom": "DREC_NODE_PORTAL_MAIL_FROM",
     ]
 
     /// Reads flags, then environment (`DREC_NODE_…`), file and defaults, once.
@@ -159,7 +163,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     }
 
     /// The settings of a file by their keys; what is none of them is added to the problems.
-    private static func settings(
+    static func settings(
         in file: String, _ problems: inout [String]
     ) throws -> [String: CanonicalJSON] {
         let bytes = try KeyFile.readFile(file, limit: byteLimit)

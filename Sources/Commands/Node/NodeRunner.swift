@@ -10,6 +10,7 @@ import NIOCore
 import Node
 import Pages
 import Peering
+import Portal
 import Primitives
 import Registry
 import Replica
@@ -67,7 +68,8 @@ enum NodeRunner {
             let router = router(
                 node, audience: .everyone, site: site, events: events, metrics: metrics,
                 logger: logger)
-            services += try self.portal(portal, configuration, router, limits, logger)
+            services += try await self.portal(
+                portal, configuration, .init(node, store, profiles), router, limits, logger)
         }
         let limit = StopLimit(logger)
         services += [StoppingNotice(node.health), limit]

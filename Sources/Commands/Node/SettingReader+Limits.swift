@@ -24,6 +24,16 @@ extension SettingReader {
         if let header = limits.clientHeader, !header.isEmpty, HTTPField.Name(header) == nil {
             complain("limits.clientHeader", header, "is not a header name")
         }
+        for text in name("limits.proxies")?.split(whereSeparator: { ", ".contains($0) }) ?? [] {
+            guard let range = AddressRange(text) else {
+                complain("limits.proxies", String(text), "is not an IP address or a network")
+                continue
+            }
+            limits.proxies.append(range)
+        }
+        if !limits.proxies.isEmpty, limits.clientHeader == nil {
+            complain("limits.proxies", name("limits.proxies") ?? "", "needs limits.clientHeader")
+        }
         return limits
     }
 }

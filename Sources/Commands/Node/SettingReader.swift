@@ -123,11 +123,16 @@ struct SettingReader {
         let portal = NodeConfiguration.Portal(
             host: host("portal.host", default: "127.0.0.1"),
             port: port("portal.port", default: 0), address: webAddress("portal.address"),
-            sponsor: account("portal.sponsor"), mail: optionalPath("portal.mail"))
+            sponsor: account("portal.sponsor"), mail: optionalPath("portal.mail"),
+            mailFrom: name("portal.mailFrom"))
+        if let sender = portal.mailFrom,
+            !sender.contains("@") || !sender.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
+        {
+            complain("portal.mailFrom", sender, "is not an email address")
+        }
         guard portal.port > 0 else {
-            if ["portal.host", "portal.address", "portal.sponsor", "portal.mail"].contains(where: {
-                isGiven($0)
-            }) {
+            let others = ["host", "address", "sponsor", "mail", "mailFrom"]
+            if others.contains(where: { isGiven("portal.\($0)") }) {
                 problems.append("portal.port: is missing")
             }
             return nil

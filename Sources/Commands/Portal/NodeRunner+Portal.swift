@@ -2,21 +2,28 @@ import API
 import Client
 import Hummingbird
 import Logging
+import Node
 import Peering
 import Portal
+import Registry
 import ServiceLifecycle
+import Store
 
 extension NodeRunner {
     /// The portal: its port, and what works while nobody looks.
     static func portal(
         _ portal: NodeConfiguration.Portal, _ configuration: NodeConfiguration,
-        _ router: Router<BasicRequestContext>, _ limits: ServerLimits, _ logger: Logger
-    ) throws -> [any Service] {
-        let entrance = try PortalFiles.open(configuration)
+        _ node: HostNode, _ router: Router<BasicRequestContext>, _ limits: ServerLimits,
+        _ logger: Logger
+    ) async throws -> [any Service] {
+        let entrance = try PortalFiles.open(configuration, logger: logger)
         let jobs = JobService(
-            entrance, folder: PortalFiles.folder(configuration.data),
-            mailer: Mailer(program: portal.mail, address: portal.link, logger: logger),
+            entrance, folder: PortalFiles.folder(configuration.data), node: node,
+            mailer: Mailer(
+                program: portal.mail, address: portal.link, sender: portal.mailFrom, logger: logger),
             logger: logger)
+        let housekeeping = Housekeeping(entrance, jobs: jobs, logger: logger)
+        await housekeeping.prepare()
         PortalRoutes(
             entrance, jobs: jobs, address: portal.link, sponsor: portal.sponsor
         ).add(to: router)
@@ -27,11 +34,22 @@ extension NodeRunner {
             router, host: portal.host, port: portal.port, name: "portal", limits: limits,
             logger: logger)
         return [
-            jobs, OrderService(entrance, jobs: jobs, logger: logger),
+            jobs, housekeeping, OrderService(entrance, jobs: jobs, logger: logger),
             PullService(entrance, jobs: jobs, logger: logger),
             MintService(entrance, jobs: jobs, logger: logger),
             ListeningServer(server: server, host: portal.host, port: portal.port),
         ]
+    }
+}
+
+extension HostNode {
+    init(_ node: DRECNode, _ store: ChainStore, _ profiles: ProfileStore) {
+        self.init(
+            catchUp: { try await node.gateway.catchUp() },
+            erasedProfiles: { try await profiles.erasedRoots(unlessCount: $0) },
+            devicesWithProfiles: { roots in
+                try await store.read { try $0.devices(withProfiles: roots) }
+            })
     }
 }
 
@@ -40,7 +58,9 @@ enum PortalFiles {
     static func folder(_ data: String) -> String { "\(data)/portal" }
 
     /// Opens the portal's files, and makes them where they are missing.
-    static func open(_ configuration: NodeConfiguration) throws -> Entrance {
+    static func open(_ configuration: NodeConfiguration, logger: Logger = Logger(label: "drec"))
+        throws -> Entrance
+    {
         let folder = folder(configuration.data)
         try NewFile.makePrivateDirectory(folder)
         return try Entrance(
@@ -49,7 +69,7 @@ enum PortalFiles {
                 publicURL: address(configuration.publicHost, configuration.publicPort),
                 memberURL: address(configuration.memberHost, configuration.memberPort),
                 namesCodes: false),
-            folder: folder)
+            folder: folder, logger: logger)
     }
 
     /// Of this very node, whatever addresses it listens at.

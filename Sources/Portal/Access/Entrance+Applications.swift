@@ -181,6 +181,7 @@ extension Entrance {
         let signer = Signer(client: client, account: account, keys: [takeover, key], path: path)
         _ = try await signer.submit(.takeOver(action), channel: .web)
         try await store.keep(only: person.key)
+        log("account recovered", credentials.login)
         return try await begin(id, box)
     }
 }

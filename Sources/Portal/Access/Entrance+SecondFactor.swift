@@ -19,17 +19,18 @@ extension Entrance {
         else { return .wrong }
         // A million codes are soon tried: failures count as wrong passwords do.
         let client = "code"
-        let wait = try await store.wait(for: session.login, of: client, at: Entrance.now)
+        let wait = try await store.attempt(session.login, of: client, at: Entrance.now)
         guard wait == 0 else { return .wait(seconds: wait) }
         guard
             let step = SecondFactor.step(
-                of: code, secret, at: Entrance.now, after: sealed.lastStep)
+                of: code, secret, at: Entrance.now, after: sealed.lastStep),
+            try await store.letIn(id, of: session.person, step: step)
         else {
-            try await store.fail(session.login, of: client, at: Entrance.now)
+            log("code failed", session.login)
             return .wrong
         }
         try await store.forgive(session.login, of: client)
-        try await store.letIn(id, of: session.person, step: step)
+        log("login", session.login)
         return .right
     }
 
@@ -37,38 +38,53 @@ extension Entrance {
     ///
     /// - Returns: false where the code does not show that the app has the secret.
     func ask(forCodesOf secret: [UInt8], _ code: String, _ cookie: String) async throws -> Bool {
-        guard let (_, session, box) = try await open(cookie),
+        // Replacing the app would avoid the password that turning it off asks for.
+        guard let (_, session, box) = try await open(cookie), session.second == nil,
             let step = SecondFactor.step(of: code, secret, at: Entrance.now, after: 0)
         else { return false }
         let sealed = Seal.close(secret, box, at: Entrance.second(session.login))
         try await store.setSecond(sealed, step: step, of: session.person)
+        log("codes turned on", session.login)
         return true
     }
 
-    func askForNoCodes(_ cookie: String) async throws {
-        guard let (_, session, _) = try await open(cookie) else { return }
+    func askForNoCodes(_ password: String, _ cookie: String) async throws -> Proof {
+        guard let (_, session, box) = try await open(cookie) else { return .wrong }
+        let proof = try await check(password, of: session.login, box)
+        guard proof == .right else { return proof }
         try await store.setSecond(nil, step: 0, of: session.person)
+        log("codes turned off", session.login)
+        return .right
     }
 
     /// Takes another password, and ends the person's other sessions.
     func change(_ old: String, to new: String, _ cookie: String) async throws -> Proof {
-        guard let (id, session, box) = try await open(cookie),
-            let person = try await store.person(login: session.login)
-        else { return .wrong }
+        guard let (id, session, box) = try await open(cookie) else { return .wrong }
+        let proof = try await check(old, of: session.login, box)
+        guard proof == .right else { return proof }
+        let cost = PasswordCost()
+        guard let closer = try await desk.key(of: new, cost) else { return .wait(seconds: 1) }
+        try await store.setPassword(
+            cost, box: Seal.close(box, closer, at: Person.place(session.login)), of: session.person,
+            keeping: id)
+        log("password changed", session.login)
+        return .right
+    }
+
+    /// Checks the password of a user who is logged in.
+    private func check(_ password: String, of login: String, _ box: [UInt8]) async throws -> Proof {
+        guard let person = try await store.person(login: login) else { return .wrong }
         let client = "change"
-        let wait = try await store.wait(for: session.login, of: client, at: Entrance.now)
+        let wait = try await store.attempt(login, of: client, at: Entrance.now)
         guard wait == 0 else { return .wait(seconds: wait) }
-        let place = Person.place(session.login)
-        guard let opener = try await desk.key(of: old, person.cost),
-            Seal.open(person.box, opener, at: place) == box
-        else {
-            try await store.fail(session.login, of: client, at: Entrance.now)
+        guard let opener = try await desk.key(of: password, person.cost) else {
+            return .wait(seconds: 1)
+        }
+        guard Seal.open(person.box, opener, at: Person.place(login)) == box else {
+            log("password check failed", login)
             return .wrong
         }
-        let cost = PasswordCost()
-        guard let closer = try await desk.key(of: new, cost) else { throw Refusal.busy }
-        try await store.setPassword(
-            cost, box: Seal.close(box, closer, at: place), of: session.person, keeping: id)
+        try await store.forgive(login, of: client)
         return .right
     }
 }

@@ -2,6 +2,7 @@ import Catalogue
 package import Client
 import Foundation
 package import Ledger
+package import Logging
 import Primitives
 package import Wire
 
@@ -23,6 +24,8 @@ struct Visitor: Sendable {
     let sheet: [UInt8]?
     /// Whether a login asks for a code of an app.
     let hasSecond: Bool
+    /// Whether the person's account requires such codes.
+    let needsSecond: Bool
     /// When the person was here the last time.
     let since: Timestamp
 
@@ -51,9 +54,17 @@ package struct Entrance: Sendable {
     /// The node's own key: closes what works while nobody is there.
     let nodeKey: [UInt8]
     let desk = PasswordDesk()
+    let outbox: Outbox
+    /// Logins and changes of credentials go here.
+    let logger: Logger
 
     /// - Parameter folder: where the node's own key lies; it is made where it is missing.
-    package init(store: PortalStore, client: NodeClient, folder: String) throws {
+    package init(
+        store: PortalStore, client: NodeClient, folder: String,
+        logger: Logger = Logger(label: "drec")
+    ) throws {
+        self.logger = logger
+        outbox = Outbox(store, client)
         self.store = store
         self.client = client
         let path = folder + "/portal.key"
@@ -67,7 +78,6 @@ package struct Entrance: Sendable {
     }
 
     static let invitationSeconds: UInt64 = 7 * 86_400
-    static let passwordLength = 15...256
 
     static var now: UInt64 { SystemClock.milliseconds() / 1_000 }
 
@@ -98,35 +108,9 @@ package struct Entrance: Sendable {
         package let transaction: String?
     }
 
-    /// Adds a key that is kept here already, so that nothing is lost where its entry comes late.
-    ///
-    /// - Returns: the transaction, where it is not final yet.
-    func grantKept(
-        _ key: SigningKey, _ roles: KeyRoles, by signer: Signer, channel: ProtoChannel = .web
-    ) async throws -> String? {
-        do {
-            try await grant(key, roles, by: signer, channel: channel)
-            return nil
-        } catch ClientFailure.unsettled(let transaction, _) {
-            return transaction
-        } catch let failure as ClientFailure where failure.isRefusal {
-            try await store.forget(key.publicKey)
-            throw failure
-        }
-    }
-
     /// A signing key that the node's own has closed; nil where it is not here any more.
     func signingKey(_ seed: [UInt8], at place: Seal.Place) -> SigningKey? {
         Seal.open(seed, nodeKey, at: place).flatMap { SigningKey(seed: $0) }
-    }
-
-    /// Adds a key to an account; the key signs too.
-    func grant(
-        _ key: SigningKey, _ roles: KeyRoles, by signer: Signer, channel: ProtoChannel = .web
-    ) async throws {
-        var action = ProtoChangeKeys()
-        action.add = [ProtoKeyGrant(key.publicKey, roles)]
-        _ = try await signer.joined(by: key).submit(.changeKeys(action), channel: channel)
     }
 
     /// Keeps a key until somebody takes it; the secret that opens it.
@@ -151,6 +135,9 @@ package struct Entrance: Sendable {
     enum Refusal: Error {
         case codeUnknown
         case loginTaken
+        /// By an earlier access to the same account.
+        case loginInAccount
+        case tooManyApplications
         case busy
     }
 
@@ -171,7 +158,13 @@ package struct Entrance: Sendable {
         let (newcomer, box) = try await newcomer(credentials, own.account, key, sheet: takeover)
         let person = try await store.join(
             newcomer, invitation: invitation.id, at: Entrance.now)
-        guard let person else { throw Refusal.loginTaken }
+        guard let person else {
+            let holder = try await store.person(login: credentials.login)
+            let keys = try await store.keys(of: holder?.id ?? 0)
+            throw keys.contains { $0.account == own.account }
+                ? Refusal.loginInAccount : Refusal.loginTaken
+        }
+        log("joined", credentials.login)
         try await store.forgetFirstPerson(own.publicKey)
         return try await begin(person, box)
     }
@@ -195,7 +188,7 @@ package struct Entrance: Sendable {
             Seal.open($0, nodeKey, at: Entrance.browser(login))
         }
         let client = isKnown == nil ? "" : seen ?? ""
-        let wait = try await store.wait(for: login, of: client, at: Entrance.now)
+        let wait = try await store.attempt(login, of: client, at: Entrance.now)
         guard wait == 0 else { return .wait(seconds: wait) }
         let person = try await store.person(login: login)
         // A name that nobody has takes as long.
@@ -203,12 +196,18 @@ package struct Entrance: Sendable {
             return .busy
         }
         guard let person, let box = Seal.open(person.box, opener, at: Person.place(login)) else {
-            try await store.fail(login, of: client, at: Entrance.now)
+            // A name that does not exist may be a password in the wrong field.
+            log("login failed", person == nil ? "unknown" : login)
             return .wrong
         }
+        log(person.hasSecond ? "password accepted" : "login", login)
         try await store.forgive(login, of: client)
         let cookie = try await begin(person.id, box, waits: person.hasSecond)
         return person.hasSecond ? .code(cookie: cookie) : .in(cookie: cookie)
+    }
+
+    func log(_ event: String, _ login: String) {
+        logger.info("\(event)", metadata: ["login": "\(login)"])
     }
 
     private static func browser(_ login: String) -> Seal.Place {
@@ -270,7 +269,9 @@ package struct Entrance: Sendable {
             key: key,
             roles: lent.map { roles.intersection($0) } ?? roles,
             sheet: session.sheet.flatMap { Seal.open($0, box, at: Entrance.sheet(session.login)) },
-            hasSecond: session.second != nil, since: Timestamp(session.since))
+            hasSecond: session.second != nil,
+            needsSecond: try await store.requiresCodes(own.account), since: Timestamp(session.since)
+        )
     }
 
     /// What an account lets another one do; nil where that is nothing.

@@ -69,18 +69,22 @@ extension PortalStore {
         try await write("DELETE FROM invitation WHERE public_key = \(key)")
     }
 
-    /// Whoever comes while so many wait is asked to come again.
+    /// Applications that may wait for a decision.
     private static let applicationLimit = 500
+    /// An application is deleted this long after it was made.
+    private static let applicationSeconds: UInt64 = 90 * 86_400
 
-    /// - Returns: the person's number; nil where the login is taken or too many wait.
+    /// - Returns: the person's number; nil if the login is taken.
+    /// - Throws: ``Entrance/Refusal/tooManyApplications``.
     func apply(
         _ newcomer: Newcomer, _ application: Application, at now: UInt64
     ) async throws -> Int64? {
         try await queue.write { db in
-            let count = try Int.fetchOne(db, sql: "SELECT count(*) FROM application") ?? 0
-            guard try !PortalStore.isTaken(newcomer.login, db),
-                count < PortalStore.applicationLimit
-            else { return nil }
+            let waiting = "SELECT count(*) FROM application WHERE declined IS NULL"
+            guard try Int.fetchOne(db, sql: waiting) ?? 0 < PortalStore.applicationLimit else {
+                throw Entrance.Refusal.tooManyApplications
+            }
+            guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
             let id = try PortalStore.add(newcomer, db, at: now)
             try db.execute(
                 literal: """
@@ -136,6 +140,16 @@ extension PortalStore {
             """)
     }
 
+    /// Deletes old applications, with the logins and keys of their applicants.
+    func forgetOldApplications(at now: UInt64) async throws {
+        try await write(
+            """
+            DELETE FROM person WHERE id IN (
+                SELECT person FROM application
+                WHERE made < \(now) - \(PortalStore.applicationSeconds))
+            """)
+    }
+
     func decline(_ id: Int64, because reason: String) async throws {
         try await write("UPDATE application SET declined = \(reason) WHERE person = \(id)")
     }
@@ -165,6 +179,8 @@ extension PortalStore {
             "DELETE FROM person_key WHERE account = \(account) AND public_key != \(key.publicKey)",
             "DELETE FROM invitation WHERE account = \(account)",
             "DELETE FROM token WHERE account = \(account)",
+            // The takeover has removed their keys from the ledger.
+            "DELETE FROM standing_order WHERE account = \(account)",
             "DELETE FROM person WHERE id NOT IN (SELECT person FROM person_key)")
     }
 

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Primitives
 
 /// Passwords and second factors that people change themselves.
 extension PortalStore {
@@ -13,11 +14,34 @@ extension PortalStore {
         "ALTER TABLE session ADD COLUMN since INTEGER NOT NULL DEFAULT 0",
     ]
 
-    /// The code was right: it lets nobody else in.
-    func letIn(_ id: [UInt8], of person: Int64, step: UInt64) async throws {
+    /// The accounts whose users must all have a second factor.
+    static let codeRuleTable = "CREATE TABLE code_rule (account INTEGER PRIMARY KEY) STRICT"
+
+    func requiresCodes(_ account: AccountID) async throws -> Bool {
+        try await !read("SELECT 1 FROM code_rule WHERE account = \(account)") { _ in true }.isEmpty
+    }
+
+    func requireCodes(_ isRequired: Bool, of account: AccountID) async throws {
         try await write(
-            "UPDATE session SET waits = 0 WHERE id = \(Data(id))",
-            "UPDATE person SET second_step = \(step) WHERE id = \(person)")
+            isRequired
+                ? "INSERT OR IGNORE INTO code_rule VALUES (\(account))"
+                : "DELETE FROM code_rule WHERE account = \(account)")
+    }
+
+    /// Spends a correct code on one session.
+    ///
+    /// - Returns: false if another session has spent it meanwhile.
+    func letIn(_ id: [UInt8], of person: Int64, step: UInt64) async throws -> Bool {
+        try await queue.write { db in
+            try db.execute(
+                literal: """
+                    UPDATE person SET second_step = \(step)
+                    WHERE id = \(person) AND second_step < \(step)
+                    """)
+            guard db.changesCount == 1 else { return false }
+            try db.execute(literal: "UPDATE session SET waits = 0 WHERE id = \(Data(id))")
+            return true
+        }
     }
 
     func setSecond(_ secret: [UInt8]?, step: UInt64, of person: Int64) async throws {

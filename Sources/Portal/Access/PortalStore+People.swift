@@ -99,23 +99,6 @@ extension PortalStore {
         ) { $0["login"] as String }.first
     }
 
-    /// Names of those who have a key for an account, by their keys.
-    func names(in account: AccountID) async throws -> [PublicKey: String] {
-        let names = try await read(
-            """
-            SELECT public_key, name FROM person_key JOIN person ON person.id = person
-            WHERE account = \(account)
-            UNION ALL
-            SELECT public_key, name || ' (invited)' FROM invitation WHERE account = \(account)
-            UNION ALL
-            SELECT public_key, name || ' (a program)' FROM token WHERE account = \(account)
-            UNION ALL
-            SELECT public_key, 'A monthly order' FROM standing_order WHERE account = \(account)
-            """
-        ) { row in row.key("public_key").map { ($0, row[1] as String) } }
-        return Dictionary(names) { _, last in last }
-    }
-
     /// Forgets a key, its invitation, and a person who has no other one.
     func forget(_ key: PublicKey) async throws {
         try await write(
@@ -124,6 +107,7 @@ extension PortalStore {
             "DELETE FROM token WHERE public_key = \(key)",
             "DELETE FROM standing_order WHERE public_key = \(key)",
             "DELETE FROM first_person WHERE public_key = \(key)",
+            "DELETE FROM upload_key WHERE owner = \(key)",
             "DELETE FROM person WHERE id NOT IN (SELECT person FROM person_key)")
     }
 

@@ -1,10 +1,9 @@
-import Client
 import Foundation
 import GRDB
 import Ledger
 import Primitives
 
-/// Sessions, and logins that failed.
+/// Sessions.
 extension PortalStore {
     struct Session: Sendable {
         let person: Int64
@@ -83,94 +82,21 @@ extension PortalStore {
         try await write("DELETE FROM session WHERE id = \(Data(id))")
     }
 
-    // MARK: Failed logins
-
-    /// Failures of a login by one client that cost no time yet.
-    private static let freeFailures = 5
-    private static let longestWait: UInt64 = 900
-
-    /// Seconds that a client still has to wait before it may try a login again.
-    func wait(for login: String, of client: String, at now: UInt64) async throws -> UInt64 {
-        let until = try await read(
-            "SELECT until FROM failed_entry WHERE login = \(login) AND client = \(client)"
-        ) { $0.unsigned("until") }.first
-        return until.map { $0 > now ? $0 - now : 0 } ?? 0
+    /// The sessions of a person that have not ended, the newest first.
+    func sessions(
+        of person: Int64, at now: UInt64
+    ) async throws -> [(id: [UInt8], begun: UInt64, seen: UInt64)] {
+        try await read(
+            """
+            SELECT id, begun, seen FROM session
+            WHERE person = \(person) AND seen > \(now) - \(PortalStore.idleSeconds)
+                AND begun > \(now) - \(PortalStore.wholeSeconds)
+            ORDER BY begun DESC
+            """
+        ) { ($0.bytes("id"), $0.unsigned("begun"), $0.unsigned("seen")) }
     }
 
-    /// Clients are counted apart, so that nobody can lock a person out from elsewhere.
-    func fail(_ login: String, of client: String, at now: UInt64) async throws {
-        try await queue.write { db in
-            try db.execute(literal: "DELETE FROM failed_entry WHERE until < \(now) - 86400")
-            let count = try Int.fetchOne(
-                db, sql: "SELECT count FROM failed_entry WHERE login = ? AND client = ?",
-                arguments: [login, client])
-            let failures = (count ?? 0) + 1
-            let doublings = failures - PortalStore.freeFailures
-            let wait =
-                doublings < 0 ? 0 : min(PortalStore.longestWait, 1 << UInt64(min(doublings, 20)))
-            try db.execute(
-                sql: "INSERT OR REPLACE INTO failed_entry VALUES (?, ?, ?, ?)",
-                arguments: [login, client, failures, Int64(now + wait)])
-        }
-    }
-
-    func forgive(_ login: String, of client: String) async throws {
-        try await write("DELETE FROM failed_entry WHERE login = \(login) AND client = \(client)")
-    }
-
-    // MARK: Forms
-
-    /// What a form's number says of it.
-    enum SentForm: Equatable {
-        case new
-        /// It was sent before, and what came of it is here.
-        case answered(String)
-        /// It was sent before, and nobody knows what came of it yet.
-        case working
-    }
-
-    /// Does what a form or a program asks for once, however often it is sent.
-    ///
-    /// - Returns: what came of it, now or before; nil where that is not known yet.
-    func once(_ number: [UInt8], _ make: () async throws -> String) async throws -> String? {
-        switch try await take(number, at: Entrance.now) {
-        case .answered(let answer): return answer
-        case .working: return nil
-        case .new: break
-        }
-        do {
-            let answer = try await make()
-            try await settle(number, answer)
-            return answer
-        } catch let error as ClientFailure {
-            // Of what failed on its way nobody knows whether it became final: again could be twice.
-            if error.isRefusal { try await settle(number, nil) }
-            throw error
-        } catch let error where !(error is CancellationError) {
-            try await settle(number, nil)
-            throw error
-        }
-    }
-
-    /// Takes a form in, once.
-    func take(_ number: [UInt8], at now: UInt64) async throws -> SentForm {
-        try await queue.write { db in
-            let answer = try String.fetchOne(
-                db, sql: "SELECT answer FROM sent_form WHERE number = ?", arguments: [Data(number)])
-            if let answer { return answer.isEmpty ? .working : .answered(answer) }
-            try db.execute(literal: "DELETE FROM sent_form WHERE made < \(now) - 7 * 86400")
-            try db.execute(literal: "INSERT INTO sent_form VALUES (\(Data(number)), '', \(now))")
-            return .new
-        }
-    }
-
-    /// Keeps where the answer is; nil for a form that did nothing and may be sent again.
-    func settle(_ number: [UInt8], _ answer: String?) async throws {
-        if let answer {
-            try await write(
-                "UPDATE sent_form SET answer = \(answer) WHERE number = \(Data(number))")
-        } else {
-            try await write("DELETE FROM sent_form WHERE number = \(Data(number))")
-        }
+    func endSessions(of person: Int64, except id: [UInt8]) async throws {
+        try await write("DELETE FROM session WHERE person = \(person) AND id != \(Data(id))")
     }
 }

@@ -1,6 +1,5 @@
 import Client
 import Foundation
-import Intake
 import Ledger
 import Markup
 import Primitives
@@ -8,9 +7,6 @@ import Wire
 
 /// An attestor's own file beside the readings that were sent: only what agrees is signed.
 struct ComparisonPage: Sendable {
-    /// Rows that are shown where many differ.
-    private static let shown = 100
-
     private let routes: PortalRoutes
     private let visitor: Visitor
     private let job: Job
@@ -31,21 +27,19 @@ struct ComparisonPage: Sendable {
         let preview = ReadsPreview(routes: routes, visitor: visitor, job: job, choices: choices)
         let body: HTML
         do {
-            let (reads, compared, names) = try await compare(choices)
+            let (reads, compared) = try await compare(choices)
             let isOwner = reads.owner == visitor.account
             body = """
                 \(HTML.section("Device by device", devices(compared)))\
-                \(compared.differing.isEmpty
-                    ? isOwner ? ComparisonPage.same : agreement(choices, of: names)
-                    : differences(in: compared, file: names, isOwner ? choices : nil))\
+                \(compared.differingCount == 0
+                    ? isOwner ? ComparisonPage.same : agreement(choices, of: compared.names)
+                    : differences(in: compared, isOwner ? choices : nil))\
                 <section><details><summary>Was your file misread?</summary>
                 \(preview.ways())</details></section>
 
                 """
-        } catch let problem as ReadChoices.Problem {
-            body = preview.question("\(problem)")
-        } catch let error as IntakeError {
-            body = preview.unread(error, back: HTML(back))
+        } catch let problem as FileProblem {
+            body = preview.unread(problem, back: HTML(back))
         }
         return .page(
             title: "Both readings", heading: HTML(user: job.name), place: AttestationsPage.place,
@@ -54,33 +48,20 @@ struct ComparisonPage: Sendable {
 
     private func compare(
         _ choices: ReadChoices
-    ) async throws -> (VerifiedReads, ReadComparison, names: [String]) {
+    ) async throws -> (VerifiedReads, ComparisonFindings) {
         let reads = try await VerifiedReads(evidence, routes.client)
-        var seen = RecordedReads(client: routes.client, owner: reads.owner)
-        seen.unnamed = reads.onlyDevice.flatMap { ExternalID("\($0)") }
-        let file = try await seen.open(
-            TableFile(path: routes.jobs.file(job.id)), try choices.options())
-        let compared = try await reads.compared(with: file, &seen)
-        return (reads, compared, file.series.keys.sorted().map(\.text))
+        let compared = try await routes.jobs.reader.comparison(
+            at: routes.jobs.files.file(job.id), with: reads, choices, for: visitor.account)
+        return (reads, compared)
     }
 
-    private func devices(_ compared: ReadComparison) -> HTML {
-        var rows: [[HTML]] = []
-        let devices = Dictionary(grouping: compared.rows, by: \.recorded.device)
-        for (device, found) in devices.sorted(by: { $0.key < $1.key }).prefix(ComparisonPage.shown)
-        {
-            var (sent, own, agreeing): (UInt64, UInt128, UInt64) = (0, 0, 0)
-            for row in found {
-                sent += row.recorded.energy.rawValue
-                own += UInt128(row.own?.rawValue ?? 0)
-                if row.agrees { agreeing += 1 }
-            }
-            rows.append([
-                HTML.link("/devices/\(device)", HTML(device.description)),
-                "\(decimal: sent.thousandth)",
-                "\(decimal: UInt64(clamping: own).thousandth)",
-                "\(grouped: agreeing) of \(grouped: UInt64(found.count))",
-            ])
+    private func devices(_ compared: ComparisonFindings) -> HTML {
+        let rows = compared.devices.map { device -> [HTML] in
+            [
+                HTML.link("/devices/\(device.id)", HTML(device.id)),
+                "\(decimal: device.recorded.thousandth)", "\(decimal: device.own.thousandth)",
+                "\(grouped: device.agreeing) of \(grouped: device.rows)",
+            ]
         }
         return HTML.table(
             "Both readings side by side",
@@ -91,7 +72,7 @@ struct ComparisonPage: Sendable {
     private func agreement(_ choices: ReadChoices, of names: [String]) -> HTML {
         """
         <section><p class="lead">All readings agree.</p>
-        <p>Your file covers <strong>\(user: names.prefix(5).joined(separator: ", "))</strong>: is \
+        <p>Your file covers <strong>\(user: names.joined(separator: ", "))</strong>: is \
         that this plant?</p>
         <p>Your decision is recorded publicly on the ledger. You can revoke it.</p>
         \(HTML.form(
@@ -106,34 +87,28 @@ struct ComparisonPage: Sendable {
 
         """
 
-    /// - Parameters:
-    ///   - names: what the file calls its devices.
-    ///   - correction: how it is read, where it may take their place.
-    private func differences(
-        in compared: ReadComparison, file names: [String], _ correction: ReadChoices?
-    ) -> HTML {
-        let differing = compared.differing
-        var rows: [[HTML]] = []
-        for row in differing.prefix(ComparisonPage.shown) {
-            let read = row.recorded
-            let own: HTML = row.own.map { "\(decimal: $0.rawValue.thousandth)" } ?? "nothing"
-            rows.append([
-                HTML(read.device.description), HTML.time(read.start), HTML.time(read.end),
-                "\(decimal: read.energy.rawValue.thousandth)", own,
-            ])
+    /// - Parameter correction: how the file is read, if it may take the readings' place.
+    private func differences(in compared: ComparisonFindings, _ correction: ReadChoices?) -> HTML {
+        let rows = compared.differences.map { row -> [HTML] in
+            [
+                HTML(row.device), HTML.time(Timestamp(row.start)), HTML.time(Timestamp(row.end)),
+                "\(decimal: row.recorded.thousandth)",
+                row.own.map { "\(decimal: $0.thousandth)" } ?? "nothing",
+            ]
         }
-        let rest = differing.count - rows.count
+        let rest = compared.differingCount - rows.count
+        let names = compared.names
         let table = HTML.table(
-            "\(differing.count) of \(compared.rows.count.counted("reading"))",
+            "\(compared.differingCount) of \(compared.rowCount.counted("reading"))",
             [
                 .text("Device"), .text("From"), .text("Until"), .number("Sent, kWh"),
                 .number("Yours, kWh"),
             ], rows)
         let advice: HTML =
-            compared.rows.allSatisfy { $0.own == nil }
+            !compared.overlaps
             ? """
             <p>Your file has no readings for these devices and times. It covers \
-            \(user: names.prefix(5).joined(separator: ", ")): is it for another plant or another \
+            \(user: names.joined(separator: ", ")): is it for another plant or another \
             month?</p>
 
             """
@@ -161,27 +136,28 @@ struct ComparisonPage: Sendable {
         let notice: HTML
         do {
             let choices = ReadChoices(values, else: job.choices)
-            let (reads, compared, _) = try await compare(choices)
+            let (reads, compared) = try await compare(choices)
             if reads.owner == visitor.account {
-                guard compared.rows.contains(where: { $0.own != nil && !$0.agrees }) else {
+                guard compared.corrects else {
                     throw ClientFailure.refused("Your file makes no corrections to them.")
                 }
                 try await routes.jobs.start(job.id, visitor.key, choices, replaces: false)
                 return .redirect("/my/jobs/\(job.id)")
             }
             notice = try await routes.once(values) {
-                let (reads, compared, _) = try await compare(choices)
-                guard compared.differing.isEmpty else {
+                guard compared.differingCount == 0 else {
                     throw ClientFailure.refused("The readings differ, so nothing was signed.")
                 }
                 _ = try await reads.attest(
                     routes.jobs.signer(visitor.account, visitor.key), channel: .web)
-                try? FileManager.default.removeItem(atPath: routes.jobs.file(job.id))
+                try? FileManager.default.removeItem(atPath: routes.jobs.files.file(job.id))
                 try await routes.store.end(job.id, .done, reason: "", at: Entrance.now)
                 return .done("You vouch for these readings now.")
             }
         } catch ClientFailure.refused(let reason) {
             notice = PortalPage.refusal(reason)
+        } catch let problem as FileProblem {
+            notice = PortalPage.refusal(problem.description)
         }
         return try await AttestationsPage(routes, visitor)
             .page(of: "\(evidence.rawValue)", notice: notice)

@@ -16,16 +16,12 @@ struct CredentialFields {
         let isName = login.utf8.allSatisfy { byte in
             (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte)
                 || (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
-                || [0x2E, 0x5F, 0x2D, 0x40].contains(byte)
+                || "._-@+'".utf8.contains(byte)
         }
         if !(3...64).contains(login.utf8.count) || !isName {
-            problems["login"] = "3 to 64 letters, digits or . _ - @, please."
+            problems["login"] = "3 to 64 letters, digits or . _ - @ + ', please."
         }
-        if password.allSatisfy(\.isWhitespace) {
-            problems["password"] = "A password cannot consist only of spaces."
-        } else if !Entrance.passwordLength.contains(password.count) {
-            problems["password"] = "It has \(password.count.counted("character")): use 15 to 256."
-        }
+        problems["password"] = PasswordRule.problem(in: password, of: [login, credentials.name])
     }
 
     static func html(
@@ -37,7 +33,7 @@ struct CredentialFields {
                 problem: problems["name"], completion: "name"),
             .init(
                 "login", "Name to log in with", value: values["login"],
-                hint: "3 to 64 letters, digits or . _ - @; your email address works well.",
+                hint: "3 to 64 letters, digits or . _ - @ + '; your email address works well.",
                 problem: problems["login"], completion: "username"),
             .init(
                 "password", "Password", .input("password"),
@@ -51,6 +47,15 @@ struct CredentialFields {
     static func problem(_ refusal: Entrance.Refusal) -> [String: String] {
         switch refusal {
         case .loginTaken: ["login": "This name is already taken."]
+        case .loginInAccount:
+            [
+                "login": """
+                This name belongs to an earlier access to this account. Ask an administrator to \
+                end that access under People first, or choose another name.
+                """
+            ]
+        case .tooManyApplications:
+            ["login": "Too many applications are waiting for a decision. Try again in a few days."]
         case .busy: ["password": "The portal is busy. Try again."]
         case .codeUnknown: ["code": "That is not the code of this account’s newest sheet."]
         }

@@ -14,7 +14,23 @@ enum FormOwner {
     }
 
     private static func mark(of visitor: Visitor) -> String {
-        "\(visitor.account) \(visitor.key.publicKey.hex.prefix(16))"
+        "\(visitor.account) \(signature(of: visitor))"
+    }
+
+    /// Derived from the user's secret key, so that a stranger's link cannot contain it.
+    private static func signature(of visitor: Visitor) -> Substring {
+        Digest.sha256(Array("form".utf8) + visitor.key.seed).hex.prefix(16)
+    }
+
+    /// A warning for a confirmation page whose values came from a link and not from a form.
+    /// ``check(_:_:to:)`` has already stopped a mark that is wrong.
+    static func warning(_ values: FormValues) -> HTML {
+        guard values.filled(name) == nil else { return .empty }
+        return """
+            <p class="notice bad" role="alert">These details came from a link, not from a form that \
+            you filled in. Continue only if you asked for exactly this.</p>
+
+            """
     }
 
     /// - Parameter target: where the form goes.
@@ -24,7 +40,7 @@ enum FormOwner {
         let parts = mark.split(separator: " ")
         throw Other(
             account: parts.first.flatMap { AccountID(argument: String($0)) },
-            isOwn: parts.last.map { visitor.key.publicKey.hex.hasPrefix($0) } ?? false,
+            isOwn: parts.last == signature(of: visitor),
             values: values, target: target)
     }
 

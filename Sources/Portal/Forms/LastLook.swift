@@ -41,7 +41,7 @@ enum LastLook {
         .page(
             title: title, place: place,
             body: """
-                <section class="narrow">\(text)
+                <section class="narrow">\(FormOwner.warning(values))\(text)
                 \(HTML.form(path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
                 <p><a href="\(back)">No, change it</a></p></section>
 

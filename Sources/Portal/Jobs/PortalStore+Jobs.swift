@@ -2,6 +2,7 @@ import Client
 import Foundation
 import GRDB
 import Intake
+import Ledger
 import Primitives
 
 /// A file on its way into the ledger; it goes on when the browser is closed and the node restarted.
@@ -11,6 +12,15 @@ struct Job: Sendable {
         case devices = 2
         /// An attestor's own readings, which are compared and never recorded.
         case comparison = 3
+
+        /// One of these is needed to upload such a file.
+        var roles: KeyRoles {
+            switch self {
+            case .reads: .metering
+            case .devices: .devices
+            case .comparison: [.attesting, .metering]
+            }
+        }
     }
 
     enum State: Int64, Sendable {
@@ -50,16 +60,30 @@ struct Job: Sendable {
     /// The readings that an attestor compares with the file.
     let evidence: LogIndex?
 
+    /// Uploads hold private data, so only users who could have sent one may see or discard it.
+    func isOpen(to roles: KeyRoles) -> Bool { !roles.isDisjoint(with: kind.roles) }
+
     static func place(_ id: Int64) -> Seal.Place { Seal.Place(table: "job", id: "\(id)") }
 }
 
 extension PortalStore {
     /// - Returns: the new job's number.
+    /// - Throws: ``UploadQuota/Exceeded``.
     func upload(
         _ name: String, _ kind: Job.Kind, size: Int, for account: AccountID, _ key: PublicKey,
         _ choices: ReadChoices, evidence: LogIndex? = nil, at now: UInt64
     ) async throws -> Int64 {
         try await queue.write { db in
+            let used = try Row.fetchOne(
+                db,
+                SQLRequest<Row>(
+                    literal: """
+                        SELECT count(*) AS files, coalesce(sum(size), 0) AS bytes FROM job
+                        WHERE account = \(account) AND state != 2
+                        """))
+            guard (used?["files"] as Int? ?? 0) < UploadQuota.files,
+                (used?["bytes"] as Int64? ?? 0) + Int64(size) <= UploadQuota.bytes
+            else { throw UploadQuota.Exceeded() }
             try db.execute(
                 literal: """
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
@@ -86,8 +110,10 @@ extension PortalStore {
         try await jobs("WHERE id = \(id)").first
     }
 
-    func jobs(of account: AccountID) async throws -> [Job] {
+    /// The latest ones that a user with these roles may see.
+    func jobs(of account: AccountID, openTo roles: KeyRoles) async throws -> [Job] {
         try await jobs("WHERE account = \(account) ORDER BY id DESC LIMIT 50")
+            .filter { $0.isOpen(to: roles) }
     }
 
     func nextJob() async throws -> Job? {
@@ -119,15 +145,16 @@ extension PortalStore {
             """)
     }
 
-    /// Forgets files that were not sent or stopped before a moment; their numbers.
-    func forgetJobs(before end: UInt64) async throws -> [Int64] {
-        try await queue.write { db in
-            let ids = try Int64.fetchAll(
-                db, sql: "SELECT id FROM job WHERE state IN (0, 3) AND made < ?",
-                arguments: [Int64(end)])
-            try db.execute(literal: "DELETE FROM job WHERE state IN (0, 3) AND made < \(end)")
-            return ids
-        }
+    /// Deletes the jobs that were uploaded before `end` and then never started, or stopped.
+    func forgetJobs(before end: UInt64) async throws {
+        try await write("DELETE FROM job WHERE state IN (0, 3) AND made < \(end)")
+    }
+
+    /// Whether a job's files are still needed: it exists, and was not done before `end`.
+    func keepsFiles(ofJob id: Int64, doneSince end: UInt64) async throws -> Bool {
+        try await !read("SELECT 1 FROM job WHERE id = \(id) AND (state != 2 OR ended >= \(end))") {
+            _ in true
+        }.isEmpty
     }
 
     func forget(job id: Int64) async throws {
@@ -168,7 +195,8 @@ extension PortalStore {
 
     /// Names of devices by the hashes that the ledger has, in hexadecimal digits.
     func deviceNames(of account: AccountID) async throws -> [String: String] {
-        let names = try await read("SELECT * FROM device_name WHERE account = \(account)") { row in
+        let query: SQL = "SELECT * FROM device_name WHERE account = \(account) AND name != ''"
+        let names = try await read(query) { row in
             (row.bytes("hash").hex, row["name"] as String)
         }
         return Dictionary(names) { _, last in last }

@@ -1,10 +1,29 @@
 import Foundation
 import Intake
+import Primitives
 
 /// An array of objects as the table that importers read.
 enum JSONTable {
     /// Every row gets a cell for every name, so their number must be small.
     static let nameLimit = 100
+
+    /// Replaces a file of JSON by its table.
+    ///
+    /// - Returns: the hash of the table.
+    /// - Throws: ``FileProblem`` if the file is not such an array.
+    static func convert(_ path: String) throws -> [UInt8] {
+        let file = URL(fileURLWithPath: path)
+        guard let table = text(try Data(contentsOf: file)).map({ Array($0.utf8) }) else {
+            throw FileProblem.unreadable(
+                "The body is not an array of objects with strings and numbers, under at most "
+                    + "\(nameLimit) different names.")
+        }
+        guard table.count <= Upload.byteLimit else {
+            throw FileProblem.unreadable("As a table the body is larger than 100 MB.")
+        }
+        try Data(table).write(to: file)
+        return Digest.sha256(table).bytes
+    }
 
     /// CSV with a column for each name, nil where the bytes are something else.
     static func text(_ bytes: Data) -> String? {

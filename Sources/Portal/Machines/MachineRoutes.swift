@@ -1,5 +1,4 @@
 import Client
-import Crypto
 import Foundation
 import HTTPTypes
 import Hummingbird
@@ -11,13 +10,7 @@ import Wire
 /// What programs do with a token: hand in devices and readings, pass certificates on, use them,
 /// reserve energy.
 struct MachineRoutes: Sendable {
-    /// Largest question in JSON.
-    private static let jsonLimit = 16 * 1_024 * 1_024
-    /// How long an answer waits for a file to be recorded; later it is asked for.
-    private static let patience: Duration = .seconds(10)
-
     let routes: PortalRoutes
-    private var store: PortalStore { routes.store }
 
     func add(to router: Router<some RequestContext>) {
         router.post("/v1/acting/{account}/{what}") { request, context in
@@ -42,14 +35,14 @@ struct MachineRoutes: Sendable {
         }
         router.get("/v1/jobs/{id}") { request, context in
             try await answer(request) { machine in
-                try await state(of: try await job(context.parameters.get("id"), machine))
+                try state(of: try await job(context.parameters.get("id"), machine))
             }
         }
         router.get("/v1/jobs/{id}/refused.csv") { request, context in
             guard let machine = try await machine(request),
                 let job = try? await job(context.parameters.get("id"), machine),
                 let bytes = try? KeyFile.readFile(
-                    routes.jobs.refusals(job.id), limit: 2 * Upload.byteLimit)
+                    routes.jobs.files.refusals(job.id), limit: 2 * Upload.byteLimit)
             else { return MachineAnswer.problem(.notFound, "There are no such rows.").response }
             return PortalAnswer.file(bytes, name: "refused-\(job.id).csv")
                 .response(for: nil, isSecure: false)
@@ -96,14 +89,20 @@ struct MachineRoutes: Sendable {
             return MachineAnswer.problem(.conflict, reason).response
         } catch let failure as ClientFailure {
             return MachineAnswer.problem(.serviceUnavailable, "\(failure)").response
+        } catch let full as UploadQuota.Exceeded {
+            return MachineAnswer.problem(.tooManyRequests, full.description).response
+        } catch let error where FullDisk.isCause(of: error) {
+            return MachineAnswer.problem(.serviceUnavailable, FullDisk.advice).response
         }
     }
 
-    /// Does something once for each Idempotency-Key; the path of what came of it.
+    /// Does something once for each Idempotency-Key; the path of its result.
     ///
-    /// - Parameter content: what was sent: a key that comes with something else is a mistake.
-    private func once(
-        _ request: Request, _ machine: Machine, _ content: [UInt8],
+    /// - Parameters:
+    ///   - content: the request's body. A key that comes with another one is a mistake.
+    ///   - scope: where the ledger shows the operation, if it signs one transaction.
+    func once(
+        _ request: Request, _ machine: Machine, _ content: [UInt8], scope: Outbox.Scope? = nil,
         _ make: () async throws -> String
     ) async throws -> String {
         guard let name = HTTPField.Name("Idempotency-Key"), let key = request.headers[name] else {
@@ -111,117 +110,24 @@ struct MachineRoutes: Sendable {
         }
         let number = Digest.sha256(machine.token + Array(key.utf8)).bytes
         let mark = Digest.sha256(Array(request.uri.description.utf8) + content).bytes.hex
-        let answer = try await store.once(number) { "\(mark) \(try await make())" }
+        let reused = MachineAnswer.problem(
+            .unprocessableContent,
+            "This Idempotency-Key was already used for a different request; nothing was done.")
+        let answer: String?
+        do {
+            answer = try await routes.entrance.outbox.once(
+                Outbox.Operation(number: number, request: mark, scope: scope),
+                recovered: { "\(mark) /v1/entries/\($0.entry.rawValue)" }
+            ) { "\(mark) \(try await make())" }
+        } catch is Outbox.OtherRequest {
+            throw reused
+        }
         guard let parts = answer?.split(separator: " ") else {
             throw MachineAnswer.problem(
                 .conflict, "A request with this Idempotency-Key is running. Try again.")
         }
-        guard parts.count == 2, parts[0] == mark else {
-            throw MachineAnswer.problem(
-                .unprocessableContent,
-                "This Idempotency-Key was already used for a different request; nothing was done.")
-        }
+        guard parts.count == 2, parts[0] == mark else { throw reused }
         return String(parts[1])
-    }
-
-    // MARK: Files
-
-    /// A table of devices or readings, recorded as one that a person uploads.
-    private func file(
-        _ kind: Job.Kind, _ account: AccountID, _ machine: Machine, _ request: Request
-    ) async throws -> MachineAnswer {
-        let query = FormValues(encoded: request.uri.query ?? "")
-        let known = (kind == .reads ? ReadChoices.names : []) + ["replace"]
-        if let other = query.filled.first(where: { !known.contains($0.name) }) {
-            throw MachineAnswer.problem(
-                .badRequest, "\(other.name) must be one of \(known.joined(separator: ", ")).")
-        }
-        let upload = routes.jobs.folder + "/upload-" + Seal.random(16).hex
-        defer { try? FileManager.default.removeItem(atPath: upload) }
-        let (size, content) = try await receive(request, to: upload)
-        let path = try await once(request, machine, content) {
-            let choices = ReadChoices(query, else: ReadChoices())
-            let id = try await store.upload(
-                "by a program", kind, size: size, for: account, machine.key.publicKey, choices,
-                at: Entrance.now)
-            try FileManager.default.moveItem(atPath: upload, toPath: routes.jobs.file(id))
-            try await routes.jobs.start(
-                id, machine.key, choices, replaces: query["replace"] == "yes")
-            return "/v1/jobs/\(id)"
-        }
-        let id = path.split(separator: "/").last.map(String.init)
-        let end = ContinuousClock.now + MachineRoutes.patience
-        while true {
-            let job = try await job(id, machine)
-            guard job.state == .waiting, ContinuousClock.now < end else {
-                return try await state(of: job)
-            }
-            try await Task.sleep(for: .milliseconds(50))
-        }
-    }
-
-    /// Writes the body to a file, JSON as the table that it is; its size and hash.
-    private func receive(
-        _ request: Request, to path: String
-    ) async throws -> (size: Int, hash: [UInt8]) {
-        let isJSON = request.headers[.contentType]?.lowercased().contains("json") ?? false
-        _ = FileManager.default.createFile(
-            atPath: path, contents: nil, attributes: [.posixPermissions: 0o600])
-        let handle = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
-        defer { try? handle.close() }
-        var (size, hash) = (0, SHA256())
-        func write(_ bytes: some DataProtocol) throws {
-            size += bytes.count
-            guard size <= Upload.byteLimit else {
-                throw MachineAnswer.problem(.contentTooLarge, "A file can be at most 100 MB.")
-            }
-            hash.update(data: bytes)
-            try handle.write(contentsOf: bytes)
-        }
-        if isJSON {
-            let body = try await request.body.collect(upTo: MachineRoutes.jsonLimit)
-            guard let table = JSONTable.text(Data(body.readableBytesView)) else {
-                throw MachineAnswer.problem(
-                    .badRequest,
-                    "The body is not an array of objects with strings and numbers, under at most "
-                        + "\(JSONTable.nameLimit) different names.")
-            }
-            try write(Array(table.utf8))
-        } else {
-            for try await buffer in request.body { try write(buffer.readableBytesView) }
-        }
-        guard size > 0 else { throw MachineAnswer.problem(.badRequest, "The body is empty.") }
-        return (size, Array(hash.finalize()))
-    }
-
-    private func job(_ id: String?, _ machine: Machine) async throws -> Job {
-        guard let number = id.flatMap({ Int64($0) }), let job = try await store.job(number),
-            job.publicKey == machine.key.publicKey
-        else { throw MachineAnswer.problem(.notFound, "This token has no such job.") }
-        return job
-    }
-
-    private func state(of job: Job) async throws -> MachineAnswer {
-        let path = "/v1/jobs/\(job.id)"
-        let hasRows = FileManager.default.fileExists(atPath: routes.jobs.refusals(job.id))
-        let isOver = job.state != .waiting
-        if job.state == .stopped, job.counts == Job.Counts() {
-            // By the names that a program gives the choices.
-            let reason = job.reason.replacing(/--([a-z-]+) ([A-Za-z]+)/) { "?\($0.1)=\($0.2)" }
-                .replacing("--", with: "?")
-            throw MachineAnswer.problem(.unprocessableContent, reason)
-        }
-        let states: [Job.State: CanonicalJSON] = [.done: "done", .stopped: "stopped"]
-        return MachineAnswer(
-            isOver ? .ok : .accepted,
-            [
-                "job": .string(path), "state": states[job.state] ?? "working",
-                "recorded": .integer(Int64(job.counts.recorded)),
-                "known": .integer(Int64(job.counts.known)),
-                "refused": .integer(Int64(job.counts.refused)),
-                "refusedRows": isOver && hasRows ? .string(path + "/refused.csv") : .null,
-                "reason": job.reason.isEmpty ? .null : .string(job.reason),
-            ], location: path)
     }
 
     // MARK: Certificates
@@ -242,7 +148,8 @@ struct MachineRoutes: Sendable {
         _ kind: CertificateDeed.Kind, _ account: AccountID, _ machine: Machine,
         _ request: Request
     ) async throws -> MachineAnswer {
-        try await sign(MachineRoutes.names(kind), account, machine, request) { values in
+        let scope = Outbox.Scope(key: machine.key.publicKey, account: account, action: kind.action)
+        return try await sign(MachineRoutes.names(kind), scope, machine, request) { values in
             var values = values
             values.add(kind.rawValue, as: "deed")
             return try await routes.deed(values, of: account).checked()
@@ -253,7 +160,8 @@ struct MachineRoutes: Sendable {
         _ account: AccountID, _ machine: Machine, _ request: Request
     ) async throws -> MachineAnswer {
         let names = ReservationWish.names.map { ($0 == "amount" ? "kilowattHours" : $0, $0) }
-        return try await sign(Dictionary(names) { $1 }, account, machine, request) { values in
+        let scope = Outbox.Scope(key: machine.key.publicKey, account: account, action: "reserve")
+        return try await sign(Dictionary(names) { $1 }, scope, machine, request) { values in
             let wish = try await ReservationWish(values, of: account, routes.client)
             if let reason = wish.problems[""] { throw ClientFailure.refused(reason) }
             guard let terms = wish.terms else {
@@ -267,7 +175,7 @@ struct MachineRoutes: Sendable {
     ///
     /// - Parameter names: the form's fields, by what programs call them.
     private func sign(
-        _ names: [String: String], _ account: AccountID, _ machine: Machine, _ request: Request,
+        _ names: [String: String], _ scope: Outbox.Scope, _ machine: Machine, _ request: Request,
         _ make: (FormValues) async throws -> ProtoTransactionBody.OneOf_Action
     ) async throws -> MachineAnswer {
         let body = try await request.body.collect(upTo: FormValues.byteLimit)
@@ -288,16 +196,13 @@ struct MachineRoutes: Sendable {
         }
         let path: String
         do {
-            path = try await once(request, machine, Array(bytes)) {
-                let action = try await make(values)
-                do {
-                    let receipt = try await routes.jobs.signer(account, machine.key)
-                        .submit(action, channel: .api)
-                    return "/v1/entries/\(receipt.index.rawValue)"
-                } catch ClientFailure.unsettled(let transaction, _) {
-                    return "/v1/transactions/\(transaction)"
-                }
+            path = try await once(request, machine, Array(bytes), scope: scope) {
+                let receipt = try await routes.jobs.signer(scope.account, machine.key)
+                    .submit(try await make(values), channel: .api)
+                return "/v1/entries/\(receipt.index.rawValue)"
             }
+        } catch ClientFailure.unsettled(let transaction, _) {
+            path = "/v1/transactions/\(transaction)"
         } catch let wrong as CertificateDeed.Wrong {
             var fields: [String: String] = [:]
             for (field, problem) in wrong.problems {

@@ -37,19 +37,15 @@ struct OrderWords {
     }
 }
 
-/// How much a monthly order is about now.
+/// The certificates that a monthly order would move now.
 struct OrderAmount {
-    /// kWh of its origin that the account has.
-    let held: UInt64
+    /// All that the account has of the order's origin.
+    let lots: [DRECRange]
     let kilowattHours: UInt64
 
     init(_ terms: [String: String], of account: AccountID, _ client: NodeClient) async throws {
-        let origin = EnergyOrigin { terms[$0] ?? "" }
-        held =
-            origin.kind == nil && origin.offTaker == nil
-            ? try await Holdings(of: account, country: origin.country, client)
-                .ranges.reduce(0) { $0 + $1.count }
-            : try await Holdings.count(of: origin, of: account, client)
+        lots = try await Holdings.all(of: EnergyOrigin { terms[$0] ?? "" }, of: account, client)
+        let held = lots.reduce(0) { $0 + $1.count }
         let share = held * min(UInt64(decimal: terms["share"] ?? "") ?? 100, 100) / 100
         kilowattHours = min(share, UInt64(decimal: terms["most"] ?? "") ?? .max)
     }

@@ -26,8 +26,8 @@ struct StandingOrder: Sendable {
     static let refused = "not done."
     var wasRefused: Bool { note.drop { $0 != ":" }.hasPrefix(": \(StandingOrder.refused)") }
 
-    static let unanswered = "the network did not answer; it will be retried in an hour"
-    var hasFailed: Bool { wasRefused || note.hasSuffix(StandingOrder.unanswered) }
+    static let unanswered = "the network did not answer; it will be retried"
+    var hasFailed: Bool { wasRefused || note.contains(StandingOrder.unanswered) }
 
     /// `monthly`, unless it requests certificates at another frequency.
     var frequency: String { (RequestOrder(values)?.frequency ?? .monthly).rawValue }

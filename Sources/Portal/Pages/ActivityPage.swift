@@ -38,10 +38,12 @@ struct ActivityPage: VisitorPage {
         let answer = try await routes.client.json(
             "/v1/transactions?account=\(visitor.account)&limit=20")
         let all = answer.items
+        let uploads = try await routes.store.uploadKeys(of: [visitor.key.publicKey])
+        let own = ([visitor.key.publicKey] + uploads.values).map(\.hex)
         let news = all.filter { item in
             let isOwn =
                 item["signers"]?.array?.contains {
-                    $0.text("publicKey") == visitor.key.publicKey.hex
+                    own.contains($0.text("publicKey"))
                 } ?? false
             return item.time("time") > visitor.since && !isOwn
         }

@@ -10,6 +10,15 @@ import Wire
 struct CertificateDeed {
     enum Kind: String {
         case transfer, use, retire
+
+        /// The ledger's name of the action.
+        var action: String {
+            switch self {
+            case .transfer: "trade"
+            case .use: "redeem"
+            case .retire: "retire"
+            }
+        }
     }
 
     /// Nil where something is wrong.

@@ -202,19 +202,18 @@ struct CertificatesPage: VisitorPage {
             return try await page()
         }
         // Who comes back to the question may be asked about other certificates than before.
-        let asked = Digest.sha256(Array(values["drecs"].utf8)).hex.prefix(16)
+        let asked = String(Digest.sha256(Array(values["drecs"].utf8)).hex.prefix(16))
         do {
-            let answer = try await routes.store.once(number) {
+            let answer = try await routes.entrance.outbox.once(
+                Outbox.Operation(number: number, request: asked),
+                recovered: { "/my/receipts/\($0.entry.rawValue) \($0.request)" }
+            ) {
                 let deed = try await routes.deed(values, of: visitor.account)
-                do {
-                    let receipt = try await signed(try deed.checked())
-                    return "/my/receipts/\(receipt.index.rawValue) \(asked)"
-                } catch ClientFailure.unsettled(let transaction, _) {
-                    return "/my/sent/\(transaction) \(asked)"
-                }
+                let receipt = try await signed(try deed.checked())
+                return "/my/receipts/\(receipt.index.rawValue) \(asked)"
             }
             if let parts = answer?.split(separator: " "), let path = parts.first {
-                return .redirect(parts.last == asked ? "\(path)" : "\(path)?before=yes")
+                return .redirect(parts.last == asked[...] ? "\(path)" : "\(path)?before=yes")
             }
             return .problem(
                 "It was already sent",

@@ -60,7 +60,7 @@ struct DevicePage: VisitorPage {
                 \(coming)\(try await promises(id))\(isMetered ? try await weakMonths(id) : .empty)\
                 <section>\(facts)<p><a href="/devices/\(id.description)">Its months, and what
                 others see of it</a></p></section>
-                \(forms)
+                \(forms)\(DeviceErasure(routes, visitor).section(id))
                 """)
     }
 
@@ -123,6 +123,16 @@ struct DevicePage: VisitorPage {
 
     func change(_ text: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let (id, record) = try await device(text) else { return DevicePage.unknown }
+        let erasure = DeviceErasure(routes, visitor)
+        if values["do"] == "erase" {
+            guard erasure.isAllowed else {
+                return .problem(
+                    "Only the owner can erase it", "<p>Ask an administrator of the account.</p>",
+                    .forbidden)
+            }
+            guard LastLook.isTaken(values) else { return erasure.question(id, values) }
+            return try await page(text, notice: try await erasure.erase(id, record))
+        }
         let field = ["change": "effective", "meter": "meter"][values["do"]] ?? "end"
         do {
             let action = try await action(id, values, field)

@@ -24,7 +24,12 @@ struct DevicesPage: VisitorPage {
 
     /// Named as the columns of the importers' table are.
     private static let fields: [HTML.FormField] = [
-        .init("externalId", "Your name for it", hint: "As in your files of readings: ROOF-1."),
+        .init(
+            "externalId", "Your name for it",
+            hint: """
+                As in your files of readings: ROOF-1. Never a person’s name or phone number: the \
+                ledger keeps a hash of it forever, and such a name can be guessed from that.
+                """),
         .init("countryCode", "Country", hint: "Its code or name: KEN or Kenya."),
         .init(
             "latitude", "Latitude",
@@ -68,7 +73,8 @@ struct DevicesPage: VisitorPage {
             client: routes.client, account: visitor.account,
             names: try await routes.store.deviceNames(of: visitor.account))
         let registered = try await list.section(finding: wanted, after: cursor)
-        let files = try await routes.store.jobs(of: visitor.account).filter { $0.kind == .devices }
+        let files = try await routes.store.jobs(of: visitor.account, openTo: visitor.roles)
+            .filter { $0.kind == .devices }
         let mayAdd = visitor.roles.contains(.devices)
         let toForms: HTML = "<p><a href=\"#more\">Register more devices</a></p>\n"
         return .page(

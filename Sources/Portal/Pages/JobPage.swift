@@ -41,18 +41,18 @@ struct JobPage: VisitorPage {
 
     private func job(_ id: String) async throws -> Job? {
         guard let number = Int64(id), let job = try await routes.store.job(number),
-            job.account == visitor.account
+            job.account == visitor.account, job.isOpen(to: visitor.roles)
         else { return nil }
         return job
     }
 
-    /// For a file that was only looked at.
+    /// Deletes the upload and its refused rows.
     static func forget(_ job: Job) -> HTML {
-        HTML.button("Forget this file", "/my/jobs/\(job.id)", ["do": "forget"])
+        HTML.button("Discard upload", "/my/jobs/\(job.id)", ["do": "forget"])
     }
 
     private static let unknown = PortalAnswer.problem(
-        "No such file", "<p>It does not belong to your account.</p>", .notFound)
+        "No such file", "<p>It has expired, or belongs to another account or role.</p>", .notFound)
 
     func page(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let job = try await job(id) else { return JobPage.unknown }
@@ -67,7 +67,7 @@ struct JobPage: VisitorPage {
             guard job.kind == .reads else {
                 return .page(
                     title: "Devices", heading: HTML(user: job.name), place: "/my/devices",
-                    body: devices(job))
+                    body: try await devices(job))
             }
             return .page(
                 try await ReadsPreview(
@@ -86,7 +86,7 @@ struct JobPage: VisitorPage {
 
             """
         if !job.reason.isEmpty { body += "<p class=\"problem\">\(user: job.reason)</p>\n" }
-        if isOver, FileManager.default.fileExists(atPath: routes.jobs.refusals(job.id)) {
+        if isOver, FileManager.default.fileExists(atPath: routes.jobs.files.refusals(job.id)) {
             body += """
                 \(HTML.lines(try reasons(job).map { HTML(user: $0) }))
                 <p><a class="button" href="/my/jobs/\(job.id)/refused.csv">Refused rows, with \
@@ -96,6 +96,7 @@ struct JobPage: VisitorPage {
                 """
         }
         if job.state == .done, job.kind == .reads { body += try await fate(of: job) }
+        if job.state == .stopped || isOver && job.counts.refused > 0 { body += JobPage.forget(job) }
         if !isOver { body += "<p>You can close this page: processing continues.</p>\n" }
         return .page(
             PortalPage(
@@ -106,7 +107,7 @@ struct JobPage: VisitorPage {
 
     /// Why rows were refused, as far as a few words tell it, each with one of them.
     private func reasons(_ job: Job) throws -> [String] {
-        var records = try TableFile(path: routes.jobs.refusals(job.id)).records()
+        var records = try TableFile(path: routes.jobs.files.refusals(job.id)).records()
         var (reasons, lines): (Set<String>, [String]) = ([], [])
         for case .success(let record) in try records.next()?.dropFirst() ?? [] {
             guard let reason = record.fields.last, !reason.isEmpty,
@@ -191,16 +192,16 @@ struct JobPage: VisitorPage {
     func refused(_ id: String) async throws -> PortalAnswer {
         guard let job = try await job(id),
             let bytes = try? KeyFile.readFile(
-                routes.jobs.refusals(job.id), limit: 2 * Upload.byteLimit)
+                routes.jobs.files.refusals(job.id), limit: 2 * Upload.byteLimit)
         else { return JobPage.unknown }
         return .file(bytes, name: "refused-\(job.id).csv")
     }
 
     func start(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let job = try await job(id) else { return JobPage.unknown }
-        if values["do"] == "forget", job.state == .preview {
-            try await routes.store.forget(job: job.id)
-            try? FileManager.default.removeItem(atPath: routes.jobs.file(job.id))
+        if values["do"] == "forget" {
+            guard job.state != .waiting else { return .redirect("/my/jobs/\(job.id)") }
+            try await routes.jobs.discard(job.id)
             return .redirect(job.kind == .devices ? "/my/devices" : "/my/readings")
         }
         if let evidence = job.evidence {
@@ -215,11 +216,13 @@ struct JobPage: VisitorPage {
     // MARK: Before anything is recorded
 
     /// What was understood of a table of devices, or why nothing was.
-    private func devices(_ job: Job) -> HTML {
+    private func devices(_ job: Job) async throws -> HTML {
         let understood: HTML
         do {
-            understood = try DevicesPreview(path: routes.jobs.file(job.id)).html()
-        } catch .missingColumns(let columns, _) {
+            let found = try await routes.jobs.reader.devices(
+                at: routes.jobs.files.file(job.id), of: job.account)
+            understood = DevicesPreview(found: found).html
+        } catch FileProblem.missingColumns(let columns, _) {
             let names = DevicesPage.labels(of: columns)
             return """
                 <div class="notice bad" role="alert"><p>No column is called \
@@ -228,9 +231,9 @@ struct JobPage: VisitorPage {
                 <p><a class="button" href="/my/devices">Choose another file</a></p>
 
                 """
-        } catch {
+        } catch let problem as FileProblem {
             return ReadsPreview(routes: routes, visitor: visitor, job: job, choices: ReadChoices())
-                .unread(error, back: "/my/devices")
+                .unread(problem, back: "/my/devices")
         }
         return """
             \(understood)<section><p>Each row becomes a device, or gets a reason. What is

@@ -158,11 +158,11 @@ struct OrdersPage: VisitorPage {
         guard orders.contains(where: { $0.publicKey == key }) else { return try await page() }
         // Who works for the account has made it with a key of theirs: without its seed that can do
         // nothing any more.
-        let holder = try await routes.client.json("/v1/keys/\(key.hex)").text("account")
+        let holder = try await routes.client.validKey(key.hex)?.text("account")
         if holder == "\(visitor.own)" {
             _ = try await ownSigner.submit(
                 .changeKeys(.with { $0.remove = [Data(key.bytes)] }), channel: .web)
-        } else if visitor.account != visitor.own {
+        } else if let holder, visitor.account != visitor.own {
             return try await page(
                 notice: PortalPage.refusal("\(holder) created it and can end it."))
         }

@@ -8,8 +8,6 @@ import Primitives
 /// What was understood of a file of readings, and all that can be said of it, before any is
 /// recorded.
 struct ReadsPreview: Sendable {
-    private static let shownDevices = 20
-
     let routes: PortalRoutes
     let visitor: Visitor
     let job: Job
@@ -18,51 +16,38 @@ struct ReadsPreview: Sendable {
     var names: [String] = []
 
     func page() async throws -> PortalPage {
-        var recorded = RecordedReads(client: routes.client, owner: visitor.account)
         let body: HTML
         do {
-            let reads = try await recorded.open(
-                TableFile(path: routes.jobs.file(job.id)), try choices.options())
-            body = try await understood(reads, &recorded)
-        } catch let problem as ReadChoices.Problem {
-            body = question("\(problem)")
-        } catch let error as IntakeError {
-            body = unread(error, back: "/my/readings")
+            body = try await understood(
+                routes.jobs.reader.readings(
+                    at: routes.jobs.files.file(job.id), of: visitor.account, choices))
+        } catch let problem as FileProblem {
+            body = unread(problem, back: "/my/readings")
         }
         return PortalPage(
             title: "Preview", heading: HTML(user: job.name), body: body,
             place: "/my/readings")
     }
 
-    private func understood(
-        _ reads: ReadFile, _ recorded: inout RecordedReads
-    ) async throws -> HTML {
+    private func understood(_ found: ReadingsFindings) async throws -> HTML {
         var rows: [[HTML]] = []
-        var doubts = 0
-        var owned: [ExternalID] = []
-        let series = reads.series.sorted { $0.key < $1.key }
-        for (id, survey) in series.prefix(ReadsPreview.shownDevices) {
-            let preview = DevicePreview(
-                id: id, series: survey, kind: reads.kind, device: try await recorded.device(id),
-                isUTC: reads.isUTC, double: reads.doubles[id])
-            if preview.doubt != nil { doubts += 1 }
-            if preview.device != nil { owned.append(id) }
+        for device in found.devices {
             rows.append([
-                HTML(user: id.text), HTML("\(survey.rows)"),
-                HTML(survey.covered.map { "\($0.lowerBound)".prefix(10).description } ?? ""),
-                HTML(survey.covered.map { "\($0.upperBound)".prefix(10).description } ?? ""),
-                "\(grouped: survey.energy(reads.kind).rawValue / 1_000)",
-                try await recordedUntil(preview.device),
-                preview.doubt.map {
+                HTML(user: device.name), HTML("\(device.rows)"), HTML(device.firstDay),
+                HTML(device.lastDay), "\(grouped: device.kilowattHours)",
+                try await recordedUntil(device.id),
+                device.doubt.map {
                     "<strong class=\"problem\">\(user: ReadsPreview.inWords($0))</strong>"
                 } ?? "–",
             ])
         }
+        let doubts = found.devices.count { $0.doubt != nil }
+        let owned = found.devices.filter { $0.id != nil }.compactMap { ExternalID($0.name) }
         try await routes.store.remember(owned.map { ($0, $0.text) }, of: visitor.account)
-        let rest = series.count - rows.count
+        let rest = found.deviceCount - rows.count
         return """
-            <p class="lead">\(user: ReadSummary(reads).sentence)</p>
-            \(ReadSummary(reads).columnUses.map { "<p>\(user: $0)</p>\n" } ?? .empty)\
+            <p class="lead">\(user: found.summary)</p>
+            \(found.columnUses.map { "<p>\(user: $0)</p>\n" } ?? .empty)\
             <section><h2>Device by device</h2>
             \(HTML.table(
                 "Nothing is recorded yet",
@@ -73,7 +58,7 @@ struct ReadsPreview: Sendable {
             \(rest > 0 ? "<p>and \(rest.counted("more device"))</p>\n" : .empty)</section>
             <div class="grid"><section class="w6"><h2>Is that right?</h2>
             \(doubts > 0 && !owned.isEmpty ? ReadsPreview.unlikely : .empty)\
-            \(owned.isEmpty ? unknownDevices(series.count == 1) : record)\
+            \(owned.isEmpty ? unknownDevices(found.deviceCount == 1) : record)\
             \(JobPage.forget(job))</section>
             <section class="w6">\(HTML.folded("No: change how it is read", ways()))</section></div>
 
@@ -81,9 +66,9 @@ struct ReadsPreview: Sendable {
     }
 
     /// The last day that the ledger has of a device: what comes again counts once.
-    private func recordedUntil(_ device: OwnedDevice?) async throws -> HTML {
+    private func recordedUntil(_ device: String?) async throws -> HTML {
         guard let device else { return "–" }
-        let latest = try await routes.client.json("/v1/devices/\(device.id)/reads?limit=1")
+        let latest = try await routes.client.json("/v1/devices/\(device)/reads?limit=1")
         guard let end = latest.items.first?.text("end") else { return "nothing" }
         return "until \(String(end.prefix(10)))"
     }
@@ -128,16 +113,14 @@ struct ReadsPreview: Sendable {
         """
 
     /// What a file leaves open, or why it is none.
-    func unread(_ error: IntakeError, back path: HTML) -> HTML {
-        guard !error.isQuestion else { return question("\(error)") }
-        if case .noDevice = error {
+    func unread(_ problem: FileProblem, back path: HTML) -> HTML {
+        if case .question(let text) = problem { return question(text) }
+        if case .noDevice = problem {
             return question("The file names no device. Which device is it for?", at: "--device")
         }
-        // Whose file it is knows its name, not its place here.
-        let reason = "\(error)".replacing(routes.jobs.file(job.id), with: "This file")
         return """
             <div class="notice bad" role="alert">\
-            <p>\(user: ReadsPreview.inWords(reason))</p></div>
+            <p>\(user: ReadsPreview.inWords(problem.description))</p></div>
             <p><a class="button" href="\(path)">Choose another file</a></p>
 
             """

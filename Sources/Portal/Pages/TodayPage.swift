@@ -19,7 +19,7 @@ struct TodayPage: VisitorPage {
         let devices = try await client.json("/v1/devices?owner=\(visitor.account)&limit=200")
         let count = devices.items.count
         let more = devices["next"]?.string != nil
-        let jobs = try await routes.store.jobs(of: visitor.account).prefix(5)
+        let jobs = try await routes.store.jobs(of: visitor.account, openTo: visitor.roles).prefix(5)
         let sum = balance.reduce(0) { $0 + $1.kilowattHours }
         let name = account.text("legalName")
         let activity = try await ActivityPage(routes, visitor).latest()

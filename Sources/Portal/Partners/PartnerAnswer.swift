@@ -123,7 +123,7 @@ package struct PartnerAnswer: Sendable {
         }
     }
 
-    private func hasHeaderAlone() throws -> Bool {
+    func hasHeaderAlone() throws -> Bool {
         guard size < 4_096 else { return false }
         let text = String(decoding: try KeyFile.readFile(path, limit: 4_096), as: UTF8.self)
         let lines = text.split(whereSeparator: \.isNewline).filter { !$0.isEmpty }

@@ -57,6 +57,7 @@ package final class PullService: Service {
     private func pull(_ source: PartnerSource) async {
         defer { _ = working.withLock { $0.remove(source.name) } }
         do {
+            try await jobs.node.waitUntilCaughtUp()
             var state = try await entrance.store.state(ofSource: source.name)
             let begun = Entrance.now
             do {
@@ -86,17 +87,25 @@ package final class PullService: Service {
         let answer = try await PartnerAnswer(
             of: source.command, in: source.folder,
             since: Timestamp(since - min(since, source.lateSeconds)), to: path)
-        var recorded = RecordedReads(client: entrance.client, owner: source.account)
-        guard try await answer.reads(source.choices, &recorded) != nil else {
-            return "nothing new"
+        guard try !answer.hasHeaderAlone() else { return "nothing new" }
+        do {
+            // An answer that is no table of readings must not leave a job behind at every retry.
+            _ = try await jobs.reader.readings(at: path, of: source.account, source.choices)
+        } catch let problem as FileProblem {
+            throw ClientFailure.failed(
+                problem.description.replacing("The file", with: "the answer"))
         }
         guard let key = entrance.signingKey(of: source) else {
             throw ClientFailure.refused("its key is no longer available; add it again")
         }
-        let id = try await entrance.store.upload(
-            "from \(source.name)", .reads, size: answer.size, for: source.account, key.publicKey,
-            source.choices, at: Entrance.now)
-        try FileManager.default.moveItem(atPath: path, toPath: jobs.file(id))
+        let id: Int64
+        do {
+            id = try await jobs.add(
+                path, named: "from \(source.name)", .reads, for: source.account, key.publicKey,
+                source.choices)
+        } catch let full as UploadQuota.Exceeded {
+            throw ClientFailure.refused(full.description)
+        }
         try await jobs.start(id, key, source.choices, replaces: false)
         return try await end(of: id)
     }
@@ -116,7 +125,7 @@ package final class PullService: Service {
                 let note =
                     "\(counts.recorded) recorded, \(counts.known) known, \(counts.refused) refused"
                 guard counts.refused > 0 else { return note }
-                return note + "; the reasons are in \(jobs.refusals(id))"
+                return note + "; the reasons are in \(jobs.files.refusals(id))"
                     + PartnerSource.State.jobMark + "\(id)"
             }
         }

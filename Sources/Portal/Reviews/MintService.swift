@@ -25,7 +25,9 @@ package struct MintService: Service {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
                 do {
-                    for held in try await entrance.store.heldReads() { try await look(at: held) }
+                    let waiting = try await entrance.store.heldReads()
+                    if !waiting.isEmpty { try await jobs.node.waitUntilCaughtUp() }
+                    for held in waiting { try await look(at: held) }
                 } catch {
                     if !Task.isCancelled { logger.warning("mint", metadata: ["error": "\(error)"]) }
                 }
@@ -69,7 +71,11 @@ struct HeldReads: Sendable {
 }
 
 extension Entrance {
+    /// An administrator's key is not stored for that long. Its owner mints on the review's page.
     func wait(for entries: [LogIndex], of account: AccountID, with key: SigningKey) async throws {
+        guard !entries.isEmpty, let record = try await client.validKey(key.publicKey.hex),
+            !KeyRoles(record).contains(.admin)
+        else { return }
         for entry in entries {
             let seed = Seal.close(key.seed, nodeKey, at: HeldReads.place(entry))
             try await store.add(HeldReads(entry: entry, account: account, seed: seed))

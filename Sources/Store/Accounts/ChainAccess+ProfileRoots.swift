@@ -1,6 +1,8 @@
 import Foundation
 import GRDB
+import Ledger
 package import Primitives
+import Wire
 
 extension ChainAccess {
     /// Roots that an account has committed to, ascending, each once.
@@ -12,5 +14,25 @@ extension ChainAccess {
             guard let root = Digest(bytes: bytes) else { throw StoreError.damaged("profile root") }
             return root
         }
+    }
+
+    /// The devices of which a revision commits to one of the roots. No index leads from a root to
+    /// its device, so this reads every revision.
+    package func devices(
+        withProfiles roots: Set<Digest>
+    ) throws -> [(owner: AccountID, externalIDHash: Digest)] {
+        var found: [(owner: AccountID, externalIDHash: Digest)] = []
+        var next = StateKey.device(DeviceID(0), effective: 0)
+        let end = StateKey.device(DeviceID(.max), effective: .max)
+        while let leaf = try first(atOrAfter: next, upTo: end) {
+            let value = try decode(ProtoDeviceValue.self, leaf.value, leaf.key)
+            if let root = Digest(bytes: value.details.profileRoot), roots.contains(root),
+                let hash = Digest(bytes: value.externalIDHash)
+            {
+                found.append((AccountID(value.owner), hash))
+            }
+            next = .device(DeviceID(leaf.key.word0), effective: leaf.key.word1 + 1)
+        }
+        return found
     }
 }

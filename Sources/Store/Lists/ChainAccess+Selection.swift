@@ -161,53 +161,61 @@ extension ChainAccess {
     // MARK: D-RECs
 
     /// Available D-RECs of an account that are wholly from devices of a kind, or for an off-taker:
-    /// the oldest first, so many at most, in as few runs as one transaction takes.
+    /// the oldest first, `count` at most. A page has no more runs than one transaction takes.
     package func matching(
-        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, at time: Timestamp
-    ) throws -> [DRECRange] {
+        _ origin: EnergyOrigin, of owner: AccountID, atMost count: UInt64, after: LotPosition?,
+        at time: Timestamp
+    ) throws -> ListPage<DRECRange, LotPosition> {
         var filter = LotFilter(ListQuery<LotRecord>())
         (filter.owner, filter.status) = (owner, .active)
-        (filter.country, filter.vintage) = (origin.country, origin.vintage)
+        filter.country = origin.country
         filter.deviceKind = origin.kind?.rawValue
         filter.offTaker = origin.offTaker?.rawValue
+        var runs = MatchingRuns(wanted: count, after: after)
         var pages = 0
-        let vintages =
-            try filter.vintage.map { [$0] }
-            ?? Int64.fetchAll(
-                db,
-                sql: """
-                    SELECT DISTINCT vintage FROM lot_owner WHERE owner = ? AND status = ?
-                    ORDER BY vintage
-                    """,
-                arguments: [owner.sql, ProtoLotStatus.active.rawValue]
-            ).map { UInt32(truncatingIfNeeded: $0) }
-        var found: [DRECRange] = []
-        var missing = count
         let standing = StandingReader(self, at: time)
-        for vintage in vintages {
+        for vintage in try origin.vintage.map({ [$0] }) ?? vintages(of: owner)
+        where vintage >= after?.series.vintage ?? 0 {
             filter.vintage = vintage
-            var position: LotPosition?
+            var position = try after.flatMap {
+                try $0.series.vintage == vintage ? positionBeforeLot(at: $0) : nil
+            }
             repeat {
                 var search = LotSearch(self, filter, after: position, steps: .page)
                 let page = try search.page(limit: 100)
                 let available = try standing.assessed(page.items).flatMap(\.standing.parts)
                     .filter { $0.verdict == .available }.map(\.range).merged
                 for part in try available.flatMap({ try wholly(filter, in: $0) }) {
-                    let length = min(part.count, missing)
-                    let last = DRECSerial(part.first.rawValue + length - 1)
-                    guard let range = DRECRange(series: part.series, first: part.first, last: last)
-                    else { return found }
-                    let runs = (Array(found.suffix(1)) + [range]).merged
-                    let longer = Array(found.dropLast()) + runs
-                    guard longer.count <= LedgerLimits.rangesPerAction else { return found }
-                    found = longer
-                    missing -= length
+                    guard runs.add(part) else { return runs.page }
                 }
                 position = page.next
                 pages += 1
-            } while position != nil && pages < ChainAccess.pages
+                if let position, pages >= ChainAccess.pages {
+                    return runs.page(searchedTo: position, in: vintage)
+                }
+            } while position != nil
         }
-        return found
+        return ListPage(items: runs.found, next: nil)
+    }
+
+    private func vintages(of owner: AccountID) throws -> [UInt32] {
+        try Int64.fetchAll(
+            db,
+            sql: """
+                SELECT DISTINCT vintage FROM lot_owner WHERE owner = ? AND status = ?
+                ORDER BY vintage
+                """,
+            arguments: [owner.sql, ProtoLotStatus.active.rawValue]
+        ).map { UInt32(truncatingIfNeeded: $0) }
+    }
+
+    /// A page may end inside a lot, so the next one starts with that lot again.
+    private func positionBeforeLot(at position: LotPosition) throws -> LotPosition {
+        let leaf = try last(
+            atOrBefore: .lot(position.series, first: position.serial),
+            downTo: .lot(position.series, first: DRECSerial(0)))
+        let first = leaf?.key.word2 ?? 0
+        return LotPosition(series: position.series, serial: DRECSerial(max(first, 1) - 1))
     }
 
     /// The parts of a range that have no energy of others.

@@ -3,6 +3,7 @@
 import http.client
 import json
 import os
+import re
 import urllib.parse
 
 from harness import processes
@@ -95,6 +96,10 @@ class Client:
         code = link.split("code=")[1]
         return self.ask("POST", "/my/join", {
             "code": code, "login": login, "name": login, "password": PASSWORD})
+
+    def token(self, name="monitoring"):
+        page = self.ask("POST", "/my/people", {"do": "program", "program": name, "lent": "most", "days": "365"})[2]
+        return re.search(r"drec_[0-9a-f]{64}", page).group()
 
     def upload(self, text, place="/my/upload", **values):
         parts = [f'--b\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{value}\r\n'

@@ -235,26 +235,3 @@ class FileTests(unittest.TestCase):
         for name in names:
             mode = os.stat(os.path.join(self.data, name)).st_mode
             self.assertEqual(mode & 0o077, 0, name)
-
-    def test_the_backup_of_the_manual_is_private(self):
-        self.run_with(1, 0)
-        page = os.path.join(ROOT, "Sources", "drec", "Manual", "Back-up-and-restore.md")
-        with open(page, encoding="utf-8") as file:
-            text = file.read()
-        commands = re.search(r"(?:    .*\n)*.*VACUUM INTO.*\n(?:    .*\n)*", text).group()
-        if not shutil.which("sqlite3"):
-            self.skipTest("there is no sqlite3")
-        backup = os.path.join(self.folder, "backup")
-        os.mkdir(backup)
-        commands = commands.replace("/var/lib/drec/node", self.data).replace("/backup", backup)
-        subprocess.run(["sh", "-e", "-c", "umask 022\n" + commands], check=True)
-        for name in ("chain.sqlite", "registry.sqlite"):
-            self.assertEqual(os.stat(os.path.join(backup, name)).st_mode & 0o077, 0, name)
-        with open(self.configuration, encoding="utf-8") as file:
-            settings = json.load(file)
-        settings["node"]["data"] = backup
-        with open(os.path.join(backup, "node.json"), "w", encoding="utf-8") as file:
-            json.dump(settings, file)
-        done = processes.run([DREC, "node", "inspect", "--config",
-                              os.path.join(backup, "node.json"), "--replay"])
-        self.assertIn("all tables are equal", done.stdout, done.stderr)

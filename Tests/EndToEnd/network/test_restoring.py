@@ -189,26 +189,24 @@ class RestoringTests(unittest.TestCase):
         self.register(self.members[0])
         self.assert_equal_chains()
 
-    @unittest.skipUnless(shutil.which("sqlite3"), "the manual's backup needs sqlite3")
     def test_the_only_authority_from_its_backup(self):
         self.found(1)
         member, = self.members
         self.register(member)
-        backup = os.path.join(member.directory, "backup")
-        os.mkdir(backup)
-        copies = [line for line in commands("Back up", "Never copy a database")
-                  if "VACUUM" in line]
-        self.assertEqual(len(copies), 2)
-        for line in copies:
-            member.do("cd node; " + line.replace("/backup/", backup + "/"))
+
+        def do(command):
+            return member.do(command.replace(" /backup/", " backup/").replace(" /media/", " media/"))
+
+        back_up, check = commands("Back up", "One command")
+        do(back_up)
+        self.assertIn("is complete", do(check).stdout)
         height = self.height(member)
         for _ in range(3):
             self.register(member)
-        settings = os.path.join(member.directory, "node", "node.json")
-        shutil.copy(settings, backup)
         member.lose()
-        shutil.copytree(backup, os.path.join(member.directory, "node"))
-        replay, run = commands("Restore", "The only authority.")
+        shutil.rmtree(os.path.join(member.directory, "member"))
+        restore, replay, run = commands("Restore", "The only authority.")
+        self.assertIn(run, do(restore).stdout)
         self.assertIn("all tables are equal", member.do(replay).stdout)
         member.begin(run)
         self.register(member)

@@ -2,6 +2,8 @@
 recovery sheet; and what the initiative decides.
 """
 
+import email
+import email.utils
 import hmac
 import html
 import json
@@ -299,7 +301,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("It is changed", lea.ask("POST", "/my/you", change)[2])
         self.assertEqual((thief.ask("GET", "/my")[0], lea.ask("GET", "/my")[0]), (303, 200))
         self.assertEqual(thief.ask("POST", "/my/login", login)[0], 401)
-        lea.ask("POST", "/my/you", {"do": "off"})
+        lea.ask("POST", "/my/you", {"do": "off", "password": change["new"]})
         login["password"] = change["new"]
         self.assertEqual(elsewhere.ask("POST", "/my/login", login)[1], "/my")
 
@@ -376,6 +378,9 @@ class PortalAccountTests(PortalNetwork):
         text = said()
         self.assertIn("To: amir@hill.example\nSubject: Your account is ready\n", text)
         self.assertIn(f"{self.home}/my\n", text)
+        letter = email.message_from_string(text)
+        self.assertEqual((letter["From"], letter["MIME-Version"]), ("drec@127.0.0.1", "1.0"))
+        self.assertAlmostEqual(email.utils.parsedate_to_datetime(letter["Date"]).timestamp(), time.time(), delta=3_600)
 
     def test_yesterdays_file_brings_nobody_back(self):
         bob, ann = self.member("bob5", self.developer), self.member("ann5", self.developer)

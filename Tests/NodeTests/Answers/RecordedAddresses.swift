@@ -44,7 +44,7 @@ enum RecordedAddresses {
         "meterHash": String(repeating: "0", count: 64),
         "likeness": String(repeating: "0", count: 64),
         "facilityHash": String(repeating: "0", count: 64), "depth": "holdings",
-        "withCountry": "true",
+        "withCountry": "true", "registry": "pjm gats", "block": "NJ 2023", "numbers": "502..600",
     ]
 
     /// Not about the ledger, or asked in another way.

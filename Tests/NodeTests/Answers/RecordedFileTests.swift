@@ -73,7 +73,7 @@ struct RecordedFileTests {
         #expect(try store.differences(from: copy).isEmpty)
     }
 
-    @Test("Corrections, registries' retirements and claim ids are indexed when a file is opened")
+    @Test("Corrections and registries' retirements are indexed when a file is opened")
     func indexedLater() throws {
         // The registry retired one EAC then.
         let june = CivilMonth(try #require(CivilDay(year: 2023, month: 6, day: 11)?.start))
@@ -85,9 +85,7 @@ struct RecordedFileTests {
             DELETE FROM tally WHERE topic BETWEEN 16 AND 18;
             UPDATE tally SET value = value - 1000 WHERE topic = 6 AND key = \(june.ordinal);
             DROP TABLE registry_retirement;
-            DROP TABLE claim;
-            DELETE FROM grdb_migrations WHERE identifier IN (
-                'corrections and registries'' retirements', 'claim ids of attested readings')
+            DELETE FROM grdb_migrations WHERE identifier = 'corrections and registries'' retirements'
             """)
         try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
         #expect(try store.differences(from: copy).isEmpty)

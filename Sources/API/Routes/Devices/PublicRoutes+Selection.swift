@@ -33,7 +33,7 @@ extension PublicRoutes {
             "/v1/accounts/{id}/matching",
             "Its active D-RECs that are wholly of some origin, the oldest first.",
             as: EnergyAnswers.matching, id: .account,
-            taking: ["kilowattHours", "country", "vintage", "kind", "offTaker"]
+            taking: ["kilowattHours", "country", "vintage", "kind", "offTaker", "cursor"]
         ) { asked in
             let owner = try await account(asked).id
             var origin = EnergyOrigin()
@@ -42,7 +42,8 @@ extension PublicRoutes {
             origin.offTaker = try asked.value("offTaker", .choice)
             origin.vintage = try asked.value("vintage", .number).map { UInt32(clamping: $0) }
             let count = try asked.value("kilowattHours", .number) ?? .max
-            return try await gateway.matching(origin, of: owner, atMost: count)
+            let after = try asked.value("cursor", RequestParameters.cursorText) { LotPosition($0) }
+            return try await gateway.matching(origin, of: owner, atMost: count, after: after)
         }
     }
 

@@ -4,7 +4,6 @@ import HTTPTypes
 import Ledger
 import Markup
 import Primitives
-import SwiftProtobuf
 import Wire
 
 /// Who can act for an account, inviting others, and ending somebody's access.
@@ -35,11 +34,10 @@ struct PeoplePage: VisitorPage {
         _ values: FormValues = FormValues(), problems: [String: String] = [:],
         notice: HTML = .empty
     ) async throws -> PortalAnswer {
-        let account = try await routes.client.json("/v1/accounts/\(visitor.account)")
-        let names = try await routes.store.names(in: visitor.account)
+        let keys = try await AccountKeys(of: visitor.account, routes.store, routes.client)
         var people: [HTML] = []
-        for key in account.texts("keys") {
-            guard let publicKey = PublicKey(hex: key) else { continue }
+        for publicKey in keys.shown {
+            let (key, holder) = (publicKey.hex, keys.holders[publicKey])
             let record = try await routes.client.json("/v1/keys/\(key)")
             let isOwn = publicKey == visitor.key.publicKey
             let remove: HTML =
@@ -48,12 +46,18 @@ struct PeoplePage: VisitorPage {
                 : isOwn ? "You" : .empty
             people.append(
                 HTML.item(
-                    .people, names[publicKey].map { HTML(user: $0) } ?? "A key file",
+                    .people, holder.map { HTML(user: $0.title) } ?? "A key file",
                     [
                         HTML(PeoplePage.words(record.texts("roles"))),
                         "key \(HTML.code("\(key.prefix(12))…"))",
-                    ], remove))
+                    ] + (holder?.isExpired(at: Entrance.now) == true ? ["expired"] : []), remove))
         }
+        let room: HTML = """
+            <p class="note">The account uses \(keys.all.count) of its \
+            \(LedgerLimits.keysPerAccount) keys. Each row has one, or two if it uploads files and \
+            may also do more.</p>
+
+            """
         let invite: HTML =
             isAdmin
             ? """
@@ -73,21 +77,29 @@ struct PeoplePage: VisitorPage {
                 \(notice)\
                 \(HTML.section(
                     "Who can act for \(visitor.account.description)",
-                    HTML.feed(people)))\
+                    HTML.feed(people) + room))\
                 \(invite)\(try await Delegates(routes, visitor).section(values, problems))\
-                \(Programs(routes, visitor).section(values, problems))
+                \(Programs(routes, visitor).section(values, problems))\(codeRule)
                 """)
     }
 
-    /// What ends with a key that many programs may use, nobody sees from its row.
-    private func ask(about key: PublicKey, _ values: FormValues) async throws -> PortalAnswer {
-        let name = try await routes.store.names(in: visitor.account)[key]
-        let whose: HTML =
-            name.map { "\(user: $0) will no longer be able to act for this account" }
-            ?? "This key file will stop working for everyone, including programs"
-        return LastLook.page(
-            "\(whose).", values, to: "/my/people", "Yes, end it", place: "/my/people",
-            title: "End this access?", isGrave: true)
+    private var codeRule: HTML {
+        guard isAdmin, !visitor.isClient else { return .empty }
+        let body: HTML
+        if visitor.needsSecond {
+            body = """
+                <p>Everybody in this account must log in with a code from an app.</p>
+                \(HTML.button("Stop requiring codes", "/my/people", ["codes": "optional"]))
+                """
+        } else if visitor.hasSecond {
+            body = """
+                <p>People without an app must then set one up before they can go on.</p>
+                \(HTML.button("Require codes", "/my/people", ["codes": "required"]))
+                """
+        } else {
+            body = "<p>Set it up for <a href=\"/my/you\">your own login</a> first.</p>\n"
+        }
+        return HTML.folded("Require two-factor login", body)
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
@@ -97,11 +109,13 @@ struct PeoplePage: VisitorPage {
                 .forbidden)
         }
         if let key = PublicKey(hex: values["remove"]) {
-            guard LastLook.isTaken(values) else { return try await ask(about: key, values) }
-            let action = ProtoChangeKeys.with { $0.remove = [Data(key.bytes)] }
-            try await signed(.changeKeys(action))
-            try await routes.store.forget(key)
-            return try await page(notice: .done("The access has ended."))
+            let ending = try await AccessEnding(of: key, routes, visitor)
+            guard LastLook.isTaken(values) else { return ending.question }
+            return try await page(notice: try await ending.end(keeping: values["made"] == "keep"))
+        }
+        if let choice = values.filled("codes"), visitor.hasSecond, !visitor.isClient {
+            try await routes.store.requireCodes(choice == "required", of: visitor.own)
+            return .redirect("/my/people")
         }
         if values["do"] == "program" {
             let programs = Programs(routes: routes, visitor: visitor)

@@ -75,7 +75,8 @@ struct RecoveryPages: Sendable {
         }
         do {
             let cookie = try await routes.entrance.recover(
-                account, with: code, as: form.credentials, path: routes.jobs.path(of: account))
+                account, with: code, as: form.credentials, path: routes.jobs.files.path(of: account)
+            )
             let mark = routes.entrance.mark(of: form.credentials.login)
             return .redirect("/my/sheet", cookie: cookie, seen: mark)
         } catch let refusal as Entrance.Refusal {

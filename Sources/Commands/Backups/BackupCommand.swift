@@ -1,0 +1,44 @@
+import ArgumentParser
+import Client
+import Foundation
+import Primitives
+
+struct BackupCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "backup",
+        abstract: "Make and check a complete backup of a running or stopped node.",
+        discussion: """
+            The backup has the chain, the registry, the portal, webhooks and settings, but no key \
+            that signs or decrypts. Keys go into the directory of --keys, which is needed for a \
+            restore. Store the two in different places.
+
+            Example: drec node backup backups/monday --config node-0/node.json --keys node-keys
+            """)
+    @Argument(help: "A new or empty directory.") var directory: String
+    @Option(help: "Configuration file, JSON.") var config: String
+    @Option(help: "Also copy the node's keys into this directory, which backups can share.")
+    var keys: String?
+    @Flag(help: "Also execute the copied chain again and compare all tables.") var replay = false
+    @Flag(help: "Print JSON.") var json = false
+
+    func run() async throws {
+        let target = URL(fileURLWithPath: directory).standardizedFileURL.path
+        if let keys,
+            (URL(fileURLWithPath: keys).standardizedFileURL.path + "/").hasPrefix(target + "/")
+        {
+            throw ValidationError("--keys: name a directory outside the backup")
+        }
+        var backup = try NodeBackup(settingsFile: config, to: target)
+        let manifest = try await BackupFile.filling(directory) {
+            try await backup.write(keys: keys, replaying: replay)
+        }
+        guard !json else { return Output.json(manifest.json) }
+        Output.line(
+            "\(directory): \(manifest.files.count.counted("file")) through block "
+                + "\(manifest.height), checked")
+        let names = manifest.keys.map(\.path).joined(separator: ", ")
+        Output.line(
+            keys.map { "\($0): \(names). Store it apart from the backup" }
+                ?? "not included: \(names). Copy them with --keys, again whenever one changes")
+    }
+}

@@ -1,0 +1,43 @@
+import Client
+import Foundation
+import GRDBSQLite
+
+/// Copies SQLite databases that another process is writing.
+enum DatabaseCopy {
+    private static let busyMilliseconds: Int32 = 60_000
+
+    /// Writes one consistent state of a database to a new private file, and checks that file.
+    static func make(of source: String, at target: String) throws {
+        let file = try BackupFile.create(target)
+        _ = try run("VACUUM INTO '\(target.replacing("'", with: "''"))'", on: source)
+        try file.synchronize()
+        let verdict = try run("PRAGMA integrity_check(1)", on: target)
+        guard verdict == "ok" else {
+            throw ClientFailure.failed("the copy of \(source) is damaged: \(verdict ?? "")")
+        }
+    }
+
+    /// - Returns: the first value of the statement's result.
+    private static func run(_ sql: String, on path: String) throws -> String? {
+        var (database, statement): (OpaquePointer?, OpaquePointer?) = (nil, nil)
+        defer {
+            sqlite3_finalize(statement)
+            sqlite3_close(database)
+        }
+        // Write access lets SQLite roll back a journal that a kill has left. The chain has a
+        // write-ahead log instead, which is left as it is.
+        let flags = path.hasSuffix("/chain.sqlite") ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE
+        if sqlite3_open_v2(path, &database, flags, nil) == SQLITE_OK,
+            sqlite3_busy_timeout(database, busyMilliseconds) == SQLITE_OK,
+            sqlite3_prepare_v2(database, sql, -1, &statement, nil) == SQLITE_OK
+        {
+            switch sqlite3_step(statement) {
+            case SQLITE_ROW: return sqlite3_column_text(statement, 0).map { String(cString: $0) }
+            case SQLITE_DONE: return nil
+            default: break
+            }
+        }
+        throw ClientFailure.failed(
+            "cannot back up \(path): \(String(cString: sqlite3_errmsg(database)))")
+    }
+}

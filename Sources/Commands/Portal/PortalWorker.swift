@@ -1,0 +1,38 @@
+import Foundation
+import Portal
+
+/// The child process in which the portal reads one uploaded file.
+enum PortalWorker {
+    static var isRequested: Bool { CommandLine.arguments.dropFirst() == [FileTask.argument] }
+
+    /// Reads a task from standard input, and writes its outcome to standard output.
+    static func run() async throws {
+        // A node that is killed cannot stop its children, and its next start repeats their work.
+        let node = getppid()
+        let task = try FileTask(parsing: FileHandle.standardInput.readToEnd() ?? Data())
+        Thread.detachNewThread {
+            while getppid() == node { usleep(50_000) }
+            _exit(1)
+        }
+        limit(RLIMIT_DATA.rawValue, to: FileTask.memoryBytes)
+        limit(RLIMIT_CPU.rawValue, to: task.processorSeconds)
+        limit(RLIMIT_CORE.rawValue, to: 0)
+        // Consensus and requests go first, for processors and for memory. Both are best effort.
+        for thread in (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/task"))
+            ?? []
+        {
+            setpriority(__priority_which_t(PRIO_PROCESS.rawValue), id_t(thread) ?? 0, 19)
+        }
+        try? FileHandle(forWritingAtPath: "/proc/self/oom_score_adj")?
+            .write(contentsOf: Data("1000".utf8))
+        try FileHandle.standardOutput.write(contentsOf: await task.perform())
+    }
+
+    /// Lowers a soft limit.
+    private static func limit(_ resource: UInt32, to value: UInt64) {
+        var limit = rlimit()
+        guard getrlimit(__rlimit_resource_t(resource), &limit) == 0 else { return }
+        limit.rlim_cur = min(limit.rlim_cur, rlim_t(value))
+        setrlimit(__rlimit_resource_t(resource), &limit)
+    }
+}

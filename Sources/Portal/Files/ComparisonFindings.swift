@@ -1,0 +1,69 @@
+import Client
+import Intake
+import Ledger
+import Primitives
+
+/// An attestor's file compared with recorded readings. Energy is in watt-hours.
+struct ComparisonFindings: Codable, Sendable {
+    /// The totals of one device.
+    struct Device: Codable, Sendable {
+        let id: String
+        let recorded: UInt64
+        let own: UInt64
+        let rows: UInt64
+        let agreeing: UInt64
+    }
+
+    /// A reading on which the two disagree.
+    struct Difference: Codable, Sendable {
+        let device: String
+        let start: UInt64
+        let end: UInt64
+        let recorded: UInt64
+        /// Nil if the file does not cover that time.
+        let own: UInt64?
+    }
+
+    private static let shownRows = 100
+
+    let rowCount: Int
+    let differingCount: Int
+    /// Whether the file has a value for any of the readings.
+    let overlaps: Bool
+    /// Whether the file has another value for any of them.
+    let corrects: Bool
+    let devices: [Device]
+    let differences: [Difference]
+    /// The file's names of its first devices.
+    let names: [String]
+
+    init(_ path: String, with evidence: LogIndex, _ choices: ReadChoices, _ client: NodeClient)
+        async throws
+    {
+        let reads = try await VerifiedReads(evidence, client)
+        var seen = RecordedReads(client: client, owner: reads.owner)
+        seen.unnamed = reads.onlyDevice.flatMap { ExternalID("\($0)") }
+        let file = try await seen.open(TableFile(path: path), try choices.options())
+        let compared = try await reads.compared(with: file, &seen)
+        let differing = compared.differing
+        (rowCount, differingCount) = (compared.rows.count, differing.count)
+        overlaps = compared.rows.contains { $0.own != nil }
+        corrects = differing.contains { $0.own != nil }
+        names = file.series.keys.sorted().prefix(5).map(\.text)
+        differences = differing.prefix(ComparisonFindings.shownRows).map { row in
+            Difference(
+                device: row.recorded.device.description, start: row.recorded.start.rawValue,
+                end: row.recorded.end.rawValue, recorded: row.recorded.energy.rawValue,
+                own: row.own?.rawValue)
+        }
+        devices = Dictionary(grouping: compared.rows, by: \.recorded.device)
+            .sorted { $0.key < $1.key }.prefix(ComparisonFindings.shownRows).map { device, rows in
+                let own: UInt128 = rows.reduce(0) { $0 + UInt128($1.own?.rawValue ?? 0) }
+                return Device(
+                    id: device.description,
+                    recorded: rows.reduce(0) { $0 + $1.recorded.energy.rawValue },
+                    own: UInt64(clamping: own), rows: UInt64(rows.count),
+                    agreeing: UInt64(rows.count(where: \.agrees)))
+            }
+    }
+}

@@ -1,0 +1,186 @@
+import Client
+import Foundation
+import Primitives
+import Subprocess
+import Synchronization
+import SystemPackage
+
+/// Runs ``FileTask``s in child processes, a few at a time, and caches previews.
+final class FileReader: Sendable {
+    /// The child ended without an answer, most likely at one of its limits.
+    struct Crash: Error, CustomStringConvertible {
+        let description: String
+    }
+
+    private struct State {
+        /// The accounts for which a preview runs. Each gets one child at a time.
+        var reading: Set<AccountID> = []
+        /// The oldest first.
+        var cache: [(key: Digest, outcome: FileTask.Outcome)] = []
+    }
+
+    private static let concurrentPreviews = 2
+    private static let queueTimeout = Duration.seconds(300)
+    private static let cacheLimit = 200
+    private static let outputLimit = 4 * 1_024 * 1_024
+
+    private let folder: String
+    private let client: NodeClient
+    private let state = Mutex(State())
+
+    init(folder: String, _ client: NodeClient) {
+        self.folder = folder
+        self.client = client
+    }
+
+    /// The three previews throw a ``FileProblem`` for a file that cannot be read.
+    func readings(
+        at path: String, of owner: AccountID, _ choices: ReadChoices
+    ) async throws -> ReadingsFindings {
+        let work = FileTask.Work.readings(path: path, owner: owner.rawValue, choices: choices)
+        guard case .readings(let found) = try await preview(work, for: owner, about: owner) else {
+            throw FileReader.otherAnswer
+        }
+        return found
+    }
+
+    func devices(at path: String, of owner: AccountID) async throws -> DeviceFindings {
+        guard case .devices(let found) = try await preview(.devices(path: path), for: owner) else {
+            throw FileReader.otherAnswer
+        }
+        return found
+    }
+
+    func comparison(
+        at path: String, with reads: VerifiedReads, _ choices: ReadChoices, for account: AccountID
+    ) async throws -> ComparisonFindings {
+        let work = FileTask.Work.comparison(
+            path: path, evidence: reads.entry.rawValue, choices: choices)
+        guard
+            case .comparison(let found) = try await preview(work, for: account, about: reads.owner)
+        else { throw FileReader.otherAnswer }
+        return found
+    }
+
+    /// Replaces a file of JSON rows by a table.
+    ///
+    /// - Returns: the hash of the table.
+    func convertJSON(at path: String, size: Int, for account: AccountID) async throws -> [UInt8] {
+        // No larger than any form that the node parses.
+        if size <= FormValues.byteLimit { return try JSONTable.convert(path) }
+        let outcome = try await inTurn(of: account) { try await attempt(.convertJSON(path: path)) }
+        guard case .converted(let hash) = try outcome.checked() else {
+            throw FileReader.otherAnswer
+        }
+        return hash
+    }
+
+    /// Jobs are recorded one at a time, so this does not wait for a turn.
+    ///
+    /// - Throws: ``Crash``, ``FileProblem``, ``Client/ClientFailure``.
+    func record(job: Int64) async throws {
+        _ = try await run(.record(job: job)).checked()
+    }
+
+    func forgetPreviews() { state.withLock { $0.cache = [] } }
+
+    private static let otherAnswer = ClientFailure.failed("the file's reader gave another answer")
+
+    /// - Parameter subject: the account on whose entries the result depends.
+    private func preview(
+        _ work: FileTask.Work, for account: AccountID, about subject: AccountID? = nil
+    ) async throws -> FileTask.Outcome {
+        let key = try await cacheKey(work, subject)
+        let cached = { self.state.withLock { $0.cache.last { $0.key == key }?.outcome } }
+        if let outcome = cached() { return try outcome.checked() }
+        return try await inTurn(of: account) {
+            if let outcome = cached() { return outcome }
+            let outcome = try await attempt(work)
+            if case .failed = outcome { return outcome }
+            state.withLock {
+                $0.cache = $0.cache.suffix(FileReader.cacheLimit - 1) + [(key, outcome)]
+            }
+            return outcome
+        }.checked()
+    }
+
+    private func cacheKey(_ work: FileTask.Work, _ subject: AccountID?) async throws -> Digest {
+        var version = ""
+        if let subject {
+            let latest = try await client.json("/v1/transactions?account=\(subject)&limit=1")
+            version = latest.items.first?.text("entry") ?? ""
+        }
+        // The number of a discarded upload, and so its path, is used again.
+        let path = FileTask(work, folder: folder, client).path
+        let written = try? FileManager.default.attributesOfItem(atPath: path)[.modificationDate]
+        let text = "\(work) \(version) \((written as? Date)?.timeIntervalSince1970 ?? 0)"
+        return Digest.sha256(Array(text.utf8))
+    }
+
+    private func inTurn(
+        of account: AccountID, _ body: () async throws -> FileTask.Outcome
+    ) async throws -> FileTask.Outcome {
+        let deadline = ContinuousClock.now + FileReader.queueTimeout
+        while !state.withLock({
+            $0.reading.count < FileReader.concurrentPreviews && $0.reading.insert(account).inserted
+        }) {
+            guard ContinuousClock.now < deadline else {
+                throw ClientFailure.failed("The portal is busy with other large files.")
+            }
+            try await Task.sleep(for: .milliseconds(20))
+        }
+        defer { _ = state.withLock { $0.reading.remove(account) } }
+        return try await body()
+    }
+
+    private func attempt(_ work: FileTask.Work) async throws -> FileTask.Outcome {
+        do {
+            return try await run(work)
+        } catch let crash as Crash {
+            return .problem(.unreadable(crash.description))
+        }
+    }
+
+    private func run(_ work: FileTask.Work) async throws -> FileTask.Outcome {
+        let task = FileTask(work, folder: folder, client)
+        let status: TerminationStatus
+        do {
+            // This path runs the node's own version, even after an upgrade has replaced the file.
+            let result = try await Subprocess.run(
+                .path("/proc/self/exe"), arguments: [FileTask.argument],
+                environment: .inherit.updating(["SWIFT_BACKTRACE": "enable=no"]),
+                input: .array(Array(try JSONEncoder().encode(task))),
+                output: .bytes(limit: FileReader.outputLimit), error: .discarded)
+            let answer = Data(result.standardOutput)
+            if let outcome = try? JSONDecoder().decode(FileTask.Outcome.self, from: answer) {
+                return outcome
+            }
+            status = result.terminationStatus
+        } catch let error as SubprocessError {
+            try Task.checkCancellation()
+            throw ClientFailure.failed("the file's reader could not be run: \(error)")
+        }
+        try Task.checkCancellation()
+        // A service manager or a terminal signals the whole group when it stops the node.
+        guard status != .signaled(SIGTERM), status != .signaled(SIGINT) else {
+            throw ClientFailure.failed("the file's reader was stopped")
+        }
+        let limit =
+            status == .signaled(SIGXCPU)
+            ? "\(task.processorSeconds / 60) minutes" : "\(FileTask.memoryBytes >> 30) GB of memory"
+        throw Crash(
+            description:
+                "The file could not be read within \(limit). Split it, or save it as CSV.")
+    }
+}
+
+extension FileTask.Outcome {
+    fileprivate func checked() throws -> Self {
+        switch self {
+        case .problem(let problem): throw problem
+        case .refused(let reason): throw ClientFailure.refused(reason)
+        case .failed(let reason): throw ClientFailure.failed(reason)
+        default: self
+        }
+    }
+}

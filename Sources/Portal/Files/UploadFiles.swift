@@ -1,0 +1,71 @@
+import Foundation
+import Primitives
+
+/// The names of uploads and of their refused rows in the portal's folder.
+struct UploadFiles: Sendable {
+    /// The prefixes of files that only a running request needs.
+    private static let temporaryPrefixes = ["upload-", "source-", "template-"]
+    private static let jobPrefix = "job-"
+
+    let folder: String
+
+    func file(_ id: Int64) -> String { "\(folder)/\(UploadFiles.jobPrefix)\(id)" }
+    func refusals(_ id: Int64) -> String { file(id) + ".refused.csv" }
+    func temporary() -> String { "\(folder)/upload-\(Seal.random(16).hex)" }
+
+    /// The path beside which an account's imports keep fractions and profiles.
+    func path(of account: AccountID) -> String { "\(folder)/\(account)" }
+
+    /// Opens a new private file for writing.
+    static func create(_ path: String) throws -> FileHandle {
+        let descriptor = open(path, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
+        return FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+    }
+
+    func remove(job id: Int64) {
+        unlink(file(id))
+        unlink(refusals(id))
+    }
+
+    /// The jobs that have a file.
+    func jobs() -> Set<Int64> {
+        Set(
+            names.filter { $0.hasPrefix(UploadFiles.jobPrefix) }.compactMap {
+                Int64($0.dropFirst(UploadFiles.jobPrefix.count).prefix { $0 != "." })
+            })
+    }
+
+    /// The accounts that have profiles which the registry may still lack.
+    func accountsWithProfiles() -> Set<AccountID> {
+        Set(
+            names.filter { $0.contains(".profiles-") }.compactMap {
+                AccountID(argument: String($0.prefix { $0 != "." }))
+            })
+    }
+
+    /// Removes the files of requests that a kill has cut off. No request may be running.
+    func removeTemporary() {
+        for name in names where UploadFiles.temporaryPrefixes.contains(where: name.hasPrefix) {
+            unlink("\(folder)/\(name)")
+        }
+    }
+
+    private var names: [String] {
+        (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+    }
+}
+
+/// The limit on an account's uploads that are not recorded yet.
+enum UploadQuota {
+    static let bytes: Int64 = 1 << 30
+    static let files = 1_000
+
+    /// An upload would pass the limit.
+    struct Exceeded: Error, CustomStringConvertible {
+        var description: String {
+            "An account may keep \(UploadQuota.bytes >> 30) GB in \(UploadQuota.files) uploads that "
+                + "are not recorded yet. Record or discard some, or wait until they expire."
+        }
+    }
+}

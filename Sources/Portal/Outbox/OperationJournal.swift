@@ -1,0 +1,104 @@
+import Client
+import Foundation
+import Primitives
+import Synchronization
+
+/// The journal of one run of an operation. It knows the attempts of earlier runs.
+final class OperationJournal: TransactionJournal {
+    private struct State {
+        /// The nonce of an earlier attempt that may still become final.
+        var reusedNonce: Nonce?
+        /// The transactions of this run.
+        var own: Set<Digest> = []
+    }
+
+    private let operation: Outbox.Operation
+    private let store: PortalStore
+    private let client: NodeClient
+    private let state = Mutex(State())
+
+    init(_ operation: Outbox.Operation, _ store: PortalStore, _ client: NodeClient) {
+        self.operation = operation
+        self.store = store
+        self.client = client
+    }
+
+    /// Settles the attempts of earlier runs. It returns only if something must be signed.
+    ///
+    /// - Throws: ``Outbox/Done``, ``Outbox/OtherRequest``, or that an attempt is pending.
+    func resume() async throws {
+        let attempts = try await store.attempts(of: operation)
+        if operation.scope != nil,
+            attempts.contains(where: { !$0.request.isEmpty && $0.request != operation.request })
+        {
+            throw Outbox.OtherRequest()
+        }
+        try await checkLedger()
+        guard let last = attempts.last, let bytes = last.bytes else { return }
+        switch try await client.resend(bytes) {
+        case .final(let entry): throw Outbox.Done(entry: entry, request: last.request)
+        // An older attempt with the same nonce may be the one that used it.
+        case .superseded: try await checkLedger()
+        case .refused: state.withLock { $0.reusedNonce = last.nonce }
+        }
+    }
+
+    /// - Throws: ``Outbox/Done`` if an attempt of an earlier run is final, or that one is pending.
+    func checkLedger() async throws {
+        if let scope = operation.scope { try await findLabelled(in: scope) }
+        let own = state.withLock { $0.own }
+        var pending: Digest?
+        for attempt in try await store.attempts(of: operation) where !own.contains(attempt.id) {
+            let record = try await client.jsonIfPresent("/v1/transactions/\(attempt.id)")
+            if record?.text("status") == "pending" {
+                pending = attempt.id
+            } else if let entry = record?.number("entry") {
+                throw Outbox.Done(entry: LogIndex(entry), request: attempt.request)
+            }
+        }
+        if let pending {
+            throw ClientFailure.unsettled(
+                transaction: pending.hex, "received, but not final yet: \(pending)")
+        }
+    }
+
+    /// Stores the labelled transactions that the ledger has and the portal's file lacks, as it does
+    /// after a restore.
+    private func findLabelled(in scope: Outbox.Scope) async throws {
+        let known = try await store.highestFinalNonce(in: scope)
+        let highest = try await client.nextNonce(of: scope.key).rawValue - 1
+        // Each labelled transaction raises the high 32 bits.
+        guard highest >> 32 > known >> 32 else { return }
+        let since = Entrance.now - min(operation.seconds, Entrance.now)
+        var found: [(id: Digest, nonce: Nonce)] = []
+        let path = "/v1/transactions?account=\(scope.account)&action=\(scope.action)"
+        try await client.forEach(path) { entry in
+            guard entry.time("time").rawValue >= since else { return false }
+            guard let signer = entry["signers"]?.array?.first,
+                signer.text("publicKey") == scope.key.hex, let nonce = signer.number("nonce"),
+                let id = Digest(hex: entry.text("id"))
+            else { return true }
+            guard nonce >> 32 > known >> 32 else { return false }
+            found.append((id, Nonce(nonce)))
+            return true
+        }
+        try await store.recordFound(found, in: scope, until: Entrance.now + operation.seconds)
+    }
+
+    func nonceChoice() -> NonceChoice {
+        if let reused = state.withLock({ $0.reusedNonce.take() }) { return .exactly(reused) }
+        return operation.scope == nil ? .next : .labelled(operation.label)
+    }
+
+    func record(_ transactions: [SignedBytes]) async throws {
+        // The nonce may come from a newer state than the last check saw, and an earlier attempt
+        // may be final in that state.
+        try await checkLedger()
+        try await store.record(transactions, of: operation, replacing: false, at: Entrance.now)
+        state.withLock { $0.own.formUnion(transactions.map(\.id)) }
+    }
+
+    func discard(_ transaction: SignedBytes) async throws {
+        try await store.discard(transaction.id)
+    }
+}

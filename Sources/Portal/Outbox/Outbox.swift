@@ -1,0 +1,127 @@
+import Client
+import Foundation
+import Primitives
+import Synchronization
+
+/// Makes the work of forms, tokens, orders and jobs happen exactly once.
+///
+/// Every transaction is stored before it is sent. When an operation is requested again, the ledger
+/// is asked what became of its transactions, and only then is anything signed. Operations that must
+/// also survive a restore from an older backup put a label into their nonce, by which the ledger
+/// itself shows them.
+final class Outbox: Sendable {
+    /// A piece of work that is done once.
+    struct Operation: Sendable {
+        /// At least four random or hashed bytes.
+        let number: [UInt8]
+        /// A fingerprint of the input, stored with the transactions.
+        var request = ""
+        /// Nil for an operation that is not requested again after a restore.
+        var scope: Scope?
+        /// How long the operation is remembered.
+        var seconds: UInt64 = 7 * 86_400
+
+        var label: UInt32 { number.prefix(4).reduce(0) { $0 << 8 | UInt32($1) } }
+    }
+
+    /// The part of the ledger in which a labelled transaction is searched for.
+    struct Scope: Sendable {
+        let key: PublicKey
+        let account: AccountID
+        let action: String
+
+        var text: String { "\(key.hex) \(account) \(action)" }
+    }
+
+    /// An earlier attempt of the operation is on the ledger.
+    struct Done: Error {
+        let entry: LogIndex
+        /// Empty if only the ledger remembers the attempt.
+        let request: String
+    }
+
+    /// A labelled operation was started with another input.
+    struct OtherRequest: Error {}
+
+    private let store: PortalStore
+    private let client: NodeClient
+    /// Kept in memory only, so that a kill leaves no operation running.
+    private let running = Mutex<Set<[UInt8]>>([])
+
+    init(_ store: PortalStore, _ client: NodeClient) {
+        self.store = store
+        self.client = client
+    }
+
+    /// Runs `work` unless the operation is done.
+    ///
+    /// - Parameter recovered: the result of an attempt that became final without one being stored.
+    /// - Returns: the result, new or stored; nil while another task runs the operation, and for one
+    ///   that version 0.6.0 left without an outcome.
+    /// - Throws: ``Client/ClientFailure/unsettled(transaction:_:)`` while an attempt is pending.
+    func once(
+        _ operation: Operation, recovered: (Done) async throws -> String,
+        _ work: () async throws -> String
+    ) async throws -> String? {
+        guard running.withLock({ $0.insert(operation.number).inserted }) else { return nil }
+        defer { _ = running.withLock { $0.remove(operation.number) } }
+        if let result = try await store.result(of: operation.number) {
+            return result.isEmpty ? nil : result
+        }
+        let journal = OperationJournal(operation, store, client)
+        let result: String
+        do {
+            try await journal.resume()
+            do {
+                result = try await Signer.$journal.withValue(journal) { try await work() }
+            } catch let error where operation.scope != nil && !(error is Done) {
+                // A node that was behind has caught up before it refuses a transaction.
+                if (error as? ClientFailure)?.isRefusal ?? true { try await journal.checkLedger() }
+                throw error
+            }
+        } catch let done as Done {
+            let result = try await recovered(done)
+            try await store.finish(operation, result, at: Entrance.now)
+            return result
+        }
+        try await store.finish(operation, result, at: Entrance.now)
+        return result
+    }
+
+    /// Whether a transaction of the operation is final.
+    func isOnLedger(_ operation: Operation) async throws -> Bool {
+        do {
+            try await OperationJournal(operation, store, client).checkLedger()
+            return false
+        } catch is Done {
+            return true
+        }
+    }
+
+    /// Runs work that skips what the ledger already has, such as an import. The transactions of an
+    /// interrupted run are settled first, so that none of them becomes final behind its back.
+    func resuming(_ operation: Operation, _ work: () async throws -> Void) async throws {
+        for attempt in try await store.attempts(of: operation) {
+            if let bytes = attempt.bytes { _ = try await client.resend(bytes) }
+        }
+        let journal = LatestBatchJournal(operation: operation, store: store)
+        try await Signer.$journal.withValue(journal) { try await work() }
+        try await store.record([], of: operation, replacing: true, at: Entrance.now)
+    }
+}
+
+/// Stores only the transactions that are on their way.
+private struct LatestBatchJournal: TransactionJournal {
+    let operation: Outbox.Operation
+    let store: PortalStore
+
+    func nonceChoice() -> NonceChoice { .next }
+
+    func record(_ transactions: [SignedBytes]) async throws {
+        try await store.record(transactions, of: operation, replacing: true, at: Entrance.now)
+    }
+
+    func discard(_ transaction: SignedBytes) async throws {
+        try await store.discard(transaction.id)
+    }
+}

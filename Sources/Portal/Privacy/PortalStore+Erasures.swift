@@ -1,0 +1,51 @@
+import Foundation
+import GRDB
+import Primitives
+
+/// The portal's copies of data whose owner has erased it.
+extension PortalStore {
+    static let erasureTables = [
+        // The erased profiles that are dealt with. An empty root marks the first pass as done.
+        "CREATE TABLE erasure (root BLOB PRIMARY KEY) STRICT, WITHOUT ROWID",
+        "CREATE INDEX job_by_account ON job (account, state)",
+    ]
+
+    /// Nil before the first pass.
+    func knownErasures() async throws -> Set<Digest>? {
+        let roots = try await read("SELECT root FROM erasure") { $0.bytes("root") }
+        return roots.isEmpty ? nil : Set(roots.compactMap { Digest(bytes: $0) })
+    }
+
+    func noteErasures(_ roots: Set<Digest>) async throws {
+        try await queue.write { db in
+            for root in roots.map({ Data($0.bytes) }) + [Data()] {
+                try db.execute(literal: "INSERT OR IGNORE INTO erasure VALUES (\(root))")
+            }
+        }
+    }
+
+    /// Erases a device's name. Its row stays empty, so that later uploads do not store it again.
+    func eraseName(of device: HostNode.Device) async throws {
+        let hash = Data(device.externalIDHash.bytes)
+        try await write("INSERT OR REPLACE INTO device_name VALUES (\(hash), \(device.owner), '')")
+    }
+
+    /// Erases everything that an account's uploads have left, except for their counts.
+    ///
+    /// - Returns: the jobs whose files must go, and whether others are still being recorded.
+    func eraseUploads(of account: AccountID) async throws -> (jobs: [Int64], isBusy: Bool) {
+        let jobs = try await read("SELECT id, state FROM job WHERE account = \(account)") {
+            (id: $0["id"] as Int64, isWaiting: $0["state"] == Job.State.waiting.rawValue)
+        }
+        try await write(
+            "DELETE FROM job WHERE account = \(account) AND state IN (0, 3)",
+            """
+            UPDATE job SET name = 'File ' || id, choices = '{}', reason = ''
+            WHERE account = \(account) AND state = 2
+            """)
+        return (jobs.filter { !$0.isWaiting }.map(\.id), jobs.contains { $0.isWaiting })
+    }
+
+    /// Rebuilding a page leaves copies of its cells that `secure_delete` does not see.
+    func removeTraces() async throws { try await queue.vacuum() }
+}

@@ -1,0 +1,83 @@
+"""Authorities whose first node has a portal, with a developer who is logged in there."""
+
+import contextlib
+import datetime
+import json
+import os
+import re
+import sqlite3
+import time
+
+from harness import processes
+from harness.cluster import Network
+from harness.cluster_case import Ledger
+from harness.portal_client import Client
+
+
+class PortalCluster:
+    def __init__(self, authorities):
+        self.folder = processes.folder("drec portal ")
+        # A network of one node has no port for peers.
+        self.network = Network(self.folder, authorities=authorities, observers=int(authorities == 1))
+        processes.at_end(self.network.close)
+        self.node = self.network.nodes[0]
+        self.port = processes.free_port()
+        self.node.write(portal={"port": self.port})
+        self.environment = {}
+        self.network.start(*self.network.authorities)
+        self.ledger = Ledger(self.network)
+        self.account, self.buyer = self.ledger.developer[3], self.ledger.buyer
+        self.person = Client(self.port)
+        self.person.join(self.drec("portal", "invite", "Ann", "--config", self.node.configuration,
+                                   *self.ledger.developer).stdout.strip(), "ann")
+        self.token = self.person.token()
+        self.day = datetime.date(2024, 1, 1)
+
+    def drec(self, *arguments, **options):
+        return self.network.drec(*arguments, node=self.node, **options)
+
+    def start(self, flags=()):
+        """Starts the first node, and waits until its portal answers or it has ended."""
+        self.node.start(self.environment, flags)
+
+        def answers():
+            with contextlib.suppress(OSError):
+                return Client(self.port).ask("GET", "/readyz")[0] == 200
+
+        processes.poll(self.node.account, lambda: not self.node.runs or answers())
+
+    def act(self, what, body, key):
+        """The status and the JSON of a request with the token."""
+        is_table = isinstance(body, str)
+        status, _, text = Client(self.port).ask(
+            "POST", f"/v1/acting/{self.account}/{what}", body=body if is_table else json.dumps(body),
+            headers={"Authorization": f"Bearer {self.token}", "Idempotency-Key": key,
+                     "Content-Type": "text/csv" if is_table else "application/json"})
+        return status, json.loads(text)
+
+    def finish(self, *request):
+        """The same, sent again for as long as it is in progress."""
+        return processes.poll(self.node.account, lambda: (answer := self.act(*request))[0] != 202 and answer)
+
+    def new_readings(self, days):
+        """A table of days that no earlier one had, with 10 kWh each."""
+        dates = [self.day + datetime.timedelta(number) for number in range(days + 1)]
+        self.day = dates[-1]
+        return "device,start,end,wh\n" + "".join(f"roof,{a},{b},10000\n" for a, b in zip(dates, dates[1:], strict=False))
+
+    def change_file(self, statement, *values):
+        path = os.path.join(self.node.directory, "portal", "portal.sqlite")
+        with contextlib.closing(sqlite3.connect(path, timeout=60)) as file, file:
+            return file.execute(statement, values).fetchall()
+
+    def make_orders_due(self):
+        self.change_file("UPDATE standing_order SET next = ?", int(time.time()) - 1)
+
+    def order_notes(self):
+        return re.findall(r"[A-Z][a-z]+ 20\d\d: ([^<]*)", self.person.ask("GET", "/my/orders")[2])
+
+    def bought(self, node=None):
+        return sum(lot["kilowattHours"] for lot in (node or self.node).pages(f"/v1/lots?owner={self.buyer}"))
+
+    def redeemed(self, node=None):
+        return [item["kilowattHours"] for item in (node or self.node).pages("/v1/redemptions")]

@@ -1,0 +1,186 @@
+"""Forms, tokens, orders and uploads have their effect once, whenever the node is killed and after a restore."""
+
+import contextlib
+import http.client
+import itertools
+import os
+import shutil
+import sqlite3
+import struct
+import time
+import unittest
+
+import pytest
+
+from harness import processes
+from harness.portal_cluster import PortalCluster
+from harness.processes import poll
+
+pytestmark = pytest.mark.heavy
+
+CUT_OFF = (OSError, http.client.HTTPException)
+REDEMPTION = {"deed": "use", "beneficiary": "Canteen", "location": "KEN", "purpose": "Monthly"}
+DEVICES = "externalId,address,latitude,longitude,countryCode,capacity,commissioningDate,deviceDescription\n"
+
+
+@unittest.skipUnless(shutil.which("cc"), "the kills need a C compiler")
+class KillTests(unittest.TestCase):
+    """The node is killed before and after each commit to the portal's file."""
+
+    def setUp(self):
+        self.site = site = PortalCluster(authorities=1)
+        library = os.path.join(processes.folder("drec-kills-"), "kill.so")
+        source = os.path.join(os.path.dirname(processes.__file__), "kill_at_step.c")
+        processes.run(["cc", "-shared", "-fPIC", "-o", library, source], check=True)
+        self.counter = os.path.join(site.folder, "counter")
+        with open(self.counter, "wb") as file:
+            file.write(bytes(8))
+        site.environment = {"LD_PRELOAD": library, "KILL_COUNTER": self.counter}
+        site.node.kill()
+        site.start()
+
+    def arm(self, step):
+        """Sets the counter; gives its last value."""
+        with open(self.counter, "r+b", buffering=0) as file:
+            left, = struct.unpack("q", file.read(8))
+            file.seek(0)
+            file.write(struct.pack("q", step))
+        return left
+
+    def was_killed(self):
+        """Disarms the counter, and starts the node again if it had run out."""
+        if self.arm(0) > 0:
+            return False
+        self.site.node.process.wait(processes.PATIENCE)
+        self.site.start()
+        return True
+
+    def at_every_step(self, request, check, least):
+        """Sends `request(step)` until it ends without a kill; each one is sent again after its kill."""
+        for step in itertools.count(1):
+            self.arm(step)
+            with contextlib.suppress(*CUT_OFF):
+                request(step)
+            was_killed = self.was_killed()
+            check(step, request(step))
+            if not was_killed:
+                return self.assertGreater(step, least)
+
+    def test_a_transfer_by_token(self):
+        def check(step, answer):
+            self.assertEqual((answer[0], self.site.bought()), (200, 3 * step), answer)
+            entry = self.site.node.ask(f"/v1/entries/{answer[1]['entry']}")
+            self.assertEqual(entry["action"]["name"], "trade")
+
+        self.at_every_step(
+            lambda step: self.site.act("trades", {"kilowattHours": 3, "to": self.site.buyer}, f"sale {step}"),
+            check, least=4)
+
+    def test_a_redemption_by_form(self):
+        def check(step, answer):
+            self.assertEqual((answer[1][:13], self.site.redeemed()), ("/my/receipts/", [2] * step), answer)
+
+        self.at_every_step(
+            lambda step: self.site.person.ask(
+                "POST", "/my/certificates/sign",
+                {**REDEMPTION, "amount": "2", "period": "2025", "number": f"{step:032x}"}),
+            check, least=4)
+
+    def test_a_table_of_devices_keeps_its_profiles(self):
+        def request(step):
+            rows = "".join(f"H{step}-{n},House {n},-1.{step:02},36.{n}5,KEN,2,2022-01-01,Rooftop Solar\n" for n in range(3))
+            return self.site.finish("devices", DEVICES + rows, f"homes {step}")
+
+        def profiles():
+            with contextlib.closing(sqlite3.connect(os.path.join(self.site.node.directory, "registry.sqlite"), timeout=60)) as file:
+                return file.execute("SELECT count(*) FROM profile").fetchone()[0]
+
+        before = profiles()
+
+        def check(step, answer):
+            self.assertEqual((answer[0], answer[1]["recorded"] + answer[1]["known"]), (200, 3), answer)
+            self.assertEqual(len(list(self.site.node.pages("/v1/devices"))), 1 + 3 * step)
+            self.assertEqual(profiles(), before + 3 * step)
+
+        self.at_every_step(request, check, least=12)
+
+    def test_a_monthly_order(self):
+        site = self.site
+        site.person.ask("POST", "/my/orders", {**REDEMPTION, "share": "100", "most": "5"})
+        for step in itertools.count(1):
+            site.node.kill()
+            # An order's id and month name its run, so another id makes it a new one.
+            site.change_file("UPDATE standing_order SET id = id + 1, next = ?, note = ''", int(time.time()) - 1)
+            self.arm(step)
+            site.start()
+
+            def is_over():
+                with contextlib.suppress(*CUT_OFF):
+                    return not site.node.runs or site.order_notes()
+
+            poll(site.node.account, is_over)
+            was_killed = self.was_killed()
+            self.assertEqual(poll(site.node.account, site.order_notes), ["5 kWh used for Canteen"])
+            self.assertEqual(site.redeemed(), [5] * step)
+            if not was_killed:
+                return self.assertGreater(step, 8)
+
+
+class RestoreTests(unittest.TestCase):
+    def test_work_after_the_backup_is_not_repeated(self):
+        site = PortalCluster(authorities=4)
+        node, other = site.network.nodes[:2]
+        site.person.ask("POST", "/my/orders", {**REDEMPTION, "share": "50"})
+        trade = {"kilowattHours": 7, "to": site.buyer}
+        early = site.act("trades", trade, "before the backup")
+        site.make_orders_due()
+        backup, keys = (os.path.join(site.folder, name) for name in ("backup", "keys"))
+        site.drec("node", "backup", backup, "--config", node.configuration, "--keys", keys)
+        node.kill()
+        site.start()
+        note = poll(node.account, site.order_notes)
+        late = [site.act("trades", trade, f"after the backup {number}") for number in range(3)]
+        readings = site.new_readings(200)
+        site.finish("reads", readings, "2024")
+        site.network.await_same_head()
+        redeemed, totals = site.redeemed(other), other.ask("/v1/devices/D1")["wattHours"]
+        self.assertEqual((redeemed, site.bought(other)), ([1263], 28))
+
+        node.kill()
+        shutil.rmtree(node.directory)
+        self.assertIn("--resume-signing", site.drec("node", "restore", backup, "--keys", keys, "--to", node.directory).stdout)
+        site.start(["--resume-signing"])
+        # The first one comes while the node is still catching up.
+        self.assertEqual([site.finish("trades", trade, f"after the backup {number}") for number in (2, 0, 1)],
+                         [late[2], late[0], late[1]])
+        self.assertEqual(site.act("trades", trade, "before the backup"), early)
+        self.assertEqual(poll(node.account, site.order_notes), note)
+        again = site.finish("reads", readings, "2024")[1]
+        self.assertEqual((again["recorded"], again["known"]), (0, 200))
+        self.assertEqual(site.act("trades", trade, "after the restore")[0], 200)
+        site.network.await_same_head()
+        self.assertEqual((site.redeemed(other), site.bought(other)), (redeemed, 35))
+        self.assertEqual(other.ask("/v1/devices/D1")["wattHours"], totals)
+
+
+class ManyLotsTests(unittest.TestCase):
+    def test_a_share_of_one_origin_takes_several_transactions(self):
+        site = PortalCluster(authorities=1)
+        # Two kinds of device take turns on their project's axis, so each device is a run of its own.
+        names = [f"M{number:03}" for number in range(700)]
+        site.finish("devices", DEVICES + "".join(
+            f"{name},,-1.{number // 10:02},36.{number % 10}5,KEN,20,2022-01-01,{('Mini-Grid', 'Irrigation Pump')[number % 2]}\n"
+            for number, name in enumerate(names)), "devices")
+        table = "device,start,end,wh\n" + "".join(f"{name},2024-01-01,2024-01-02,10000\n" for name in names)
+        self.assertEqual(site.finish("reads", table, "readings")[1]["recorded"], 700)
+        matching = f"/v1/accounts/{site.account}/matching?kind=miniGrid"
+        page = site.node.ask(matching)
+        self.assertEqual((len(page["ranges"]), page["next"] is None), (256, False))
+        generated = 3_500
+        site.person.ask("POST", "/my/orders", {"deed": "transfer", "to": site.buyer, "share": "75", "madeBy": "miniGrid"})
+        site.node.kill()
+        site.make_orders_due()
+        site.start()
+        self.assertEqual(poll(site.node.account, site.order_notes), [f"{generated * 3 // 4} kWh transferred to buyer"])
+        self.assertEqual(site.bought(), generated * 3 // 4)
+        self.assertEqual(site.node.ask(matching)["kilowattHours"], generated - generated * 3 // 4)
