@@ -85,11 +85,11 @@ extension PortalRoutes {
         }
         var notice: HTML?
         let answer = try await entrance.outbox.once(
-            Outbox.Operation(number: number), recovered: { _ in "done" }
-        ) {
-            notice = try await make()
-            return "done"
-        }
+            Outbox.Operation(number: number), recovered: { _ in "done" },
+            work: {
+                notice = try await make()
+                return "done"
+            })
         if let notice { return notice }
         if let answer, answer != "done" {
             // Version 0.6.0 stored the id of a pending transaction.

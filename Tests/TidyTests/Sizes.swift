@@ -68,6 +68,8 @@ enum Sizes {
             }
             rest = rest.trimmed
         }
+        // `.init(…)` is a call.
+        guard rest.first != "." else { return nil }
         var words = rest.words[...]
         while let word = words.first, modifiers.contains(word) { words.removeFirst() }
         switch words.first {

@@ -20,7 +20,8 @@ extension NodeRunner {
         let jobs = JobService(
             entrance, folder: PortalFiles.folder(configuration.data), node: node,
             mailer: Mailer(
-                program: portal.mail, address: portal.link, sender: portal.mailFrom, logger: logger),
+                program: portal.mail, address: portal.link, sender: portal.mailFrom,
+                logger: logger),
             logger: logger)
         let housekeeping = Housekeeping(entrance, jobs: jobs, logger: logger)
         await housekeeping.prepare()

@@ -64,8 +64,8 @@ enum UploadQuota {
     /// An upload would pass the limit.
     struct Exceeded: Error, CustomStringConvertible {
         var description: String {
-            "An account may keep \(UploadQuota.bytes >> 30) GB in \(UploadQuota.files) uploads that "
-                + "are not recorded yet. Record or discard some, or wait until they expire."
+            "An account may keep \(UploadQuota.bytes >> 30) GB in \(UploadQuota.files) uploads "
+                + "that are not recorded yet. Record or discard some, or wait until they expire."
         }
     }
 }

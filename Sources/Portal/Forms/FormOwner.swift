@@ -27,8 +27,8 @@ enum FormOwner {
     static func warning(_ values: FormValues) -> HTML {
         guard values.filled(name) == nil else { return .empty }
         return """
-            <p class="notice bad" role="alert">These details came from a link, not from a form that \
-            you filled in. Continue only if you asked for exactly this.</p>
+            <p class="notice bad" role="alert">These details came from a link, not from a form \
+            that you filled in. Continue only if you asked for exactly this.</p>
 
             """
     }

@@ -117,8 +117,8 @@ struct MachineRoutes: Sendable {
         do {
             answer = try await routes.entrance.outbox.once(
                 Outbox.Operation(number: number, request: mark, scope: scope),
-                recovered: { "\(mark) /v1/entries/\($0.entry.rawValue)" }
-            ) { "\(mark) \(try await make())" }
+                recovered: { "\(mark) /v1/entries/\($0.entry.rawValue)" },
+                work: { "\(mark) \(try await make())" })
         } catch is Outbox.OtherRequest {
             throw reused
         }

@@ -19,11 +19,7 @@ struct MonthlyRun {
     /// - Returns: nil if version 0.6.0 has already run this month.
     func plan() async throws -> UInt64? {
         let operation = Outbox.Operation(number: order.number("plan \(order.publicKey.hex)"))
-        let plan = try await entrance.outbox.once(operation, recovered: { _ in "0" }) {
-            // After a restore the first plan is lost, and a new one would count later energy.
-            if try await entrance.outbox.isOnLedger(step(0)) { return "0" }
-            return "\(try await OrderAmount(order.values, of: order.account, client).kilowattHours)"
-        }
+        let plan = try await entrance.outbox.once(operation, recovered: { _ in "0" }, work: amount)
         let numbers = (plan ?? "").split(separator: " ").compactMap { UInt64($0) }
         // Version 0.6.0 stored the nonce that the month's only transaction would use.
         if numbers.count == 2 {
@@ -31,6 +27,12 @@ struct MonthlyRun {
             if next > numbers[1], next >> 32 == 0 { return nil }
         }
         return numbers.first ?? 0
+    }
+
+    private func amount() async throws -> String {
+        // After a restore the first plan is lost, and a new one would count later energy.
+        if try await entrance.outbox.isOnLedger(step(0)) { return "0" }
+        return "\(try await OrderAmount(order.values, of: order.account, client).kilowattHours)"
     }
 
     /// - Returns: the result, in words.

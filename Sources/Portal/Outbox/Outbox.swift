@@ -61,7 +61,7 @@ final class Outbox: Sendable {
     /// - Throws: ``Client/ClientFailure/unsettled(transaction:_:)`` while an attempt is pending.
     func once(
         _ operation: Operation, recovered: (Done) async throws -> String,
-        _ work: () async throws -> String
+        work: () async throws -> String
     ) async throws -> String? {
         guard running.withLock({ $0.insert(operation.number).inserted }) else { return nil }
         defer { _ = running.withLock { $0.remove(operation.number) } }

@@ -203,15 +203,14 @@ struct CertificatesPage: VisitorPage {
         }
         // Who comes back to the question may be asked about other certificates than before.
         let asked = String(Digest.sha256(Array(values["drecs"].utf8)).hex.prefix(16))
+        func submit() async throws -> String {
+            let deed = try await routes.deed(values, of: visitor.account)
+            return "/my/receipts/\(try await signed(try deed.checked()).index.rawValue) \(asked)"
+        }
         do {
             let answer = try await routes.entrance.outbox.once(
                 Outbox.Operation(number: number, request: asked),
-                recovered: { "/my/receipts/\($0.entry.rawValue) \($0.request)" }
-            ) {
-                let deed = try await routes.deed(values, of: visitor.account)
-                let receipt = try await signed(try deed.checked())
-                return "/my/receipts/\(receipt.index.rawValue) \(asked)"
-            }
+                recovered: { "/my/receipts/\($0.entry.rawValue) \($0.request)" }, work: submit)
             if let parts = answer?.split(separator: " "), let path = parts.first {
                 return .redirect(parts.last == asked[...] ? "\(path)" : "\(path)?before=yes")
             }

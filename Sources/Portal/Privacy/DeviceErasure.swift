@@ -21,7 +21,8 @@ struct DeviceErasure: VisitorPage {
             """
             <p>Members store this device’s name, address and exact position outside the ledger. \
             You can erase them.</p>
-            \(HTML.button("Erase private data", "/my/devices/\(id)", ["do": "erase"], isGrave: true))
+            \(HTML.button(
+                "Erase private data", "/my/devices/\(id)", ["do": "erase"], isGrave: true))
             """)
     }
 

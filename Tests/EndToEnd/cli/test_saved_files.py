@@ -10,8 +10,9 @@ TABLE = "device,start,end,wh\nroof,2024-01-01,2024-01-02,{}\n"
 
 def sheet(energy):
     rows = [line.split(",") for line in TABLE.format(energy).splitlines()]
-    cells = "".join("<row>" + "".join(f'<c t="inlineStr"><is><t>{cell}</t></is></c>' for cell in row) + "</row>"
-                    for row in rows)
+    cells = "".join(
+        "<row>" + "".join(f'<c t="inlineStr"><is><t>{cell}</t></is></c>' for cell in row) + "</row>" for row in rows
+    )
     return f"<worksheet><sheetData>{cells}</sheetData></worksheet>"
 
 
@@ -27,17 +28,28 @@ class SavedFileTests(RunningNetwork):
 
     def test_a_name_in_an_old_code_page_is_found_in_its_archive(self):
         # 0x84 is ä in code page 437, and no UTF-8.
-        path = self.archive("old.zip", {"Z_hler.csv": TABLE.format(1234)}, lambda data: data.replace(b"Z_hler", b"Z\x84hler"))
+        path = self.archive(
+            "old.zip", {"Z_hler.csv": TABLE.format(1234)}, lambda data: data.replace(b"Z_hler", b"Z\x84hler")
+        )
         self.assertEqual(self.json("reads", "preview", path)["wattHours"], 1234)
 
     def test_the_first_visible_sheet_is_read_and_named(self):
         relation = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
-        path = self.archive("book.xlsx", {
-            "xl/workbook.xml": f'<workbook xmlns:r="{relation}"><sheets><sheet name="Plan" state="veryHidden" r:id="a"/>'
-                               '<sheet name="Actual" r:id="b"/></sheets></workbook>',
-            "xl/_rels/workbook.xml.rels": "<Relationships>" + "".join(
-                f'<Relationship Id="{name}" Type="{relation}/worksheet" Target="{name}.xml"/>' for name in "ab") + "</Relationships>",
-            "xl/a.xml": sheet(9000), "xl/b.xml": sheet(4000)})
+        path = self.archive(
+            "book.xlsx",
+            {
+                "xl/workbook.xml": f'<workbook xmlns:r="{relation}"><sheets>'
+                '<sheet name="Plan" state="veryHidden" r:id="a"/>'
+                '<sheet name="Actual" r:id="b"/></sheets></workbook>',
+                "xl/_rels/workbook.xml.rels": "<Relationships>"
+                + "".join(
+                    f'<Relationship Id="{name}" Type="{relation}/worksheet" Target="{name}.xml"/>' for name in "ab"
+                )
+                + "</Relationships>",
+                "xl/a.xml": sheet(9000),
+                "xl/b.xml": sheet(4000),
+            },
+        )
         preview = self.json("reads", "preview", path)
         self.assertEqual((preview["sheet"], preview["wattHours"]), ("Actual", 4000))
 
@@ -48,7 +60,16 @@ class SavedFileTests(RunningNetwork):
             self.drec("reads", "preview", self.path("zeros.csv"), code=FAILED, says=reason)
 
     def test_devices_of_several_organisations_do_not_land_in_one_account(self):
-        path = self.write("clients.csv", "externalId,organizationId,latitude,longitude,countryCode,capacity,commissioningDate\n"
-                                         "one,17,-1.1,36.1,KEN,5,2020-01-01\ntwo,18,-1.2,36.2,KEN,5,2020-01-01\n")
-        self.drec("device", "import", path, *self.developer, code=REFUSED,
-                  says=["organizationId is not read", "its organizationId is 18", "1 registered"])
+        path = self.write(
+            "clients.csv",
+            "externalId,organizationId,latitude,longitude,countryCode,capacity,commissioningDate\n"
+            "one,17,-1.1,36.1,KEN,5,2020-01-01\ntwo,18,-1.2,36.2,KEN,5,2020-01-01\n",
+        )
+        self.drec(
+            "device",
+            "import",
+            path,
+            *self.developer,
+            code=REFUSED,
+            says=["organizationId is not read", "its organizationId is 18", "1 registered"],
+        )

@@ -28,8 +28,12 @@ class PortalCluster:
         self.ledger = Ledger(self.network)
         self.account, self.buyer = self.ledger.developer[3], self.ledger.buyer
         self.person = Client(self.port)
-        self.person.join(self.drec("portal", "invite", "Ann", "--config", self.node.configuration,
-                                   *self.ledger.developer).stdout.strip(), "ann")
+        self.person.join(
+            self.drec(
+                "portal", "invite", "Ann", "--config", self.node.configuration, *self.ledger.developer
+            ).stdout.strip(),
+            "ann",
+        )
         self.token = self.person.token()
         self.day = datetime.date(2024, 1, 1)
 
@@ -50,9 +54,15 @@ class PortalCluster:
         """The status and the JSON of a request with the token."""
         is_table = isinstance(body, str)
         status, _, text = Client(self.port).ask(
-            "POST", f"/v1/acting/{self.account}/{what}", body=body if is_table else json.dumps(body),
-            headers={"Authorization": f"Bearer {self.token}", "Idempotency-Key": key,
-                     "Content-Type": "text/csv" if is_table else "application/json"})
+            "POST",
+            f"/v1/acting/{self.account}/{what}",
+            body=body if is_table else json.dumps(body),
+            headers={
+                "Authorization": f"Bearer {self.token}",
+                "Idempotency-Key": key,
+                "Content-Type": "text/csv" if is_table else "application/json",
+            },
+        )
         return status, json.loads(text)
 
     def finish(self, *request):
@@ -63,7 +73,9 @@ class PortalCluster:
         """A table of days that no earlier one had, with 10 kWh each."""
         dates = [self.day + datetime.timedelta(number) for number in range(days + 1)]
         self.day = dates[-1]
-        return "device,start,end,wh\n" + "".join(f"roof,{a},{b},10000\n" for a, b in zip(dates, dates[1:], strict=False))
+        return "device,start,end,wh\n" + "".join(
+            f"roof,{a},{b},10000\n" for a, b in zip(dates, dates[1:], strict=False)
+        )
 
     def change_file(self, statement, *values):
         path = os.path.join(self.node.directory, "portal", "portal.sqlite")

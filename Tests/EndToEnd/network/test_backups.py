@@ -18,32 +18,78 @@ class BackupTests(PortalNetwork):
     def test_a_backup_has_everything_but_keys_and_votes(self):
         person = self.member("ann", self.developer)
         person.upload("device,start,end,wh\nroof,2024-01-01,2024-01-02,5\n", kind="reads")
-        self.drec("node", "webhook", "add", f"http://127.0.0.1:{processes.free_port()}/hook", "--allow-private",
-                  "--config", self.config)
+        self.drec(
+            "node",
+            "webhook",
+            "add",
+            f"http://127.0.0.1:{processes.free_port()}/hook",
+            "--allow-private",
+            "--config",
+            self.config,
+        )
         backup = self.back_up("it's whole", "--keys", self.path("vault"), "--replay")
         files = {str(path.relative_to(backup)): path for path in backup.rglob("*") if path.is_file()}
         manifest = json.loads(files.pop("backup.json").read_text())
         self.assertEqual(set(files), {file["path"] for file in manifest["files"]})
-        self.assertLessEqual({"chain.sqlite", "registry.sqlite", "portal/portal.sqlite", "portal/job-1", "webhooks.json",
-                              "genesis.json", "node.json"}, set(files))
+        self.assertLessEqual(
+            {
+                "chain.sqlite",
+                "registry.sqlite",
+                "portal/portal.sqlite",
+                "portal/job-1",
+                "webhooks.json",
+                "genesis.json",
+                "node.json",
+            },
+            set(files),
+        )
         self.assertNotIn("safety.sqlite", files)
         keys = list(pathlib.Path(self.path("vault")).iterdir())
         self.assertLessEqual({"vote.key", "portal.key", "webhook.key"}, {key.name.split("-", 1)[1] for key in keys})
         for key in keys:
-            self.assertEqual([name for name, path in files.items() if key.read_bytes().strip() in path.read_bytes()], [])
+            self.assertEqual(
+                [name for name, path in files.items() if key.read_bytes().strip() in path.read_bytes()], []
+            )
         self.assertEqual([path for path in (backup, *files.values(), *keys) if path.stat().st_mode & 0o077], [])
 
     def test_wrong_directories_are_refused(self):
         self.drec("node", "backup", self.folder, "--config", self.config, code=FAILED, says="already exists")
-        self.drec("node", "backup", self.path("in"), "--config", self.config, "--keys", self.path("in/keys"),
-                  code=USAGE, says="outside the backup")
+        self.drec(
+            "node",
+            "backup",
+            self.path("in"),
+            "--config",
+            self.config,
+            "--keys",
+            self.path("in/keys"),
+            code=USAGE,
+            says="outside the backup",
+        )
         self.drec("node", "restore", self.folder, code=FAILED, says="is not a complete backup")
         backup = str(self.back_up("monday", "--keys", self.path("keys")))
         self.drec("node", "restore", backup, "--to", self.path("new"), code=USAGE, says="--keys is missing")
-        self.drec("node", "restore", backup, "--keys", self.folder, "--to", self.path("new"), code=FAILED,
-                  says="vote.key is missing")
-        self.drec("node", "restore", backup, "--keys", self.path("keys"), "--to", self.path("net/node-0"), code=FAILED,
-                  says="already exists")
+        self.drec(
+            "node",
+            "restore",
+            backup,
+            "--keys",
+            self.folder,
+            "--to",
+            self.path("new"),
+            code=FAILED,
+            says="vote.key is missing",
+        )
+        self.drec(
+            "node",
+            "restore",
+            backup,
+            "--keys",
+            self.path("keys"),
+            "--to",
+            self.path("net/node-0"),
+            code=FAILED,
+            says="already exists",
+        )
 
     def test_damage_is_found_and_leaves_nothing_behind(self):
         backup = self.back_up("tuesday", "--keys", self.path("keys"))
@@ -53,6 +99,15 @@ class BackupTests(PortalNetwork):
             with open(os.path.join(damaged, name), "r+b") as file:
                 file.seek(5_000)
                 file.write(b"rot")
-            self.drec("node", "restore", damaged, "--keys", self.path("keys"), "--to", self.path("restored"),
-                      code=FAILED, says=f"{name} is damaged")
+            self.drec(
+                "node",
+                "restore",
+                damaged,
+                "--keys",
+                self.path("keys"),
+                "--to",
+                self.path("restored"),
+                code=FAILED,
+                says=f"{name} is damaged",
+            )
             self.assertFalse(os.path.exists(self.path("restored")))

@@ -1,6 +1,5 @@
 """A node's files: an older chain, a changed byte, a failing disk, and a replay without room."""
 
-import json
 import os
 import re
 import shutil
@@ -14,7 +13,7 @@ import pytest
 
 from harness import processes
 from harness.processes import PATIENCE, poll
-from harness.settings import DREC, ROOT
+from harness.settings import DREC
 from harness.single_node import Network
 
 pytestmark = pytest.mark.heavy

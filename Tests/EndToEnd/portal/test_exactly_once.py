@@ -42,7 +42,7 @@ class KillTests(unittest.TestCase):
     def arm(self, step):
         """Sets the counter; gives its last value."""
         with open(self.counter, "r+b", buffering=0) as file:
-            left, = struct.unpack("q", file.read(8))
+            (left,) = struct.unpack("q", file.read(8))
             file.seek(0)
             file.write(struct.pack("q", step))
         return left
@@ -74,7 +74,9 @@ class KillTests(unittest.TestCase):
 
         self.at_every_step(
             lambda step: self.site.act("trades", {"kilowattHours": 3, "to": self.site.buyer}, f"sale {step}"),
-            check, least=4)
+            check,
+            least=4,
+        )
 
     def test_a_redemption_by_form(self):
         def check(step, answer):
@@ -82,17 +84,25 @@ class KillTests(unittest.TestCase):
 
         self.at_every_step(
             lambda step: self.site.person.ask(
-                "POST", "/my/certificates/sign",
-                {**REDEMPTION, "amount": "2", "period": "2025", "number": f"{step:032x}"}),
-            check, least=4)
+                "POST",
+                "/my/certificates/sign",
+                {**REDEMPTION, "amount": "2", "period": "2025", "number": f"{step:032x}"},
+            ),
+            check,
+            least=4,
+        )
 
     def test_a_table_of_devices_keeps_its_profiles(self):
         def request(step):
-            rows = "".join(f"H{step}-{n},House {n},-1.{step:02},36.{n}5,KEN,2,2022-01-01,Rooftop Solar\n" for n in range(3))
+            rows = "".join(
+                f"H{step}-{n},House {n},-1.{step:02},36.{n}5,KEN,2,2022-01-01,Rooftop Solar\n" for n in range(3)
+            )
             return self.site.finish("devices", DEVICES + rows, f"homes {step}")
 
         def profiles():
-            with contextlib.closing(sqlite3.connect(os.path.join(self.site.node.directory, "registry.sqlite"), timeout=60)) as file:
+            with contextlib.closing(
+                sqlite3.connect(os.path.join(self.site.node.directory, "registry.sqlite"), timeout=60)
+            ) as file:
                 return file.execute("SELECT count(*) FROM profile").fetchone()[0]
 
         before = profiles()
@@ -148,11 +158,15 @@ class RestoreTests(unittest.TestCase):
 
         node.kill()
         shutil.rmtree(node.directory)
-        self.assertIn("--resume-signing", site.drec("node", "restore", backup, "--keys", keys, "--to", node.directory).stdout)
+        self.assertIn(
+            "--resume-signing", site.drec("node", "restore", backup, "--keys", keys, "--to", node.directory).stdout
+        )
         site.start(["--resume-signing"])
         # The first one comes while the node is still catching up.
-        self.assertEqual([site.finish("trades", trade, f"after the backup {number}") for number in (2, 0, 1)],
-                         [late[2], late[0], late[1]])
+        self.assertEqual(
+            [site.finish("trades", trade, f"after the backup {number}") for number in (2, 0, 1)],
+            [late[2], late[0], late[1]],
+        )
         self.assertEqual(site.act("trades", trade, "before the backup"), early)
         self.assertEqual(poll(node.account, site.order_notes), note)
         again = site.finish("reads", readings, "2024")[1]
@@ -168,16 +182,25 @@ class ManyLotsTests(unittest.TestCase):
         site = PortalCluster(authorities=1)
         # Two kinds of device take turns on their project's axis, so each device is a run of its own.
         names = [f"M{number:03}" for number in range(700)]
-        site.finish("devices", DEVICES + "".join(
-            f"{name},,-1.{number // 10:02},36.{number % 10}5,KEN,20,2022-01-01,{('Mini-Grid', 'Irrigation Pump')[number % 2]}\n"
-            for number, name in enumerate(names)), "devices")
+        site.finish(
+            "devices",
+            DEVICES
+            + "".join(
+                f"{name},,-1.{number // 10:02},36.{number % 10}5,KEN,20,2022-01-01,"
+                f"{('Mini-Grid', 'Irrigation Pump')[number % 2]}\n"
+                for number, name in enumerate(names)
+            ),
+            "devices",
+        )
         table = "device,start,end,wh\n" + "".join(f"{name},2024-01-01,2024-01-02,10000\n" for name in names)
         self.assertEqual(site.finish("reads", table, "readings")[1]["recorded"], 700)
         matching = f"/v1/accounts/{site.account}/matching?kind=miniGrid"
         page = site.node.ask(matching)
         self.assertEqual((len(page["ranges"]), page["next"] is None), (256, False))
         generated = 3_500
-        site.person.ask("POST", "/my/orders", {"deed": "transfer", "to": site.buyer, "share": "75", "madeBy": "miniGrid"})
+        site.person.ask(
+            "POST", "/my/orders", {"deed": "transfer", "to": site.buyer, "share": "75", "madeBy": "miniGrid"}
+        )
         site.node.kill()
         site.make_orders_due()
         site.start()

@@ -50,11 +50,15 @@ class GuardCase(PortalNetwork):
 
     def send(self, token, path, body, kind="application/json"):
         status, _, text = Client(self.port).ask(
-            "POST", path, body=body, headers={"Authorization": f"Bearer {token}", "Content-Type": kind})
+            "POST", path, body=body, headers={"Authorization": f"Bearer {token}", "Content-Type": kind}
+        )
         return status, json.loads(text)
 
     def query(self, statement):
-        with contextlib.closing(sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"), timeout=60)) as file, file:
+        with (
+            contextlib.closing(sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"), timeout=60)) as file,
+            file,
+        ):
             return file.execute(statement).fetchall()
 
     def restart(self):
@@ -81,10 +85,14 @@ class AccessTests(GuardCase):
             person.ask("POST", "/my/orders", {"deed": "transfer", "share": "100", "to": "A3"})
             self.colleague(person, f"guest-of-{name}", "metering")
         question = words(ann.ask("POST", "/my/people", self.ending(ann, "eve"))[2])
-        self.assertRegex(question, r"also created: logger of eve \(a program\) , A monthly order .*invited guest-of-eve")
+        self.assertRegex(
+            question, r"also created: logger of eve \(a program\) , A monthly order .*invited guest-of-eve"
+        )
         ann.ask("POST", "/my/people", {**self.ending(ann, "eve"), "sure": "yes"})
         ann.ask("POST", "/my/people", {**self.ending(ann, "kim"), "sure": "yes", "made": "keep"})
-        statuses = [self.send(token, f"/v1/acting/{account}/trades", "{}")[0] for token in (tokens["eve"], tokens["kim"], own)]
+        statuses = [
+            self.send(token, f"/v1/acting/{account}/trades", "{}")[0] for token in (tokens["eve"], tokens["kim"], own)
+        ]
         self.assertEqual(statuses, [401, 422, 422])
         self.assertEqual(ann.ask("GET", "/my/orders")[2].count("Each month, transfer"), 1)
         self.assertIn("eve, whose access has ended", ann.ask("GET", "/my/activity")[2])
@@ -98,7 +106,9 @@ class AccessTests(GuardCase):
         status, _, page = ann.ask("POST", "/my/people", {"name": "one more", "role": "trading"})
         self.assertEqual((status, "32 of 32 keys" in page), (409, True))
         self.query(f"UPDATE invitation SET ends = 1 WHERE account = {account[1:]} AND name LIKE 'guest 1%'")
-        self.assertIn("uses 22 of its", words(ann.ask("POST", "/my/people", {"name": "one more", "role": "trading"})[2]))
+        self.assertIn(
+            "uses 22 of its", words(ann.ask("POST", "/my/people", {"name": "one more", "role": "trading"})[2])
+        )
 
     def test_uploads_are_signed_by_a_key_that_cannot_sell(self):
         account, _, ann = self.company("uma")
@@ -106,8 +116,12 @@ class AccessTests(GuardCase):
         table = "device,start,end,wh\nSHED,2024-01-01,2024-01-02,9000\n"
         self.send(ann.token("logger"), f"/v1/acting/{account}/reads", table, "text/csv")
         for action in "registerDevices", "submitReads":
-            entry, = poll(action, lambda action=action: json.loads(
-                self.network.get(f"/v1/transactions?account={account}&action={action}")[1])["items"])
+            (entry,) = poll(
+                action,
+                lambda action=action: json.loads(
+                    self.network.get(f"/v1/transactions?account={account}&action={action}")[1]
+                )["items"],
+            )
             key = json.loads(self.network.get(f"/v1/keys/{entry['signers'][0]['publicKey']}")[1])
             self.assertEqual(key["roles"], ["devices", "metering"])
         activity = words(ann.ask("GET", "/my/activity")[2])
@@ -125,8 +139,14 @@ class AccessTests(GuardCase):
     def test_guesses_that_come_together_are_counted(self):
         self.company("tom")
         with concurrent.futures.ThreadPoolExecutor(16) as pool:
-            pages = list(pool.map(lambda number: Client(self.port).ask(
-                "POST", "/my/login", {"login": "tom", "password": f"guess {number}"})[2], range(16)))
+            pages = list(
+                pool.map(
+                    lambda number: Client(self.port).ask(
+                        "POST", "/my/login", {"login": "tom", "password": f"guess {number}"}
+                    )[2],
+                    range(16),
+                )
+            )
         self.assertEqual(sum("Incorrect" in page for page in pages), 5)
 
     def test_an_account_can_require_a_second_factor(self):
@@ -163,15 +183,20 @@ class AccessTests(GuardCase):
 
 class PrivacyTests(GuardCase):
     def copies(self, pattern):
-        return [path.name for path in pathlib.Path(self.path("net/node-0")).rglob("*")
-                if path.is_file() and re.search(pattern, path.read_bytes())]
+        return [
+            path.name
+            for path in pathlib.Path(self.path("net/node-0")).rglob("*")
+            if path.is_file() and re.search(pattern, path.read_bytes())
+        ]
 
     def household(self, person, name, street):
         """A device whose name and address are also in refused rows, a preview and a typed reading."""
         row = f"{name},{street},-1.3{len(name)}17,36.82195,KEN,0.2,{{}},Residential,SHS\n"
         job = self.record(person, DEVICES + row.format("someday") + row.format("2021-03-04"), "devices")
         person.upload(DEVICES + row.format("2021-03-04"), kind="devices")
-        typed = person.ask("POST", "/my/readings", {"device": name, "from": "2024-01-01", "to": "2024-01-01", "energy": "0.5"})
+        typed = person.ask(
+            "POST", "/my/readings", {"device": name, "from": "2024-01-01", "to": "2024-01-01", "energy": "0.5"}
+        )
         person.ask("POST", typed[1], {})
         poll("the reading", lambda: "Done" in person.ask("GET", typed[1])[2])
         return job, re.search(r'href="/my/devices/(D\d+)"', person.ask("GET", "/my/devices")[2]).group(1)
@@ -181,10 +206,16 @@ class PrivacyTests(GuardCase):
         job, device = self.household(ann, "Achieng Odhiambo", "Kisumu Lane 4")
         self.drec("device", "profile", "commit", device, "address=Kisumu Lane 5", *owner)
         clerk = self.colleague(ann, "clerk", "trading")
-        self.assertEqual([clerk.ask("GET", job)[0], clerk.ask("GET", job + "/refused.csv")[0],
-                          clerk.ask("POST", job, {"do": "forget"})[0], clerk.upload("a,b", kind="devices")[0],
-                          clerk.ask("POST", f"/my/devices/{device}", {"do": "erase", "sure": "yes"})[0]],
-                         [404, 404, 404, 403, 403])
+        self.assertEqual(
+            [
+                clerk.ask("GET", job)[0],
+                clerk.ask("GET", job + "/refused.csv")[0],
+                clerk.ask("POST", job, {"do": "forget"})[0],
+                clerk.upload("a,b", kind="devices")[0],
+                clerk.ask("POST", f"/my/devices/{device}", {"do": "erase", "sure": "yes"})[0],
+            ],
+            [404, 404, 404, 403, 403],
+        )
         self.assertGreaterEqual(len(self.copies(rb"Odhiambo|Kisumu Lane")), 4)
         self.assertIn("Erase private data?", ann.ask("POST", f"/my/devices/{device}", {"do": "erase"})[2])
         self.assertIn("is erased", ann.ask("POST", f"/my/devices/{device}", {"do": "erase", "sure": "yes"})[2])
@@ -226,19 +257,26 @@ class ReaderTests(GuardCase):
     def test_a_file_that_ends_its_reader_twice_is_given_up(self):
         account, _, ann = self.company("kai")
         token = ann.token()
-        table = gzip.compress(b"device,start,end,wh\n" + b"".join(
-            b"M%d,2024-01-01,2024-01-02,5\n" % number for number in range(300_000)))
+        table = gzip.compress(
+            b"device,start,end,wh\n" + b"".join(b"M%d,2024-01-01,2024-01-02,5\n" % number for number in range(300_000))
+        )
         with concurrent.futures.ThreadPoolExecutor() as pool:
             sent = pool.submit(self.send, token, f"/v1/acting/{account}/reads", table, "application/gzip")
             killed = set()
             for _ in range(2):
-                worker, = poll("a reader", lambda: set(self.workers()) - killed)
-                poll("its limits", lambda worker=worker: re.search(
-                    r"Max data size +1073741824", pathlib.Path(f"/proc/{worker}/limits").read_text()))
+                (worker,) = poll("a reader", lambda: set(self.workers()) - killed)
+                poll(
+                    "its limits",
+                    lambda worker=worker: re.search(
+                        r"Max data size +1073741824", pathlib.Path(f"/proc/{worker}/limits").read_text()
+                    ),
+                )
                 os.kill(worker, signal.SIGKILL)
                 killed.add(worker)
             sent.result()
-        reason, = poll("the job stops", lambda: self.query(f"SELECT reason FROM job WHERE account = {account[1:]} AND state = 3"))
+        (reason,) = poll(
+            "the job stops", lambda: self.query(f"SELECT reason FROM job WHERE account = {account[1:]} AND state = 3")
+        )
         self.assertIn("within 1 GB of memory", reason[0])
 
     def test_a_workbook_of_long_rows_is_refused(self):
@@ -247,9 +285,19 @@ class ReaderTests(GuardCase):
         relation = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
         data = io.BytesIO()
         with zipfile.ZipFile(data, "w", zipfile.ZIP_DEFLATED) as book:
-            book.writestr("xl/workbook.xml", f'<workbook {main} xmlns:r="{relation}"><sheets><sheet name="a" r:id="r"/></sheets></workbook>')
-            book.writestr("xl/_rels/workbook.xml.rels", f'<Relationships><Relationship Id="r" Type="{relation}/worksheet" Target="s.xml"/></Relationships>')
-            book.writestr("xl/s.xml", f'<worksheet {main}><sheetData><row><c t="inlineStr"><is><t>{"x" * 40_000_000}</t></is></c></row></sheetData></worksheet>')
+            book.writestr(
+                "xl/workbook.xml",
+                f'<workbook {main} xmlns:r="{relation}"><sheets><sheet name="a" r:id="r"/></sheets></workbook>',
+            )
+            book.writestr(
+                "xl/_rels/workbook.xml.rels",
+                f'<Relationships><Relationship Id="r" Type="{relation}/worksheet" Target="s.xml"/></Relationships>',
+            )
+            book.writestr(
+                "xl/s.xml",
+                f'<worksheet {main}><sheetData><row>'
+                f'<c t="inlineStr"><is><t>{"x" * 40_000_000}</t></is></c></row></sheetData></worksheet>',
+            )
         status, problem = self.send(ann.token(), f"/v1/acting/{account}/reads", data.getvalue(), "application/zip")
         self.assertEqual((status, "a row with more than 262144 bytes" in problem["detail"]), (422, True))
 

@@ -85,7 +85,8 @@ struct RecordedFileTests {
             DELETE FROM tally WHERE topic BETWEEN 16 AND 18;
             UPDATE tally SET value = value - 1000 WHERE topic = 6 AND key = \(june.ordinal);
             DROP TABLE registry_retirement;
-            DELETE FROM grdb_migrations WHERE identifier = 'corrections and registries'' retirements'
+            DELETE FROM grdb_migrations
+                WHERE identifier = 'corrections and registries'' retirements'
             """)
         try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
         #expect(try store.differences(from: copy).isEmpty)
