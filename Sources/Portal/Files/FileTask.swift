@@ -108,7 +108,7 @@ enum FileProblem: Error, Codable, Sendable, CustomStringConvertible {
 
     /// - Parameter path: the server's path, which is hidden from the user.
     init(_ error: any Error, path: String) {
-        let text = "\(error)".replacing(path, with: "The file")
+        let text = "\(error)".replacing(path, with: "This file")
         switch error {
         case let problem as FileProblem: self = problem
         case is ReadChoices.Problem: self = .question(text)

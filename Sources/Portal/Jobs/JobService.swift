@@ -114,7 +114,8 @@ package final class JobService: Service {
                 try await Task.sleep(for: .seconds(min(attempt, 10)))
             } catch {
                 try Task.checkCancellation()
-                return try await end(job, .stopped, "\(error)")
+                return try await end(
+                    job, .stopped, "\(error)".replacing("This file", with: "The file"))
             }
         }
         try await end(job, .done, "")

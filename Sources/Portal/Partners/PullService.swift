@@ -93,7 +93,7 @@ package final class PullService: Service {
             _ = try await jobs.reader.readings(at: path, of: source.account, source.choices)
         } catch let problem as FileProblem {
             throw ClientFailure.failed(
-                problem.description.replacing("The file", with: "the answer"))
+                problem.description.replacing("This file", with: "the answer"))
         }
         guard let key = entrance.signingKey(of: source) else {
             throw ClientFailure.refused("its key is no longer available; add it again")

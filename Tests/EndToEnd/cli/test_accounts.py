@@ -51,7 +51,7 @@ class GovernanceTests(RunningNetwork):
             self.drec(*change, "--scaler-ppm", "1", f"--effective={time}", *self.initiative,
                       code=USAGE, says="--effective")
         self.drec(*change, "--day-factor-ppm", "0", *self.initiative, code=REFUSED,
-                  says=("600", "dayFactorPpm"))
+                  says=("600", "day factor ppm"))
         self.drec(*change, "--day-factor-ppm", "10000001", *self.initiative, code=REFUSED,
                   says="600")
         self.drec(*change, "--scaler-ppm", "1200001", "--effective", "2020-01-01",

@@ -31,7 +31,7 @@ class SavedFileTests(RunningNetwork):
         path = self.archive(
             "old.zip", {"Z_hler.csv": TABLE.format(1234)}, lambda data: data.replace(b"Z_hler", b"Z\x84hler")
         )
-        self.assertEqual(self.json("reads", "preview", path)["wattHours"], 1234)
+        self.assertEqual(self.json("reads", "preview", path, "--account", "A4")["wattHours"], 1234)
 
     def test_the_first_visible_sheet_is_read_and_named(self):
         relation = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
@@ -50,14 +50,14 @@ class SavedFileTests(RunningNetwork):
                 "xl/b.xml": sheet(4000),
             },
         )
-        preview = self.json("reads", "preview", path)
+        preview = self.json("reads", "preview", path, "--account", "A4")
         self.assertEqual((preview["sheet"], preview["wattHours"]), ("Actual", 4000))
 
     def test_gigabytes_of_zeros_are_refused(self):
         for start, reason in ("", "is not a text file"), (TABLE.format(5) * 2_000, "16 MB without a row"):
             with open(self.write("zeros.csv", start), "r+b") as file:
                 file.truncate(3 << 30)
-            self.drec("reads", "preview", self.path("zeros.csv"), code=FAILED, says=reason)
+            self.drec("reads", "preview", self.path("zeros.csv"), "--account", "A4", code=FAILED, says=reason)
 
     def test_devices_of_several_organisations_do_not_land_in_one_account(self):
         path = self.write(

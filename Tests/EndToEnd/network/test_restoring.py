@@ -197,7 +197,8 @@ class RestoringTests(unittest.TestCase):
         def do(command):
             return member.do(command.replace(" /backup/", " backup/").replace(" /media/", " media/"))
 
-        back_up, check = commands("Back up", "One command")
+        back_up, = commands("Back up", "One command")
+        check, = commands("Back up", "Encrypt both")
         do(back_up)
         self.assertIn("is complete", do(check).stdout)
         height = self.height(member)

@@ -150,8 +150,10 @@ class PromiseTests(PortalNetwork):
             person.ask("POST", "/my/orders", {**order, **terms})
         day = int(time.time()) - 1
         # The second time as after a crash between the signatures and their notes.
-        for words in "kWh transferred", "done; Activity":
-            self.run_orders(person, words, day)
+        for _ in range(2):
+            self.run_orders(person, "kWh transferred", day)
+            self.assertEqual(re.findall(r"(\d+) kWh transferred", person.ask("GET", "/my/orders")[2]),
+                             ["20", "40", "7", "13"])
             trades = self.json("transaction", "list", "--account", owner[-1], "--action", "trade")["items"]
             self.assertEqual([trade["action"]["ranges"][0].split("-")[-1] for trade in reversed(trades)],
                              ["1..20", "21..60", "61..67", "68..80"])
