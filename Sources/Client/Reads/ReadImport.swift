@@ -101,9 +101,11 @@ package struct ReadImport {
 
     /// Those too that others have to look at.
     mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
-        try await submit(try await withoutKnownCounters(records))
+        let new = try await withoutKnownCounters(records)
+        try await submit(new)
         try await submitExceptional()
         try await submitEvidence()
+        if new.count < records.count { try await noteUncountedEnergy(in: records, new: new) }
     }
 
     mutating func submit(_ records: [Intake.ReadRecord]) async throws {

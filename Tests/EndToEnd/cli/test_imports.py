@@ -116,6 +116,17 @@ class ReadsAgainTests(RunningNetwork):
                   says=("4 already recorded", "nothing changed"))
         self.assertConserved()
 
+    def test_energy_that_a_handover_leaves_out_is_reported(self):
+        for name, value, is_reported in ("old-meter", 9_000, True), ("new-meter", 300, False):
+            device = self.device(self.developer, name)
+            rows = [f"{name},2024-01-0{day}T00:00:00Z,{wh}\n" for day, wh in enumerate((1_000, 5_000, value), 1)]
+            options = ("--kind", "aggregate", "--unit", "Wh", *self.developer)
+            self.drec("reads", "submit", self.write("a.csv", "device,timestamp,counter\n" + "".join(rows[:2])), *options)
+            self.drec("device", "hand-over", device, "--meter", f"SN {name}", *self.developer)
+            path = self.write("b.csv", "device,timestamp,counter\n" + "".join(rows))
+            told = self.drec("reads", "submit", path, *options).stderr
+            self.assertEqual("The 4 kWh since 2024-01-02T00:00:00Z are not recorded" in told, is_reported, told)
+
     def test_a_counter_of_zero_comes_again(self):
         self.device(self.developer, "zero")
         text = self.PLATFORM + "zero,UTC,Aggregate,Wh,0,,2022-06-01T00:00:00Z\n"

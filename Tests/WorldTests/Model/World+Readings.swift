@@ -189,7 +189,7 @@ extension World {
         if delivery == .interrupted { try interrupt(line, as: owner) }
         let outcome = try sign(line, as: owner)
         try check(after: outcome)
-        checkImport(of: sheet, since: before, isAccepted: outcome.isAccepted)
+        checkImport(of: sheet, since: before, outcome)
         require(
             outcome.isAccepted || !isOwed, .recovery,
             "a reading cannot be replaced although its D-RECs are with its owner")
@@ -213,14 +213,20 @@ extension World {
         return !lots.isEmpty && lots.allSatisfy { $0.owner == owner && $0.status == "active" }
     }
 
-    private func checkImport(of sheet: Sheet, since before: Observation, isAccepted: Bool) {
+    private func checkImport(of sheet: Sheet, since before: Observation, _ outcome: Outcome) {
         let (old, new) = (before.readings.map(\.stated), seen.readings.map(\.stated))
         let recorded = sheet.rows.filter(new.contains)
         let lost = old.filter { !new.contains($0) && !recorded.contains(where: $0.overlaps) }
         require(
             lost.isEmpty, .noHarm, "an import dropped readings that it did not replace", "\(lost)")
+        // An owner who is told that energy was left out can send it again.
+        let unmentioned = sheet.rows.filter { row in
+            !recorded.contains(row)
+                && !outcome.text.contains(
+                    "\(row.window.lowerBound.ISO8601Format()) are not recorded")
+        }
         require(
-            !isAccepted || recorded == sheet.rows, .noHarm,
+            !outcome.isAccepted || unmentioned.isEmpty, .noHarm,
             "an accepted import did not record its rows")
         require(
             old != new || before.lots == seen.lots, .noHarm,
