@@ -101,11 +101,10 @@ package struct ReadImport {
 
     /// Those too that others have to look at.
     mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
-        let new = try await withoutKnownCounters(records)
-        try await submit(new)
+        try await submit(try await withoutKnownCounters(records))
         try await submitExceptional()
         try await submitEvidence()
-        if new.count < records.count { try await noteUncountedEnergy(in: records, new: new) }
+        try await noteUncountedEnergy(in: records)
     }
 
     mutating func submit(_ records: [Intake.ReadRecord]) async throws {
