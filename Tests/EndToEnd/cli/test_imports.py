@@ -121,7 +121,8 @@ class ReadsAgainTests(RunningNetwork):
             device = self.device(self.developer, name)
             rows = [f"{name},2024-01-0{day}T00:00:00Z,{wh}\n" for day, wh in enumerate((1_000, 5_000, value), 1)]
             options = ("--kind", "aggregate", "--unit", "Wh", *self.developer)
-            self.drec("reads", "submit", self.write("a.csv", "device,timestamp,counter\n" + "".join(rows[:2])), *options)
+            before = self.write("a.csv", "device,timestamp,counter\n" + "".join(rows[:2]))
+            self.drec("reads", "submit", before, *options)
             self.drec("device", "hand-over", device, "--meter", f"SN {name}", *self.developer)
             path = self.write("b.csv", "device,timestamp,counter\n" + "".join(rows))
             told = self.drec("reads", "submit", path, *options).stderr
