@@ -102,7 +102,8 @@ struct ConfigurationTests {
             "public.address": "https://south.example",
             "public.members": key, "portal.host": "0.0.0.0", "portal.port": "8082",
             "portal.address": "https://portal.example", "portal.sponsor": "A1",
-            "portal.mail": key,
+            "portal.mail": key, "portal.mailFrom": "portal@south.example",
+            "limits.proxies": "172.18.0.0/16, 10.0.0.1",
         ]
         #expect(Set(values.keys) == Set(NodeConfiguration.settings.keys))
         var environment: [String: String] = [:]
@@ -119,7 +120,8 @@ struct ConfigurationTests {
         let limits = configuration.limits
         #expect(limits.requestsPerSecond == 0 && limits.burst == 7 && limits.connections == 900)
         #expect(limits.connectionsPerAddress == 9 && limits.limitsLoopback)
-        #expect(limits.clientHeader == "X-Real-IP")
+        #expect(limits.clientHeader == "X-Real-IP" && limits.proxies.count == 2)
+        #expect(configuration.portal?.mailFrom == "portal@south.example")
         #expect(configuration.publicAddress == WebAddress("https://south.example"))
         #expect(configuration.publicMembers == key)
     }
