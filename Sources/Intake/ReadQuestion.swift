@@ -6,6 +6,8 @@ package enum ReadQuestion: Hashable, Sendable {
     case notEnergy(ColumnUse)
     /// The file has no header, and the user named a column that is none of its numbers.
     case noSuchColumn(String, count: Int)
+    /// A title, a total or a label in the column `labels` says that the energy is something else.
+    case contradiction(line: Int, text: String, meaning: ColumnMeaning, labels: String?)
     /// The column has energy at every hour of the day.
     case energyAtNight(column: String, device: ExternalID)
     /// The column has much energy of both signs.
@@ -30,6 +32,14 @@ extension ReadQuestion: CustomStringConvertible {
         case .noSuchColumn(let name, let count):
             "The file has no header, so it has no column \(ValueProblem.shown(name)). Give "
                 + "--column a number from 1 to \(count)."
+        case .contradiction(let line, let text, let meaning, let labels):
+            "Line \(line) says \(ValueProblem.shown(text)), which suggests \(meaning) instead of "
+                + "measured solar generation. "
+                + (labels.map {
+                    "If other rows are generation, choose them with --only \"\($0)=TEXT\"."
+                }
+                    ?? "Export the plant's generation instead.")
+                + " Only if that text is misleading, name the column with --column."
         case .energyAtNight(let column, let device):
             "\(ValueProblem.shown(column)) has energy of \(device) at all hours of the day, so it "
                 + "is not solar generation in any time zone. Export the plant's generation "
@@ -62,7 +72,8 @@ extension ReadQuestion: CustomStringConvertible {
         }
         if uses.contains(where: \.meaning.mayBeGeneration) {
             return "Several columns can be what the device generated. \(taken) Name the right one "
-                + "with --column, or join several with \"\(ReadColumns.plus)\" to add them up."
+                + "with --column. If they are separate parts of the plant, join them with "
+                + "\"\(ReadColumns.plus)\" to add them up."
         }
         guard uses.contains(where: { $0.meaning != .power && $0.meaning != .noEnergy }) else {
             return "No column has energy. \(uses.isEmpty ? "" : taken + " ")Power (W, kW) is not "

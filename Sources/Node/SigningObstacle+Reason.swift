@@ -7,6 +7,7 @@ extension SigningObstacle {
     func reason(_ name: (Int) -> String) -> String {
         switch self {
         case .noWord: "the node was not started with --resume-signing"
+        case .unheard([]): "the node has only just started"
         case .unheard(let indices):
             "waiting to hear from \(indices.map(name).joined(separator: ", "))"
         case .quorumForgot(let remembering, let needed):
@@ -25,6 +26,7 @@ extension SigningObstacle {
         switch self {
         case .noWord:
             "If no other copy of this node runs anywhere, start it once with --resume-signing."
+        case .unheard([]): "Wait."
         case .unheard:
             """
             Connect them. An authority that will not come back can be left out with --without NAME.

@@ -60,6 +60,8 @@ struct EvidenceTests {
             ("Solar self-consumption (kWh)", .consumption), ("Wind generation (kWh)", .otherSource),
             ("PV forecast (kWh)", .plan), ("Yield (kWh/kWp)", .relative), ("PV Leistung", .power),
             ("Battery discharge (kWh)", .battery), ("Solar to home (kWh)", .partOfGeneration),
+            ("Solar thermal yield (kWh)", .heat), ("Wärme erzeugt (kWh)", .heat),
+            ("Energy generated (kVArh)", .reactive), ("Production last year (kWh)", .plan),
         ])
     func ruledOut(name: String, meaning: ColumnMeaning) throws {
         let question = try TestFiles.question(days("Date,\(name)", "21", "19", "22.5"))
@@ -77,6 +79,7 @@ struct EvidenceTests {
             "Date,Kraftvarme production (kWh),Solceller (kWh)",
             "Date,Production (kWh),Genset (kWh)",
             "Date,Energy (kWh),Returned (kWh)", "Date,Energy (kWh),Cost", "Date,Tuotto (kWh),Volts",
+            "Date,kWh,Amount (KES)", "Date,kWh,Montant TTC", "Date,Electricity (kWh),Gas (m3)",
         ])
     func doubts(header: String) throws {
         let text = days(header, "21,3", "19,4", "22.5,2")
@@ -159,6 +162,70 @@ struct EvidenceTests {
         }
         let both = days("Date,Kind,kWh", "Import,4", "Solar,3", "Import,5", "Solar,2")
         #expect(try TestFiles.question(both).description.contains("--only \"Kind=Solar\""))
+    }
+
+    @Test(
+        "A title or a total that names other energy is a question",
+        arguments: [
+            ("Electricity consumption report\n\nDate,kWh", "", 1, ColumnMeaning.consumption),
+            ("Relevé de consommation,\nDate,kWh", "", 1, .consumption),
+            ("Meter 7\nEnergy exported to the grid\n\nDate,kWh", "", 2, .grid),
+            ("Simulation P50\n\nDate,PV production (kWh)", "", 1, .plan),
+            ("Turbina eólica 1\n\nDate,Generation (kWh)", "", 1, .otherSource),
+            ("Solarthermie\n\nDate,Solarertrag (kWh)", "", 1, .heat),
+            ("Date,kWh", "Summe Verbrauch,62.5\n", 5, .consumption),
+        ])
+    func captions(header: String, total: String, line: Int, meaning: ColumnMeaning) throws {
+        let text = days(header, "21", "19", "22.5") + total
+        guard case .contradiction(line, _, meaning, nil) = try TestFiles.question(text) else {
+            throw TestFiles.Unexpected(try TestFiles.question(text))
+        }
+        #expect(try TestFiles.wattHours(text) { $0.columns = ["2"] } == 62_500)
+    }
+
+    @Test(
+        "Ordinary titles and totals raise no question",
+        arguments: [
+            ("Data export,Windhoek\n\nDate,kWh", "Average,20.8\n"),
+            ("Production and consumption\n\nDate,Production (kWh)", "Target,70\n"),
+            ("Solar-diesel hybrid\n\nDate,Production (kWh)", "Diesel saved,17\n"),
+            ("Firmware 1.8.0\n\nLast changed,kWh", ""),
+        ])
+    func ordinaryCaptions(header: String, total: String) throws {
+        #expect(try TestFiles.wattHours(days(header, "21", "19", "22.5") + total) == 62_500)
+    }
+
+    @Test("A label of other energy is found in any row, and the right rows can be chosen")
+    func rowLabels() throws {
+        let rows = (0..<400).map { day in
+            let time = Date(timeIntervalSince1970: Double(19_000 + day) * 86_400).ISO8601Format()
+            return "\(time),\(2 + day % 2),\(day < 398 ? "Actual" : "Forecast")\n"
+        }
+        let long = "Date,PV (Wh),Status\n" + rows.joined()
+        #expect(
+            try TestFiles.question(long)
+                == .contradiction(line: 400, text: "Forecast", meaning: .plan, labels: "Status"))
+        #expect(try TestFiles.wattHours(long) { $0.only = [("Status", "Actual")] } == 995)
+        for text in [
+            days("Date,Type,Generation (kWh)", "Wind,4", "Wind,3"),
+            days("Date,OBIS,kWh", "1-1:1.8.0,4", "1-1:1.8.0,3"),
+        ] {
+            guard case .contradiction = try TestFiles.question(text) else {
+                throw TestFiles.Unexpected(text)
+            }
+        }
+        let weather = days("Date,Weather,Generation (Wh)", "Wind,4", "Heat,3")
+        #expect(try TestFiles.wattHours(weather) == 7)
+    }
+
+    @Test("A column of flows also counts in drec's own layout")
+    func ownLayout() throws {
+        let text =
+            "device,start,end,wh,flow\nroof,2026-03-10T00:00Z,2026-03-11T00:00Z,9,consumption\n"
+        guard case .column(_, []) = try TestFiles.question(text) else {
+            throw TestFiles.Unexpected(text)
+        }
+        #expect(try TestFiles.wattHours(text.replacing("consumption", with: "generation")) == 9)
     }
 
     @Test("Repeated windows are several series, which can be chosen or added up")

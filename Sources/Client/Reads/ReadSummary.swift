@@ -59,9 +59,10 @@ package struct ReadSummary {
         return parts.joined(separator: ", ")
     }
 
-    /// What each column of numbers was taken for; nil if there was no choice.
+    /// What each column of numbers was taken for; nil if the only one is called generation.
     package var columnUses: String? {
-        guard reads.columnUses.count > 1 else { return nil }
+        let meanings = reads.columnUses.map(\.meaning)
+        guard !meanings.isEmpty, meanings != [.generation] else { return nil }
         return "Columns: " + reads.columnUses.map(\.description).joined(separator: "; ")
     }
 

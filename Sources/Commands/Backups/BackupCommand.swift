@@ -23,10 +23,12 @@ struct BackupCommand: AsyncParsableCommand {
 
     func run() async throws {
         let target = URL(fileURLWithPath: directory).standardizedFileURL.path
-        if let keys,
-            (URL(fileURLWithPath: keys).standardizedFileURL.path + "/").hasPrefix(target + "/")
-        {
-            throw ValidationError("--keys: name a directory outside the backup")
+        if let keys {
+            let vault = URL(fileURLWithPath: keys).standardizedFileURL.path + "/"
+            guard !vault.hasPrefix(target + "/"), !target.hasPrefix(vault) else {
+                throw ValidationError(
+                    "--keys: name a directory outside the backup, and not above it")
+            }
         }
         var backup = try NodeBackup(settingsFile: config, to: target)
         let manifest = try await BackupFile.filling(directory) {

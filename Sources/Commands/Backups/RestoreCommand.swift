@@ -54,7 +54,10 @@ struct RestoreCommand: AsyncParsableCommand {
             guard key.setting == nil else {
                 throw ClientFailure.failed("\(source) is missing: the node cannot run without it")
             }
-            Output.note("drec: \(source) is missing. \(RestoreCommand.loss(of: key))")
+            let loss = "\(source) is missing. \(RestoreCommand.loss(of: key))"
+            // A restore saves what it can, but a check must not pass.
+            guard directory != nil else { throw ClientFailure.failed(loss) }
+            Output.note("drec: \(loss)")
             return false
         }
         for (file, source) in sources + manifest.files.map({ ($0, "\(backup)/\($0.path)") }) {
@@ -67,9 +70,9 @@ struct RestoreCommand: AsyncParsableCommand {
 
     private static func loss(of key: BackupManifest.File) -> String {
         key.path.hasPrefix("portal/")
-            ? "Logins and tokens still work, but orders, sources and unfinished uploads must be "
-                + "made again."
-            : "Webhooks need a new key or secret."
+            ? "Without it, logins and tokens still work, but orders, sources and unfinished "
+                + "uploads must be made again."
+            : "Without it, webhooks need a new key or secret."
     }
 
     /// Points the settings at the restored files.

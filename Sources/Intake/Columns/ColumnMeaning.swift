@@ -13,10 +13,13 @@ package enum ColumnMeaning: Hashable, Sendable {
     case battery
     /// Diesel, wind and the like.
     case otherSource
+    case heat
     /// A target, a forecast or a loss: energy that nobody measured.
     case plan
     /// Energy per square metre or per kWp.
     case relative
+    /// Energy in varh or VAh.
+    case reactive
     case power
     /// Money, voltage, an id.
     case noEnergy
@@ -25,7 +28,7 @@ package enum ColumnMeaning: Hashable, Sendable {
     package var mayBeGeneration: Bool { [.generation, .energy, .unknown].contains(self) }
 
     /// Whether the file also has energy that the plant did not generate.
-    var isOtherFlow: Bool { [.consumption, .grid, .battery, .otherSource].contains(self) }
+    var isOtherFlow: Bool { [.consumption, .grid, .battery, .otherSource, .heat].contains(self) }
 }
 
 extension ColumnMeaning: CustomStringConvertible {
@@ -39,6 +42,8 @@ extension ColumnMeaning: CustomStringConvertible {
         case .grid: "energy from or to the grid"
         case .battery: "energy from or to a battery"
         case .otherSource: "another source"
+        case .heat: "heat"
+        case .reactive: "reactive or apparent energy"
         case .plan: "a plan or an estimate"
         case .relative: "energy per m² or per kWp"
         case .power: "power"
@@ -64,9 +69,10 @@ extension ColumnName {
         if folded.contains(/wh ?(?:\/|per|pro|par) ?(?:m2|m\^2|sqm|k?wp|kwc|kw\b)/) {
             return .relative
         }
+        if Vocabulary.reactive.matches(self) { return .reactive }
         if !hasEnergyUnit, let other = otherQuantity { return other }
         if Vocabulary.relative.matches(self) { return .relative }
-        if Vocabulary.plan.matches(self) { return .plan }
+        if Vocabulary.plan.matches(self) || folded.contains("last year") { return .plan }
         if Vocabulary.otherSource.matches(self) { return .otherSource }
         if let flow = otherFlow {
             let isFromPanels = zip(terms, terms.dropFirst()).contains {
@@ -74,6 +80,7 @@ extension ColumnName {
             }
             return isFromPanels ? .partOfGeneration : flow
         }
+        if Vocabulary.heat.matches(self) { return .heat }
         if isSolar || Vocabulary.generation.matches(self) { return .generation }
         return hasUnknownWords ? .unknown : .energy
     }
@@ -88,6 +95,11 @@ extension ColumnName {
         return flows.first { $0.0.matches(self) }?.1
     }
 
+    /// The OBIS codes of a utility's registers for import and export.
+    var hasGridRegister: Bool {
+        folded.contains(".8.") && folded.contains(/(?:^|[^0-9.])[12]\.8\.[0-9]/)
+    }
+
     var isSolar: Bool { Vocabulary.solar.matches(self) }
 
     /// Whether a word could turn the name into something else. Numbers of models cannot.
@@ -99,8 +111,7 @@ extension ColumnName {
     }
 
     private var otherFlow: ColumnMeaning? {
-        // The OBIS codes of a utility's registers for import and export.
-        if folded.contains(/(?:^|[^0-9.])[12]\.8\.[0-9]/) { return .grid }
+        if hasGridRegister { return .grid }
         let flows: [(Vocabulary, ColumnMeaning)] = [
             (.consumption, .consumption), (.exchange, .grid), (.battery, .battery),
             (.grid, .grid), (.premises, .consumption),

@@ -169,7 +169,9 @@ extension ReadColumns {
             return !all.contains {
                 $0.use.meaning.isOtherFlow || $0.use.meaning == .partOfGeneration
             }
-                && !names.contains { ColumnName([$0]).has(["cost", "costs", "kosten", "bill"]) }
+                && !names.contains { other in
+                    other != name.text && Vocabulary.bill.matches(ColumnName([other]))
+                }
         default: return false
         }
     }
@@ -184,8 +186,9 @@ extension ReadColumns {
         for name in parts {
             let place = try column(named: name)
             let column = head.columns[place]
-            guard column.name.meaning(hasEnergyUnit: true) != .relative else {
-                throw .question(.notEnergy(ColumnUse(name: names[place], meaning: .relative)))
+            let meaning = column.name.meaning(hasEnergyUnit: true)
+            guard meaning != .relative, meaning != .reactive else {
+                throw .question(.notEnergy(ColumnUse(name: names[place], meaning: meaning)))
             }
             guard !energies.contains(where: { $0.column == place }) else { continue }
             energies.append(Energy(column: place, unit: column.energyUnit))

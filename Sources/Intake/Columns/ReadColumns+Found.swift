@@ -30,6 +30,7 @@ extension ReadColumns {
             ?? names.first {
                 head.columns[$0].name.has(ColumnName.name) && head.columns[$0].numbers == 0
             }
+        findTexts(head, besides: taken.union([device]))
         try findEnergies(head, options, besides: taken.union([device]))
     }
 

@@ -44,6 +44,9 @@ struct ReadColumns: Sendable {
     var isOwn = false
     /// What the columns of numbers were taken for.
     var uses: [ColumnUse] = []
+    /// The text above the rows, and the columns of text, which can contradict a column's name.
+    var titles: [TableRecord] = []
+    var labels: [Int] = []
     /// Whether drec chose the column, so that its values must look like solar energy.
     var needsEvidence = false
     /// Whether the user or the column's name says that it is generation.
@@ -95,7 +98,9 @@ extension ReadColumns {
             end = try header.place(of: "endDate").map { Time(column: $0) }
             hasWindows = true
             energies = try header.place(of: "value").map { [Energy(column: $0)] } ?? []
-        } else if header.contains("wh"), header.contains("start") || header.contains("start_utc") {
+        } else if header.contains("wh"), header.contains("start") || header.contains("start_utc"),
+            !header.names.contains(where: { ColumnName([$0]).has(ColumnName.direction) })
+        {
             device = try header.place(of: "device")
             energies =
                 try header.place(of: "wh").map { [Energy(column: $0, unit: .wattHour)] } ?? []

@@ -37,6 +37,10 @@ struct TableHead {
 
     /// Line of the first row of data.
     let firstLine: Int
+    /// Line of the header's first row.
+    let headerLine: Int
+    /// What stands above the header.
+    let titles: [TableRecord]
     let columns: [Column]
     let rowCount: Int
 
@@ -70,6 +74,8 @@ struct TableHead {
             headers.insert(record, at: 0)
             below = record
         }
+        headerLine = below.line
+        titles = Array(records[..<first].dropLast(headers.count))
         // Totals stand below the last row with a time.
         let last = records.lastIndex { TableHead.timePlace($0) != nil } ?? first
         let rows = records[first...max(first, last)]

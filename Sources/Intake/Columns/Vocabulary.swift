@@ -8,11 +8,12 @@ struct Vocabulary {
     /// Found inside words too, for endings, compounds and scripts without spaces.
     private let stems: [String]
 
-    private init(words: String = "", stems: String = "") {
+    private init(words: String = "", stems: String = "", including base: Vocabulary? = nil) {
         func list(_ text: String) -> [String] {
             text.withoutAccents.split(whereSeparator: \.isWhitespace).map(String.init)
         }
-        (self.words, self.stems) = (Set(list(words)), list(stems))
+        self.words = Set(list(words)).union(base?.words ?? [])
+        self.stems = list(stems) + (base?.stems ?? [])
     }
 
     func matches(_ term: String) -> Bool {
@@ -33,47 +34,68 @@ struct Vocabulary {
             ertrag opwek opgewekt opbrengst uretim 发电 發電 発電 발전 выработ генерац
             """)
 
+    // MARK: What rules a file out, wherever it stands
+
+    // These words are rare in the names of places and in the small talk of a report.
+    static let plainConsumption = Vocabulary(
+        words: "usage",
+        stems: "consum consomm verbrauch verbruik forbruk forbrug zuzyc tuketim 用电 消費 потреблен")
+    static let plainExchange = Vocabulary(
+        words: "feedin bezug",
+        stems: """
+            purchas inject inyec injet einspeis eingespeist netzbezug strombezug preliev prelevat
+            immiss immess soutir teruglever 上网 买电 购电 馈电 売電 買電
+            """)
+    static let plainSource = Vocabulary(
+        words: "wind hydro genset gas chp bhkw",
+        stems: """
+            diesel gasoil electrogen elettrogen aggregaat eolic eolien biogas windkraft windturb
+            windpark windmolen hydroel hidroel hydropower
+            """)
+    static let plainPlan = Vocabulary(
+        words: "planned soll p50 p90",
+        stems: """
+            target theoret theoriq teoric expect forecast predict estim budget simulat modeled
+            modelled projected prognos erwart geplant vorhersage previs prevu esperad stimat
+            verwacht voorspel geschat 理论 预测 予測
+            """)
+    static let heat = Vocabulary(
+        words: "heat warme waerme chaleur calor", stems: "thermi thermal termic")
+
     // MARK: What rules a column out
 
     static let consumption = Vocabulary(
-        words: "load loads used use usage demand self own last lasten carga cargas carico carichi",
-        stems: """
-            consum consomm verbrauch verbruik forbruk forbrug zuzyc tuketim heater 用电 消耗 负载 消費
-            потреблен
-            """)
+        words: "load loads used use demand self own last lasten carga cargas carico carichi",
+        stems: "heater 消耗 负载", including: plainConsumption)
     /// Places where energy is used.
     static let premises = Vocabulary(
         words: "home house household vehicle ev wallbox haus casa hogar maison huis")
     static let exchange = Vocabulary(
         words: """
-            feed feedin fed sold sell sale sales bought buy returned delivered received excess
+            feed fed sold sell sale sales bought buy returned delivered received excess
             surplus vendida venduta vendue ceduta achat vente compra venta oddana pobrana pobor
             """,
         stems: """
-            import export purchas inject inyec injet einspeis eingespeist bezug bezogen uberschuss
-            exceden ecceden vertid comprad acquist preliev prelevat immiss immess soutir levering
-            geleverd afname overschot 上网 买电 购电 馈电 売電 買電
-            """)
+            import export bezug bezogen uberschuss exceden ecceden vertid comprad acquist levering
+            geleverd afname overschot
+            """, including: plainExchange)
     static let grid = Vocabulary(
         words: "grid mains utility net red rede rete reseau siec", stems: "netz 电网")
     static let battery = Vocabulary(
         words: "charge charged charging bess soc accu akku",
         stems: "batter bateri discharg powerwall storage speicher ladung geladen descarga 电池 充电 放电")
     static let otherSource = Vocabulary(
-        words: "dg genset generator generador gerador generatore gen gas fuel chp bhkw groupe",
-        stems: "diesel gasoil electrogen elettrogen aggregaat wind eolic eolien hydro hidro biogas")
+        words: "dg generator generador gerador generatore gen fuel groupe",
+        stems: "wind hydro hidro", including: plainSource)
     static let plan = Vocabulary(
         words: """
-            plan planned goal ideal potential possible lost loss losses meta ziel doel cible but
-            average avg mean typical reference previous prior p50 p90 attesa atteso
+            plan goal ideal potential possible lost loss losses meta ziel doel cible but
+            average avg mean typical reference previous prior attesa atteso
             """,
         stems: """
-            target theoret theoriq teoric expect forecast predict anticipat estim budget simulat
-            modeled modelled projected guarante baseline curtail prognos erwart geplant planung
-            soll vorhersage vorjahr verlust previs prevu attendu objecti objetivo obiettivo
-            esperad stimat perdid perte verwacht voorspel begroot geschat streef 理论 计划 预测 目标
-            予測 目標
-            """)
+            anticipat guarante baseline curtail planung soll vorjahr verlust attendu objecti
+            objetivo obiettivo perdid perte begroot streef 计划 目标 目標
+            """, including: plainPlan)
     static let relative = Vocabulary(
         words: "ghi poa",
         stems: "radia insolat strahlung irraggia rayonnement straling specific spezifisch especific"
@@ -88,7 +110,21 @@ struct Vocabulary {
             current frequen capacit
             """)
 
+    /// Reactive and apparent energy.
+    static let reactive = Vocabulary(
+        words: "varh kvarh mvarh vah kvah", stems: "reactiv reattiv reativ blindarbeit blindenerg")
+
     // MARK: Others
+
+    /// What stands beside the energy on a bill.
+    static let bill = Vocabulary(
+        words: """
+            cost costs bill billed amount charge charges betrag montant importe importo bedrag gas
+            water wasser eau agua
+            """, stems: "kosten rechnung factur fattur fatura")
+    /// Columns whose texts say nothing about the energy.
+    static let circumstance = Vocabulary(
+        words: "weather wetter meteo tiempo tempo weer version firmware")
 
     /// After a word for solar: where the energy went.
     static let towards = Vocabulary(words: "to into an zu zum zur ins a al para vers naar verso")

@@ -243,7 +243,9 @@ package struct ReadFile: Sendable {
         let isChecked = options.deviceExternalID != nil && !columns.isOwn
         let reader = reader
         var repeats = RepeatedTimes()
+        var texts = columns.needsEvidence ? TextEvidence(columns) : nil
         try forEachRecord { record in
+            texts?.add(record, reader)
             do throws(RowProblem) {
                 for outcome in try reader.read(record) {
                     switch outcome {
@@ -286,6 +288,7 @@ package struct ReadFile: Sendable {
                     + "\"\(name)=\(choice)\"")
         }
         if let question = repeats.question(columns) { throw .question(question) }
+        if let question = texts?.question { throw .question(question) }
     }
 
     /// The values can refute what the names suggest.

@@ -114,7 +114,7 @@ struct EntrancePages: Sendable {
                 "This invitation does not work",
                 """
                 <p>Have you already joined? Then <a href="/my/login">log in</a>. Otherwise the \
-                link is incomplete or more than a week old: ask the sender for a new
+                link is incomplete, withdrawn or more than a week old: ask the sender for a new
                 one.</p>
                 """, .notFound)
         }

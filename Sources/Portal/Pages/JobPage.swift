@@ -52,7 +52,8 @@ struct JobPage: VisitorPage {
     }
 
     private static let unknown = PortalAnswer.problem(
-        "No such file", "<p>It has expired, or belongs to another account or role.</p>", .notFound)
+        "No such file",
+        "<p>It was deleted or has expired, or belongs to another account or role.</p>", .notFound)
 
     func page(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let job = try await job(id) else { return JobPage.unknown }

@@ -122,7 +122,7 @@ struct ReadsPreview: Sendable {
             <div class="notice bad" role="alert">\
             <p>\(user: ReadsPreview.inWords(problem.description))</p></div>
             <p><a class="button" href="\(path)">Choose another file</a></p>
-
+            \(JobPage.forget(job))
             """
     }
 
@@ -134,7 +134,7 @@ struct ReadsPreview: Sendable {
         <div class="notice bad" role="alert"><p>\(user: ReadsPreview.inWords(text))</p></div>
         <section><h2>How should it be read?</h2>
         \(ways(askedBy: text + option))</section>
-
+        \(JobPage.forget(job))
         """
     }
 

@@ -19,8 +19,8 @@ struct DeviceErasure: VisitorPage {
         return HTML.section(
             "Private data",
             """
-            <p>Members store this device’s name, address and exact position outside the ledger. \
-            You can erase them.</p>
+            <p>Members store a device’s name, address and exact position outside the ledger, \
+            until its owner erases them.</p>
             \(HTML.button(
                 "Erase private data", "/my/devices/\(id)", ["do": "erase"], isGrave: true))
             """)

@@ -91,6 +91,14 @@ class BackupTests(PortalNetwork):
             says="already exists",
         )
 
+    def test_a_check_fails_without_the_portals_key_and_a_restore_warns(self):
+        keys = self.path("some keys")
+        self.drec("node", "backup", keys + "/in", "--config", self.config, "--keys", keys, code=USAGE, says="not above")
+        check = ("node", "restore", str(self.back_up("friday", "--keys", keys)), "--keys", keys)
+        next(pathlib.Path(keys).glob("*-portal.key")).unlink()
+        self.drec(*check, code=FAILED, says="portal.key is missing")
+        self.drec(*check, "--to", self.path("without key"), says="portal.key is missing")
+
     def test_damage_is_found_and_leaves_nothing_behind(self):
         backup = self.back_up("tuesday", "--keys", self.path("keys"))
         self.drec("node", "restore", str(backup), "--keys", self.path("keys"), says="is complete")

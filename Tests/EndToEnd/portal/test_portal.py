@@ -250,6 +250,7 @@ class PortalWalkTests(PortalWalk):
             for name in list(answers):
                 if page.locator(f"select[name={name}]").is_visible():
                     self.fill(page, **{name: answers.pop(name)})
+            self.assertEqual(page.locator("text=Discard upload").count(), 1)
             page.click("text=Look again")
             self.look(page)
         self.assertLess(len(answers), 3)
