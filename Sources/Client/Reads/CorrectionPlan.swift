@@ -23,6 +23,18 @@ struct Replacement {
             return next >= read.row.end
         }
     }
+
+    /// Adds the next window of a file of counters.
+    fileprivate mutating func append(
+        _ record: Intake.ReadRecord, for read: RecordedReads.Read, counter wattHours: UInt64
+    ) {
+        var end = ProtoCorrectedCounter()
+        (end.device, end.at) = (read.row.device.rawValue, read.row.end.rawValue)
+        end.wattHours = wattHours
+        records.append(record)
+        old.append(read)
+        counter = end
+    }
 }
 
 /// Finds the recorded readings of one device that the rows of a file contradict.
@@ -88,6 +100,8 @@ struct CorrectionPlan {
         var places: Set<Intake.ReadRecord.Place> = []
         // By how much that replacement changes the counter at its end.
         var shift: Int128 = 0
+        // The end of the latest window that stays as it is, although the file contradicts it.
+        var stuck: Timestamp?
         for read in reads {
             let row = read.row
             let before = values[row.end].map { $0 - min($0, row.energy.rawValue) }
@@ -96,9 +110,14 @@ struct CorrectionPlan {
             let (first, last) = (isNewMeter ? nil : file[row.start], file[row.end])
             guard let line = last ?? first else { continue }
             let follows = previous == row.start && first != nil && shift != 0
-            guard let start = first?.nanoWattHours.wattHours.rawValue ?? before,
-                let end = last?.nanoWattHours.wattHours.rawValue ?? values[row.end], start <= end
-            else {
+            let start = first?.nanoWattHours.wattHours.rawValue ?? before
+            let end = last?.nanoWattHours.wattHours.rawValue ?? values[row.end]
+            if let start, let end {
+                let moves = before.map { $0 != start } ?? (end &- start != row.energy.rawValue)
+                // A window cannot start lower than the one before it ends.
+                if start > end || stuck == row.start && first != nil && moves { stuck = row.end }
+            }
+            guard let start, let end, stuck != row.end else {
                 // Without this window, the one before it would count the difference a second time.
                 if follows {
                     replacements.removeLast()
@@ -125,13 +144,7 @@ struct CorrectionPlan {
             if let last { used.insert(last.place) }
             if previous != row.start { replacements.append(Replacement(records: [], old: [])) }
             previous = row.end
-            var counter = ProtoCorrectedCounter()
-            (counter.device, counter.at, counter.wattHours) = (
-                row.device.rawValue, row.end.rawValue, end
-            )
-            replacements[replacements.count - 1].records.append(record)
-            replacements[replacements.count - 1].old.append(read)
-            replacements[replacements.count - 1].counter = counter
+            replacements[replacements.count - 1].append(record, for: read, counter: end)
         }
     }
 

@@ -104,6 +104,14 @@ class ReplacingTests(Corrections):
         self.submit(counters(1000, 1350, 1550, 1600))
         self.assertEqual(self.recorded(), [350_000, 200_000, 50_000])
 
+    def test_a_counter_is_not_corrected_where_the_window_before_cannot_follow(self):
+        self.submit(counters(1000, 1300, 1500, 1900))
+        for typos in (1000, 900, 1500, 1900), (1000, 900, 1100, 1900), (1000, 1300, 1290, 1900):
+            self.submit(counters(*typos), "--replace", code=REFUSED)
+            self.assertEqual(self.recorded(), [300_000, 200_000, 400_000], typos)
+        self.submit(counters(1000, 900, 1500, 1800), "--replace", code=REFUSED)
+        self.assertEqual(self.recorded(), [300_000, 200_000, 300_000])
+
     def test_the_unchanged_counters_of_a_corrected_file_are_known(self):
         self.submit(counters(1000, 1300, 1500))
         for right in ((1000, 1250, 1500), (1000, 1250, 1450), (1000, 1250, 1400)):
