@@ -4,15 +4,47 @@ import Primitives
 import Wire
 
 extension ReadImport {
+    /// After a handover the ledger takes any counter as the start of the new count. One from a time
+    /// that has readings would block all later counters, since their first window would overlap.
+    ///
+    /// - Parameter records: those that the ledger would accept.
+    mutating func withoutMisplacedStarts(
+        _ records: [Intake.ReadRecord]
+    ) async throws -> [Intake.ReadRecord] {
+        var misplaced: Set<Intake.ReadRecord.Place> = []
+        for rows in ReadImport.byDevice(records.filter { $0.kind == .aggregate }) {
+            guard let first = rows.min(by: { $0.end < $1.end }),
+                let device = try await mayHaveNewMeter(first)
+            else { continue }
+            let near = try await recorded.around([first], of: device).map(\.row)
+            // A counter that only closes a gap before other readings starts nothing.
+            guard let next = near.first(where: { $0.end > first.end }),
+                next.kind == .aggregate || near.contains(where: { $0.start < first.end })
+            else { continue }
+            misplaced.insert(first.place)
+            report.refuse(
+                first.line, first.externalID,
+                "line \(first.line), \(first.externalID): this counter would start a new count, "
+                    + "as after a handover, but readings until \(next.end) are already recorded. "
+                    + "Start with a counter from after the recorded readings.")
+        }
+        return records.filter { !misplaced.contains($0.place) }
+    }
+
+    /// A handover makes a revision, so devices without one cost no request.
+    private mutating func mayHaveNewMeter(_ record: Intake.ReadRecord) async throws -> DeviceID? {
+        guard let device = try await recorded.device(record.externalID),
+            device.json.text("effective") != device.json.text("commissioned")
+        else { return nil }
+        return device.id
+    }
+
     /// After a handover the next counter only starts a new count. If the file rises to that
     /// counter, both values may be of the old meter, and the user must hear that the energy between
     /// them was left out. It is not recorded, since a new meter may also read higher.
     mutating func noteUncountedEnergy(in records: [Intake.ReadRecord]) async throws {
         for rows in ReadImport.byDevice(records.filter { $0.kind == .aggregate }) {
-            // A handover makes a revision, so other devices cost no request.
-            guard rows.count > 1, let device = try await recorded.device(rows[0].externalID),
-                device.json.text("effective") != device.json.text("commissioned")
-            else { continue }
+            guard rows.count > 1, try await mayHaveNewMeter(rows[0]) != nil else { continue }
             let counters = rows.sorted { $0.end < $1.end }
             let windows = try await recorded.windows(at: counters)
             let rises = zip(counters, counters.dropFirst()).filter { last, next in

@@ -113,7 +113,7 @@ package struct ReadImport {
         let signer = signer
         for _ in 0..<ReadImport.tries {
             try await carryFile.settle(signer.client)
-            records = try await withoutRefused(records)
+            records = try await withoutMisplacedStarts(try await withoutRefused(records))
             if records.isEmpty { return }
             let (whole, carries) = whole(records)
             if plan.isDryRun { return report.permit(whole) }

@@ -112,6 +112,16 @@ class ReplacingTests(Corrections):
         self.submit(counters(1000, 900, 1500, 1800), "--replace", code=REFUSED)
         self.assertEqual(self.recorded(), [300_000, 200_000, 300_000])
 
+    def test_a_new_meter_does_not_start_within_recorded_time(self):
+        self.submit(counters(1000, 1300, 1500, 1900))
+        self.drec("device", "hand-over", self.roof, "--meter", f"NEW-{self.account}", *self.owner)
+        size = self.log_size()
+        for text, more in (counters(1000, 9300, 1500), ["--replace"]), (COUNTERS + "ROOF,2023-06-02T12:00:00Z,7\n", []):
+            self.assertIn("would start a new count", self.submit(text, *more, code=REFUSED)["refused"][0]["reason"])
+        self.assertEqual(self.log_size(), size)
+        self.submit(COUNTERS + "ROOF,2023-06-04T00:00:00Z,10\nROOF,2023-06-05T00:00:00Z,60\n")
+        self.assertEqual(self.recorded(), [300_000, 200_000, 400_000, 50_000])
+
     def test_the_unchanged_counters_of_a_corrected_file_are_known(self):
         self.submit(counters(1000, 1300, 1500))
         for right in ((1000, 1250, 1500), (1000, 1250, 1450), (1000, 1250, 1400)):
