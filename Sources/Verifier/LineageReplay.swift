@@ -170,9 +170,13 @@ struct LineageReplay {
     private mutating func explain(
         _ part: Part, by entry: ProvenEntry
     ) throws(ProofFailure) {
-        // A replacement retires the old D-RECs and mints others.
-        let isReplaced = entry.withdraws && part.status == .retired
-        if entry.placed != nil || entry.issued != nil, !isReplaced {
+        // A replacement mints, but also retires D-RECs and may join the lots between them.
+        let isMoved =
+            entry.withdraws
+            && entry.moved?.created.contains {
+                DRECRange(proven: $0.range)?.common(with: part.range) != nil
+            } == true
+        if entry.placed != nil || entry.issued != nil, !isMoved {
             return try explain(part, byMint: entry)
         }
         let events = LotMovement.events(of: entry)

@@ -394,9 +394,10 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             entry = self.by_index.get(index)
             need(entry, f"entry {index} is missing")
             self.explaining.add(index)
-            # A replacement retires the old D-RECs and mints others.
-            is_replaced = withdraws(entry) and status == 5
-            if not is_replaced and (event(entry, "energy_placed") or event(entry, "energy_issued")):
+            # A replacement mints, but also retires D-RECs and may join the lots between them.
+            created = (event(entry, "lots_moved") or {}).get("created", []) if withdraws(entry) else []
+            is_moved = any(common(*ranges([lot["range"]]), part) for lot in created if lot["range"])
+            if not is_moved and (event(entry, "energy_placed") or event(entry, "energy_issued")):
                 issue = self.issues(entry).get(part[:2])
                 need(issue and issue["first"] and issue["first"] <= part[2]
                      and part[3] <= issue["last"], "not minted there")
@@ -404,7 +405,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 self.use_reservation(issue, entry)
             else:
                 before = self.origins(entry, part, owner, status)
-                if withdraws(entry):
+                if withdraws(entry) and status == 5:
                     self.retired += [(index, place) for _, place, _, _ in before]
                 # What an entry completed itself has no earlier one.
                 pending += [one for one in before if one[0] < index and self.has_history]

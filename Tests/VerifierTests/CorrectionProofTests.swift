@@ -37,6 +37,40 @@ struct CorrectionProofTests {
         try plant.chain.remove()
     }
 
+    @Test(
+        "Lots that a correction joins between two retired runs are proved",
+        arguments: [true, false])
+    func joinedRemainders(isReplaced: Bool) throws {
+        var plant = try MeteredChain()
+        let sent = try plant.submit([
+            Sample.history(1, "2021-03-01", 2_000), Sample.history(1, "2021-03-02", 2_000),
+            Sample.history(1, "2021-03-03", 2_000), Sample.history(1, "2021-03-04", 2_000),
+        ])
+        // There and back, so that the remainders come from two lots.
+        let half = [Sample.range(5, 8, vintage: 2021)]
+        try plant.make(.trade(.with { ($0.to, $0.ranges) = (MeteredChain.buyer, half) }))
+        try plant.make(
+            .trade(.with { ($0.to, $0.ranges) = (MeteredChain.developer, half) }),
+            as: MeteredChain.buyer)
+        let entry =
+            if isReplaced {
+                try plant.submit(
+                    [sent.rows[0].with(1_000), sent.rows[3].with(1_000)],
+                    replacing: [sent.replaced(0, 3)]
+                ).entry
+            } else {
+                try plant.make(
+                    .withdrawReads(.with { ($0.entry, $0.rows) = (sent.entry, [0, 3]) }),
+                    reads: sent.rows)
+            }
+        let (file, statement) = try plant.chain.prove(
+            plant.chain.range(3, 6), keepingIn: "joined \(isReplaced)")
+        #expect(statement.holdings.count == 1 && file.entries.contains { $0.index == entry })
+        try plant.chain.prove(
+            plant.chain.range(1, isReplaced ? 10 : 8), keepingIn: "joined \(isReplaced)")
+        try plant.chain.remove()
+    }
+
     @Test("A withdrawal that retired nothing of a range is in its proof only for its own reading")
     func beyondLineage() throws {
         var plant = try MeteredChain()

@@ -2,7 +2,7 @@
 import { need } from "./bytes.js";
 import { proveCertificates } from "./certificates.js";
 import { isMint, issueOf, projectsOf, useReservation, withdraws } from "./mints.js";
-import { ACTIVE, REDEEMED, RETIRED, movementBehind } from "./movements.js";
+import { ACTIVE, REDEEMED, RETIRED, hasMoved, movementBehind } from "./movements.js";
 import { needVersionOfOrigin, proveAccount, proveDevice } from "./origins.js";
 import { ascending, common, covers } from "./ranges.js";
 
@@ -70,8 +70,8 @@ function begin(replay, range, state) {
 
 function explain(replay, part, entry) {
   const { range } = part;
-  // A replacement retires the old D-RECs and mints others.
-  if (isMint(entry) && !(withdraws(entry) && part.status === RETIRED)) {
+  // A replacement mints, but also retires D-RECs and may join the lots between them.
+  if (isMint(entry) && !(withdraws(entry) && hasMoved(entry, range))) {
     const issue = issueOf(replay, entry, range);
     need(issue && issue.first > 0n && issue.first <= range.first && range.last <= issue.last,
       `entry #${entry.index} did not mint these D-RECs`);

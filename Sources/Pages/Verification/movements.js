@@ -43,6 +43,11 @@ export function movementBehind(replay, entry, range, until = Infinity) {
   return replay.movements.get(name);
 }
 
+/** Whether the entry's receipt has a new lot with some of these D-RECs. */
+export function hasMoved(entry, range) {
+  return eventsOf(entry).some(({ created }) => lotsOf(created).some((lot) => common(lot.range, range)));
+}
+
 function checkedMovement(replay, entry, events, place) {
   const { index } = entry;
   const fails = (condition, reason) => need(condition, `entry #${index}: ${reason}`);
