@@ -22,7 +22,8 @@ struct WorldTests {
     @Test("Random stories keep every invariant")
     func stories() async throws {
         let seeds = try Self.seeds()
-        let length = Self.isQuick && Self.chosenSeeds == nil ? 15 : 40
+        let usual = Self.isQuick && Self.chosenSeeds == nil ? 15 : 40
+        let length = try #require(Int(environment["DREC_WORLD_LENGTH"] ?? "\(usual)"))
         let failures = try await InProcessDriver.drive { driver in
             var run = Run(stage: Stage(driver))
             for seed in seeds {

@@ -42,9 +42,12 @@ extension ReadImport {
     /// After a handover the next counter only starts a new count. If the file rises to that
     /// counter, both values may be of the old meter, and the user must hear that the energy between
     /// them was left out. It is not recorded, since a new meter may also read higher.
+    /// The same happens where a corrected counter's reading was withdrawn, and the counter stayed.
     mutating func noteUncountedEnergy(in records: [Intake.ReadRecord]) async throws {
         for rows in ReadImport.byDevice(records.filter { $0.kind == .aggregate }) {
-            guard rows.count > 1, try await mayHaveNewMeter(rows[0]) != nil else { continue }
+            guard rows.count > 1 else { continue }
+            let mayBeNew = try await mayHaveNewMeter(rows[0]) != nil
+            guard mayBeNew || restarted.contains(rows[0].externalID) else { continue }
             let counters = rows.sorted { $0.end < $1.end }
             let windows = try await recorded.windows(at: counters)
             let rises = zip(counters, counters.dropFirst()).filter { last, next in
@@ -57,9 +60,10 @@ extension ReadImport {
                 let (from, to) = (last.nanoWattHours.wattHours, next.nanoWattHours.wattHours)
                 signer.client.note(
                     "line \(next.line), \(next.externalID): this counter only starts a new count, "
-                        + "as after a handover. The \((to.rawValue - from.rawValue).thousandth) "
-                        + "kWh since \(last.end) are not recorded. If both counters are of one "
-                        + "meter, submit that energy as a row with a start and an end.")
+                        + "as after a handover or a withdrawal. The "
+                        + "\((to.rawValue - from.rawValue).thousandth) kWh since \(last.end) are "
+                        + "not recorded. If both counters are of one meter, submit that energy as "
+                        + "a row with a start and an end.")
             }
         }
     }

@@ -224,6 +224,7 @@ extension ReadImport {
         try announce(
             part,
             ". Before rules 7 this takes two steps: if the import stops between them, run it again")
+        var withdrawn: Set<LogIndex> = []
         do {
             for one in replaced {
                 guard let source = sources.values.first(where: { $0.entry.rawValue == one.entry })
@@ -231,9 +232,18 @@ extension ReadImport {
                 report.withdraw(
                     try await source.submit(
                         rows: one.rows.map { Int($0) }, signer, channel: recorded.channel))
+                withdrawn.insert(source.entry)
             }
         } catch ClientFailure.refused(let reason) {
-            signer.client.note("the recorded readings cannot be withdrawn: \(reason)")
+            let problem = "the recorded readings cannot be withdrawn: \(reason)"
+            signer.client.note(problem)
+            // After a handover the ledger would take such a counter as the start of a new count.
+            let isKept = { (one: Replacement) in
+                one.records.contains { $0.kind == .aggregate }
+                    && withdrawn.isDisjoint(with: one.old.map(\.entry))
+            }
+            refuse(part.filter(isKept), because: problem)
+            return part.filter { !isKept($0) }.flatMap(\.records)
         }
         return part.flatMap(\.records)
     }

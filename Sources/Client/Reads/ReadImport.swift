@@ -60,6 +60,8 @@ package struct ReadImport {
     var evidenceEntries: [LogIndex: Bool] = [:]
     /// The number of the rules in force, once a correction has asked for it.
     var rules: UInt64?
+    /// Devices with a recorded counter, other than the batch's first, at which no reading ends.
+    var restarted: Set<ExternalID> = []
     /// Rows of this batch that have tried to replace a reading of 0 Wh.
     private var replaced: Set<Intake.ReadRecord.Place> = []
 
@@ -91,7 +93,7 @@ package struct ReadImport {
 
     package mutating func submit(_ items: [ReadRows.Item]) async throws {
         defer { report.flush() }
-        replaced = []
+        (replaced, restarted) = ([], [])
         let (distinct, repeated) = ReadImport.apart(try await ofKnownDevices(items))
         try await submitAll(try await withoutCorrections(distinct))
         // Recorded by now, unless they were refused.
@@ -204,6 +206,10 @@ package struct ReadImport {
         let matches = try await recorded.find(counters).filter(\.value.isSame)
         for record in counters {
             if let match = matches[record.place] { report.recognise(record, match) }
+        }
+        for rows in ReadImport.byDevice(counters) {
+            let later = rows.sorted { $0.end < $1.end }.dropFirst().compactMap { matches[$0.place] }
+            if later.contains(where: { $0.read == nil }) { restarted.insert(rows[0].externalID) }
         }
         return records.filter { $0.kind != .aggregate || matches[$0.place] == nil }
     }

@@ -122,6 +122,13 @@ class ReplacingTests(Corrections):
         self.submit(COUNTERS + "ROOF,2023-06-04T00:00:00Z,10\nROOF,2023-06-05T00:00:00Z,60\n")
         self.assertEqual(self.recorded(), [300_000, 200_000, 400_000, 50_000])
 
+    def test_a_counter_whose_corrected_reading_was_withdrawn_reports_the_missing_energy(self):
+        self.submit(counters(1000, 1300, 1500))
+        entry = self.submit(counters(1000, 1300, 1450), "--replace")["accepted"][0]["entry"]
+        self.drec("reads", "withdraw", str(entry), "--yes", *self.owner)
+        self.drec("reads", "submit", self.path("reads.csv"), "--kind", "aggregate", *self.owner,
+                  says="The 150 kWh since 2023-06-02T00:00:00Z are not recorded")
+
     def test_the_unchanged_counters_of_a_corrected_file_are_known(self):
         self.submit(counters(1000, 1300, 1500))
         for right in ((1000, 1250, 1500), (1000, 1250, 1450), (1000, 1250, 1400)):

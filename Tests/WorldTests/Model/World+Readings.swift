@@ -253,6 +253,7 @@ extension World {
         checkNeighbours(since: before)
     }
 
+    /// If the sheet's counter at the start was refused, the one that was reported before counts.
     private func statedEnergy(in window: Window, by sheet: Sheet) -> Int? {
         guard !sheet.counters.isEmpty else {
             return sheet.rows.first { $0.window == window }?.wattHours
@@ -260,9 +261,12 @@ extension World {
         let meter = sheet.device.meter(at: window.lowerBound)
         guard meter === sheet.device.meter(at: window.upperBound - 1) else { return nil }
         let counters = meter.reported.merging(sheet.counters) { $1 }
-        return counters[window.upperBound].flatMap { end in
-            counters[window.lowerBound].map { end - $0 }
+        guard let end = counters[window.upperBound] else { return nil }
+        let isStartRefused = sheet.rows.contains {
+            $0.window.upperBound == window.lowerBound && !seen.readings.map(\.stated).contains($0)
         }
+        let earlier = isStartRefused ? meter.reported[window.lowerBound] : nil
+        return (earlier ?? counters[window.lowerBound]).map { end - $0 }
     }
 
     /// Checks that readings which stayed lost less than 1 kWh at each end of a removed run.
