@@ -27,12 +27,20 @@ let package = Package(
         .target(
             name: "Wire", dependencies: [protobuf],
             exclude: [
-                "transaction.proto", "receipt.proto", "state.proto", "block.proto", "generate.sh",
+                "transaction.proto", "vote.proto", "receipt.proto", "state.proto", "block.proto",
+                "consensus.proto", "snapshot.proto", "profile.proto", "generate.sh",
+                "make-fields.py",
             ], swiftSettings: fuzzed),
         .target(
             name: "Primitives", dependencies: ["CSodium", "Crypto", "Wire", protobuf],
-            exclude: ["Countries/make-countries.py"],
-            resources: [.embedInCode("Countries/countries.txt")], swiftSettings: fuzzed),
+            exclude: [
+                "Countries/make-countries.py", "Countries/make-foreign-names.py",
+                "Countries/LICENSE.unicode",
+            ],
+            resources: [
+                .embedInCode("Countries/countries.txt"),
+                .embedInCode("Countries/foreign-names.txt"),
+            ], swiftSettings: fuzzed),
         .target(name: "Merkle", dependencies: ["Primitives"], swiftSettings: fuzzed),
         .target(
             name: "Ledger", dependencies: ["Primitives", "Wire", "Merkle", protobuf],

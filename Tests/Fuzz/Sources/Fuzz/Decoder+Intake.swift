@@ -66,6 +66,44 @@ extension Decoder {
         [Array(deviceFile.utf8)]
     }
 
+    static let payments = Decoder(name: "payments") { bytes in
+        guard let table = try? TableFile(bytes: bytes), let file = try? PaymentFile(table, options)
+        else { return }
+        precondition(file.payments.allSatisfy { $0.start < $0.end && $0.line > 0 })
+    } corpus: {
+        [
+            "device,paid_at,days\nKE-1,2025-09-01T08:00:00Z,7\nKE-1,2025-09-03T08:00:00Z,30\n",
+            "Device;Paid at;Days;Status\nKE-1;01.09.2025;1,5;paid\nKE-2;13.09.2025;2;reversed\n",
+        ].map { Array($0.utf8) }
+    }
+
+    /// The small tables: yields, programmes and auditors' files.
+    static let table = Decoder(name: "table") { bytes in
+        guard let file = try? TableFile(bytes: bytes),
+            let rows = try? NamedTable.rows(of: file, requiring: ["count"], freeText: "name")
+        else { return }
+        for row in rows {
+            precondition(row["count"] != nil && row.line > 0)
+            _ = try? row.whole("count")
+        }
+    } corpus: {
+        ["count,name,open\n1,Sun, wind and rain,true\n", "Count;Name\n1 000;\"A\"\n;;\n"]
+            .map { Array($0.utf8) }
+    }
+
+    /// A number from a form. Further decimal places must only scale it.
+    static let value = Decoder(name: "value") { bytes in
+        let text = String(decoding: bytes, as: UTF8.self)
+        _ = try? TypedValue.flag(text)
+        guard let whole = try? TypedValue.number(text) else { return }
+        precondition((try? TypedValue.number(String(whole))) == whole)
+        if let fine = try? TypedValue.number(text, places: 3) {
+            precondition(fine % 1_000 == 0 && fine / 1_000 == whole)
+        }
+    } corpus: {
+        ["12", "1 234 567", "1,234,567.0", "1.234,00", "1e3", "-0", "WAHR"].map { Array($0.utf8) }
+    }
+
     private static let options: ReadOptions = {
         var options = ReadOptions(deviceExternalID: ExternalID("d"))
         options.unit = .kilowattHour
@@ -103,5 +141,12 @@ extension Decoder {
         d,Asia/Kolkata,aggregate,MWh,2,,2022-01-04
         """,
         "device,start_utc,end,wh\nx,2022-01-01T00:00,2022-01-01T01:00,2.5\n",
+        """
+        Datum;Erzeugung [kWh];Verbrauch [kWh];Einspeisung [kWh];Leistung [W];Zählerstand
+        13.06.2022 11:00;1,5;0,4;1,1;1500;1.001,5
+        13.06.2022 12:00;2,0;0,5;1,5;2000;1.003,5
+        Summe;3,5;0,9;2,6;;
+        """,
+        "Date,00:00,06:00,12:00,18:00\n2022-06-13,0,1.5,2.5,0\n2022-06-14,0,1,2,0\n",
     ]
 }
