@@ -70,11 +70,24 @@ class Site:
         owner = "--key developer.key --account A2"
         place = "--country KEN --latitude -1.28 --longitude 36.82"
         self.drec(f"device register --external-id roof --capacity-kw 200 --commissioned 2021-03-01 {place} {owner}")
-        code = self.drec(f"portal invite Ann --config net/node-0/node.json {owner}").strip().split("=")[1]
-        login = {"code": code, "name": "Ann", "login": "ann", "password": os.urandom(16).hex()}
+        self.join("ann", owner)
+
+    def join(self, name: str, owner: str) -> None:
+        """Logs a new person in to the account that the options in `owner` name, with a token too."""
+        self.headers = {"Sec-Fetch-Site": "same-origin"}
+        code = self.drec(f"portal invite {name} --config net/node-0/node.json {owner}").strip().split("=")[1]
+        login = {"code": code, "name": name, "login": name, "password": os.urandom(16).hex()}
         self.ask("/my/join", urllib.parse.urlencode(login))
         token = re.findall(r"drec_\w{64}", self.ask("/my/people", "do=program&program=load&lent=most"))[0]
         self.headers["Authorization"] = f"Bearer {token}"
+
+    def preview(self, table: str) -> str:
+        part = 'Content-Disposition: form-data; name="file"; filename="a.csv"'
+        return self.ask("/my/upload", f"--b\r\n{part}\r\n\r\n{table}\r\n--b--\r\n", "multipart/form-data; boundary=b")
+
+    def transfer(self) -> None:
+        """Sends one D-REC, and returns when that is final."""
+        self.ask("/v1/acting/A2/trades", json.dumps({"kilowattHours": 1, "to": "A3"}), "application/json")
 
     def work(self, number: int) -> None:
         """One round of the load, on the `number`th hour of the device."""
@@ -82,10 +95,9 @@ class Site:
         table = f"device,start,end,wh\nroof,{start},{end},20000\n"
         if number % 4 == 0:
             self.ask("/v1/acting/A2/reads", table, "text/csv")
-        self.ask("/v1/acting/A2/trades", json.dumps({"kilowattHours": 1, "to": "A3"}), "application/json")
+        self.transfer()
         if number % 20 == 0:
-            part = 'Content-Disposition: form-data; name="file"; filename="a.csv"'
-            self.ask("/my/upload", f"--b\r\n{part}\r\n\r\n{table}\r\n--b--\r\n", "multipart/form-data; boundary=b")
+            self.preview(table)
         certificate = f"DREC101-2022-{number // 2 + 1}"
         for path in ("/my/devices", "/my/activity", "/", "/transactions", "/v1/lots?owner=A3", f"/v1/entries/{number}"):
             self.ask(path)
