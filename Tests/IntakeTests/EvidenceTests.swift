@@ -48,6 +48,7 @@ struct EvidenceTests {
             "kWh", "Energy (kWh)", "Daily yield [kWh]", "Geração (kWh)", "Produkcja (kWh)",
             "发电量(kWh)",
             "Erzeugung Garage (kWh)", "PV1 (kWh)", "Power generation (kWh)", "roof (kWh)",
+            "Creative School PV (kWh)", "Erzeugung Kreativhaus (kWh)",
         ])
     func plain(name: String) throws {
         #expect(try TestFiles.wattHours(days("Date,\(name)", "21", "19", "22.5")) == 62_500)
@@ -61,6 +62,7 @@ struct EvidenceTests {
             ("PV forecast (kWh)", .plan), ("Yield (kWh/kWp)", .relative), ("PV Leistung", .power),
             ("Battery discharge (kWh)", .battery), ("Solar to home (kWh)", .partOfGeneration),
             ("Solar thermal yield (kWh)", .heat), ("Wärme erzeugt (kWh)", .heat),
+            ("Energia reativa gerada (kWh)", .reactive),
             ("Energy generated (kVArh)", .reactive), ("Production last year (kWh)", .plan),
         ])
     func ruledOut(name: String, meaning: ColumnMeaning) throws {

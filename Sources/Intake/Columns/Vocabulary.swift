@@ -110,9 +110,11 @@ struct Vocabulary {
             current frequen capacit
             """)
 
-    /// Reactive and apparent energy.
+    /// Reactive and apparent energy. Whole words, since "creative" contains a Portuguese stem.
     static let reactive = Vocabulary(
-        words: "varh kvarh mvarh vah kvah", stems: "reactiv reattiv reativ blindarbeit blindenerg")
+        words: """
+            varh kvarh mvarh vah kvah reactive reactiva reactivo reattiva reattivo reativa reativo
+            """, stems: "blindarbeit blindenerg")
 
     // MARK: Others
 
