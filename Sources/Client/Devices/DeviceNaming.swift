@@ -35,6 +35,8 @@ package struct OwnedDevice {
     package let id: DeviceID
     let registered: Timestamp
     let commissioned: Timestamp
+    /// Whether it was changed since its registration, as by a handover.
+    let isRevised: Bool
     package let capacity: Watts
     /// All that the public endpoint tells of it.
     package let json: CanonicalJSON
@@ -49,6 +51,7 @@ package struct OwnedDevice {
         self.id = id
         self.registered = registered
         self.commissioned = commissioned
+        isRevised = json.time("effective") != commissioned
         capacity = Watts(watts)
         self.json = json
     }

@@ -33,8 +33,7 @@ extension ReadImport {
 
     /// A handover makes a revision, so devices without one cost no request.
     private mutating func mayHaveNewMeter(_ record: Intake.ReadRecord) async throws -> DeviceID? {
-        guard let device = try await recorded.device(record.externalID),
-            device.json.text("effective") != device.json.text("commissioned")
+        guard let device = try await recorded.device(record.externalID), device.isRevised
         else { return nil }
         return device.id
     }

@@ -69,7 +69,7 @@ final class Outbox: Sendable {
             return result.isEmpty ? nil : result
         }
         let journal = OperationJournal(operation, store, client)
-        let result: String
+        var result: String
         do {
             try await journal.resume()
             do {
@@ -80,9 +80,7 @@ final class Outbox: Sendable {
                 throw error
             }
         } catch let done as Done {
-            let result = try await recovered(done)
-            try await store.finish(operation, result, at: Entrance.now)
-            return result
+            result = try await recovered(done)
         }
         try await store.finish(operation, result, at: Entrance.now)
         return result
