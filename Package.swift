@@ -145,6 +145,11 @@ let package = Package(
                 .embedInCode("Countries/countries.txt"),
                 .embedInCode("Countries/foreign-names.txt"),
             ], swiftSettings: house),
+        // The PO files of the languages, as data in the program.
+        .target(name: "CTranslations", sources: ["translations.c"]),
+        .target(
+            name: "Localization", dependencies: ["CTranslations", "Primitives"],
+            exclude: ["translations.py"], swiftSettings: house),
         .target(name: "Merkle", dependencies: ["Primitives"], swiftSettings: house),
         .target(
             name: "Consensus", dependencies: ["Primitives", "Wire", protobuf],
@@ -162,7 +167,8 @@ let package = Package(
             swiftSettings: house),
         // Describes each action, event, record and list once, for all that show or take them.
         .target(
-            name: "Catalogue", dependencies: ["Primitives", "Wire", "Ledger", protobuf],
+            name: "Catalogue",
+            dependencies: ["Localization", "Primitives", "Wire", "Ledger", protobuf],
             swiftSettings: house),
         .target(
             name: "Store",
@@ -188,16 +194,24 @@ let package = Package(
             ], swiftSettings: house),
         .target(
             name: "Intake",
-            dependencies: ["Primitives", "Wire", "CMinizip", "CExpat", protobuf],
+            dependencies: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf],
             swiftSettings: house),
         // HTML that is escaped by construction, and how it looks.
         .target(
-            name: "Markup", dependencies: ["Primitives", "Verifier", "CQRCode"],
+            name: "Markup", dependencies: ["Localization", "Primitives", "Verifier", "CQRCode"],
+            resources: [
+                .embedInCode("Styles/base.css"), .embedInCode("Styles/parts.css"),
+                .embedInCode("Styles/graphics.css"), .embedInCode("Styles/tables.css"),
+                .embedInCode("Styles/forms.css"), .embedInCode("Styles/navigation.css"),
+                .embedInCode("Styles/components.css"), .embedInCode("Styles/phone.css"),
+                .embedInCode("Styles/print.css"),
+            ],
             swiftSettings: house),
         .target(
             name: "Pages",
             dependencies: [
-                "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "Gateway",
+                "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
+                "Gateway",
                 "Markup", hummingbird, httpTypes, nioCore,
             ],
             exclude: ["Map/make-world.py"],
@@ -234,7 +248,8 @@ let package = Package(
         .target(
             name: "API",
             dependencies: [
-                "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "Gateway",
+                "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
+                "Gateway",
                 hummingbird,
                 httpTypes, nioHTTPTypes, nioCore, nioHTTP1, logging, protobuf,
             ], swiftSettings: house),
@@ -249,14 +264,16 @@ let package = Package(
         .target(
             name: "Client",
             dependencies: [
-                "Primitives", "Wire", "Ledger", "Catalogue", "Intake", protobuf, nioCore, nioSSL,
+                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", protobuf,
+                nioCore, nioSSL,
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
             ], swiftSettings: house),
         .target(
             name: "Portal",
             dependencies: [
-                "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client", "Markup",
+                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
+                "Markup",
                 "CSodium", "CZxcvbn", crypto, grdb, hummingbird, httpTypes, lifecycle, logging,
                 nioCore,
                 nioPosix, protobuf, subprocess, system,
@@ -264,7 +281,8 @@ let package = Package(
         .target(
             name: "Commands",
             dependencies: [
-                "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "Replica",
+                "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
+                "Replica",
                 "Store",
                 "Registry", "Gateway", "Intake", "Client", "Peering", "Node", "API", "Markup",
                 "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite, crypto,
@@ -307,6 +325,13 @@ let package = Package(
         .testTarget(
             name: "PrimitivesTests", dependencies: ["Primitives", "Mutations"],
             exclude: ["make-signature-vectors.py"], swiftSettings: house),
+        .target(
+            name: "PageText", path: "Tests/PageText",
+            swiftSettings: house),
+        .testTarget(
+            name: "LocalizationTests",
+            dependencies: ["Localization", "Markup", "Mutations", "PageText", "Primitives"],
+            swiftSettings: house),
         .testTarget(
             name: "MerkleTests", dependencies: ["Merkle", "Primitives"], exclude: ["Vectors"],
             swiftSettings: house),
@@ -320,19 +345,22 @@ let package = Package(
                 "Ledger", "Merkle", "Primitives", "Wire", "SampleNetworks", "Mutations", protobuf,
             ], exclude: ["reservation_model.py"], swiftSettings: house),
         .testTarget(
-            name: "IntakeTests", dependencies: ["Intake", "Primitives", "Wire", "Mutations"],
+            name: "IntakeTests",
+            dependencies: ["Localization", "Intake", "Primitives", "Wire", "Mutations"],
             exclude: ["Exports"], swiftSettings: house),
         .testTarget(
             name: "PagesTests",
             dependencies: [
-                "Pages", "Markup", "Gateway", "Ledger", "Catalogue", "Merkle", "Verifier",
+                "PageText", "Localization", "Pages", "Markup", "Gateway", "Ledger", "Catalogue",
+                "Merkle", "Verifier",
                 "Primitives", "Wire", "ListedGateway", "Mutations", hummingbird, httpTypes, nioCore,
                 hummingbirdTesting, protobuf,
             ], swiftSettings: house),
         .testTarget(
             name: "APITests",
             dependencies: [
-                "API", "Webhooks", "Gateway", "Ledger", "Catalogue", "Merkle", "Verifier",
+                "Localization", "API", "Webhooks", "Gateway", "Ledger", "Catalogue", "Merkle",
+                "Verifier",
                 "Primitives", "Wire",
                 hummingbird, httpTypes, nioCore, hummingbirdTesting, protobuf, "Mutations",
                 "ListedGateway", logging, lifecycle,
@@ -372,22 +400,28 @@ let package = Package(
         .testTarget(
             name: "NodeTests",
             dependencies: [
-                "Node", "Gateway", "Store", "Registry", "Peering", "Replica", "Consensus",
+                "PageText", "Localization", "Node", "Gateway", "Store", "Registry", "Peering",
+                "Replica", "Consensus",
                 "Ledger", "Catalogue", "Merkle", "Verifier", "Primitives", "Wire", "SampleNetworks",
                 "API", "Pages", grdb, lifecycle, logging, metrics, protobuf, hummingbird,
                 hummingbirdTesting, httpTypes, nioCore, subprocess, system,
             ], exclude: ["Answers/Recorded"],
             swiftSettings: house),
         .testTarget(
-            name: "ClientTests", dependencies: ["Client", "Ledger", "Primitives"],
+            name: "ClientTests", dependencies: ["Localization", "Client", "Ledger", "Primitives"],
             swiftSettings: house),
         .testTarget(
-            name: "PortalTests", dependencies: ["Portal", "Client", "Intake", "Primitives"],
+            name: "PortalTests",
+            dependencies: [
+                "PageText", "Catalogue", "Ledger", "Markup", "Wire", httpTypes, "Localization",
+                "Portal", "Client", "Intake", "Primitives",
+            ],
             swiftSettings: house),
         .testTarget(
             name: "CommandsTests",
             dependencies: [
-                "API", "Client", "Commands", "Ledger", "Catalogue", "Pages", "Peering",
+                "Localization", "API", "Client", "Commands", "Ledger", "Catalogue", "Pages",
+                "Peering",
                 "Primitives", "SampleNetworks", logging,
             ],
             swiftSettings: house),

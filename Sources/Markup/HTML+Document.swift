@@ -1,15 +1,14 @@
-/// What all pages for people have around their own.
+import Localization
+
+/// The frame around every page.
 extension HTML {
-    /// A whole document.
+    /// A document with the public pages' bar at its top.
     ///
     /// - Parameters:
-    ///   - title: of the window, plain text.
-    ///   - head: further elements of the head, a line each.
-    ///   - home: where the sign leads.
-    ///   - menu: items of a list.
-    ///   - tools: what stands beside the menu.
-    ///   - heading: the one first-level heading; nil where the body has its own, over the whole
-    ///     width.
+    ///   - home: the target of the logo.
+    ///   - menu: list items.
+    ///   - tools: the elements beside the menu.
+    ///   - heading: nil if the body has its own, over the whole width.
     package static func document(
         title: String, head: HTML, home: String, menu: [HTML], tools: HTML, heading: HTML?,
         body: HTML, footer: HTML
@@ -17,9 +16,33 @@ extension HTML {
         let main: HTML =
             heading.map { " class=\"wrap\" tabindex=\"-1\">\n<h1>\($0)</h1>" }
             ?? " tabindex=\"-1\">"
+        return document(
+            title: title, head: head,
+            """
+            <header><div class="wrap">
+            <a class="logo" href="\(home)">\(Icon.logo)D-REC</a>
+            <nav aria-label="\(tr("Main", context: "navigation"))"><ul>\(menu)</ul></nav>
+            \(tools)\(languageMenu)</div></header>
+            <main id="main"\(main)
+            \(body)</main>
+            <footer><div class="wrap">
+            \(footer)</div></footer>
+
+            """)
+    }
+
+    /// A document in the current language.
+    ///
+    /// - Parameters:
+    ///   - head: further elements of the head, a line each.
+    ///   - content: must have an element with the id `main`.
+    package static func document(
+        title: String, head: HTML, hasSidebar: Bool = false, _ content: HTML
+    ) -> HTML {
+        let style: HTML = hasSidebar ? " class=\"app\"" : .empty
         return """
             <!DOCTYPE html>
-            <html lang="en" dir="ltr">
+            <html lang="\(Language.current.code)" dir="ltr">
             <head>
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -28,18 +51,28 @@ extension HTML {
             <link rel="stylesheet" href="\(Stylesheet.path)">
             <link rel="icon" href="data:,">
             \(head)</head>
-            <body>
-            <a class="skip" href="#main">Skip to the content</a>
-            <header><div class="wrap">
-            <a class="logo" href="\(home)">\(Icon.logo)D-REC</a>
-            <nav aria-label="Main"><ul>\(menu)</ul></nav>
-            \(tools)</div></header>
-            <main id="main"\(main)
-            \(body)</main>
-            <footer><div class="wrap">
-            \(footer)</div></footer>
-            \(PageScript.element)</body>
+            <body\(style) data-copy="\(tr("Copy"))" data-copied="\(tr("Copied"))">
+            <a class="skip" href="#main">\(tr("Skip to the content"))</a>
+            \(content)\(PageScript.element)</body>
             </html>
+
+            """
+    }
+
+    /// Links to the current page in each language.
+    package static var languageMenu: HTML {
+        let links = Language.all.map { language -> HTML in
+            let mark: HTML = language == .current ? " aria-current=\"true\"" : .empty
+            return """
+                <li><a href="\(LanguageChoice.current.url(for: language))" \
+                lang="\(language.code)" hreflang="\(language.code)"\(mark)>\(language.name)</a></li>
+
+                """
+        }
+        return """
+            <details class="menu"><summary class="button">\
+            \(Icon.globe.html)\(Language.current.name)\(Icon.down.html)</summary>
+            <ul class="card">\(links)</ul></details>
 
             """
     }

@@ -63,10 +63,7 @@ extension HTML {
                 control += "<datalist id=\"\(id)-list\">\(options)</datalist>"
             }
         case .choice(let choices):
-            let options = choices.map { choice -> HTML in
-                let mark: HTML = choice.value == field.value ? " selected" : .empty
-                return "<option value=\"\(choice.value)\"\(mark)>\(choice.name)</option>"
-            }
+            let options = options(choices, selected: field.value)
             control = """
                 <select id="\(id)" name="\(field.name)"\(required)\(described)\(wrong)>\(options)\
                 </select>
@@ -76,7 +73,7 @@ extension HTML {
             control += "<p class=\"hint\" id=\"\(id)-hint\">\(field.hint)</p>"
         }
         if let problem = field.problem {
-            control += "<p class=\"problem\" id=\"\(id)-problem\">\(user: problem)</p>"
+            control += "<p class=\"problem\" id=\"\(id)-problem\">\(problem)</p>"
         }
         return "<div class=\"field\"><label for=\"\(id)\">\(field.label)</label>\(control)</div>\n"
     }
@@ -109,7 +106,7 @@ extension HTML {
         isMain: Bool = false, isGrave: Bool = false
     ) -> HTML {
         let style: HTML =
-            isMain ? " class=\"button\"" : isGrave ? " class=\"grave\"" : .empty
+            isMain ? " class=\"button primary\"" : isGrave ? " class=\"grave\"" : .empty
         return """
             <form class="plain" action="\(action)" method="post">
             \(everyForm)\(fields.map { hidden($0.key, $0.value) })\
@@ -124,11 +121,11 @@ extension HTML {
     ///   - isGrave: whether it takes something away.
     package static func form(
         _ action: String, _ button: HTML, files: Bool = false, isQuestion: Bool = false,
-        isGrave: Bool = false, _ fields: HTML
+        isGrave: Bool = false, isPrimary: Bool = true, _ fields: HTML
     ) -> HTML {
         let type: HTML = files ? " enctype=\"multipart/form-data\"" : .empty
-        let grave: HTML = isGrave ? " grave" : .empty
-        let button: HTML = "<button class=\"button\(grave)\" type=\"submit\">\(button)</button>"
+        let style: HTML = isGrave ? " grave" : isPrimary ? " primary" : .empty
+        let button: HTML = "<button class=\"button\(style)\" type=\"submit\">\(button)</button>"
         return """
             <form class="fields" action="\(action)" method="\(isQuestion ? "get" : "post")"\(type)>
             \(everyForm)\(fields)<div>\(button)</div>

@@ -1,21 +1,12 @@
-/// Numbers as people read them.
-package enum Digits {
-    /// In groups of three with narrow no-break spaces: `1 234 567`.
-    package static func grouped(_ number: UInt64) -> String {
-        let digits = String(number)
-        guard digits.count > 4 else { return digits }
-        var text = ""
-        for (index, digit) in digits.enumerated() {
-            if index > 0, (digits.count - index).isMultiple(of: 3) { text.append("\u{202F}") }
-            text.append(digit)
-        }
-        return text
-    }
+import Localization
 
-    /// What stands before the point in groups: `12 000.5`.
+/// Numbers in the current language.
+package enum Digits {
+    package static func grouped(_ number: UInt64) -> String { Language.current.number(number) }
+
+    /// - Parameter text: digits with a decimal point, such as `12000.5`.
     package static func grouped(decimal text: String) -> String {
-        let whole = text.prefix { $0 != "." }
-        return UInt64(whole).map { grouped($0) + text.dropFirst(whole.count) } ?? text
+        Language.current.number(decimal: text)
     }
 
     /// `1 device`, `3 devices`.

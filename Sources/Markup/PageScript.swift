@@ -45,7 +45,8 @@ package enum PageScript {
         }
         const units = [["year", 31536000], ["month", 2592000], ["day", 86400], ["hour", 3600],
           ["minute", 60], ["second", 1]];
-        const words = new Intl.RelativeTimeFormat("en", { numeric: "auto" });
+        const words = new Intl.RelativeTimeFormat(document.documentElement.lang,
+          { numeric: "auto" });
         for (const time of document.querySelectorAll("time.ago")) {
           const seconds = (Date.now() - new Date(time.dateTime).getTime()) / 1000;
           const [unit, length] = units.find(([, length]) => Math.abs(seconds) >= length)
@@ -58,11 +59,11 @@ package enum PageScript {
           button.type = "button";
           button.className = "copy screen";
           // The word is the style's: a page has the same text with and without a script.
-          button.ariaLabel = "Copy";
+          button.ariaLabel = document.body.dataset.copy;
           button.addEventListener("click", async () => {
             await navigator.clipboard.writeText(code.textContent);
-            button.ariaLabel = "Copied";
-            setTimeout(() => { button.ariaLabel = "Copy"; }, 2000);
+            button.ariaLabel = document.body.dataset.copied;
+            setTimeout(() => { button.ariaLabel = document.body.dataset.copy; }, 2000);
           });
           code.after(button);
         }

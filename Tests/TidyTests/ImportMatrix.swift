@@ -52,16 +52,22 @@ struct ImportMatrix {
             Row("CStorage", level: 0, own: []),
             Row("Wire", level: 0, own: [], others: ["SwiftProtobuf"]),
             Row("Primitives", level: 1, own: zero, others: ["Crypto"]),
+            Row("CTranslations", level: 0, own: []),
+            Row(
+                "Localization", level: 2, own: ["CTranslations", "Primitives"],
+                others: ["Synchronization"]),
             Row("Merkle", level: 2, own: ["Primitives"]),
             // Reads and writes its own messages; knows no other.
             Row("Consensus", level: 2, own: ["Primitives", "Wire"]),
             Row("Ledger", level: 3, own: toOne.union(["Merkle"])),
             // What a verifier shares with a node is formats and hashing, no rule and no vote.
             Row("Verifier", level: 3, own: toOne.union(["Merkle"])),
-            Row("Intake", level: 3, own: ["Primitives", "Wire", "CMinizip", "CExpat"]),
+            Row(
+                "Intake", level: 3,
+                own: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat"]),
             Row("Replica", level: 4, own: toThree),
             // Describes what is in the ledger; knows no store, no node and no face.
-            Row("Catalogue", level: 4, own: toOne.union(["Ledger"])),
+            Row("Catalogue", level: 4, own: toOne.union(["Localization", "Ledger"])),
             Row("Simulator", level: 5, own: toFour),
             Row(
                 "Store", level: 5, own: toThree.union(["Catalogue", "CStorage"]),
@@ -84,13 +90,14 @@ struct ImportMatrix {
                 // Mutex and flock come with the toolchain.
                 others: ["ServiceLifecycle", "Logging", "Metrics", "Synchronization", "Glibc"]),
             Row(
-                "API", level: 6, own: toThree.union(["Catalogue", "Gateway"]),
+                "API", level: 6, own: toThree.union(["Localization", "Catalogue", "Gateway"]),
                 // Mutex and atomics come with the toolchain.
                 others: ["Hummingbird", "NIO", "Synchronization"]),
             // Knows proof files, since a page may hold one.
-            Row("Markup", level: 4, own: ["Primitives", "Verifier", "CQRCode"]),
+            Row("Markup", level: 4, own: ["Localization", "Primitives", "Verifier", "CQRCode"]),
             Row(
-                "Pages", level: 6, own: toThree.union(["Catalogue", "Gateway", "Markup"]),
+                "Pages", level: 6,
+                own: toThree.union(["Localization", "Catalogue", "Gateway", "Markup"]),
                 others: ["Hummingbird", "Mustache"]),
             Row(
                 "Webhooks", level: 7, own: ["Primitives", "Catalogue", "Gateway", "API"],
@@ -101,7 +108,7 @@ struct ImportMatrix {
                 ]),
             Row(
                 "Client", level: 5,
-                own: ["Primitives", "Wire", "Ledger", "Catalogue", "Intake"],
+                own: ["Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake"],
                 // Mutex and flock come with the toolchain.
                 others: [
                     "NIO", "NIOSSL", "AsyncHTTPClient", "Synchronization", "Glibc",
@@ -109,7 +116,8 @@ struct ImportMatrix {
             Row(
                 "Portal", level: 6,
                 own: [
-                    "CSodium", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
+                    "Localization", "CSodium", "Primitives", "Wire", "Ledger", "Catalogue",
+                    "Intake", "Client",
                     "Markup", "CZxcvbn",
                 ],
                 // Mutex and atomics come with the toolchain.
@@ -120,7 +128,8 @@ struct ImportMatrix {
             Row(
                 "Commands", level: 8,
                 own: toFour.union(shells).union([
-                    "Catalogue", "Client", "Node", "API", "Markup", "Pages", "Portal", "Webhooks",
+                    "Localization", "Catalogue", "Client", "Node", "API", "Markup", "Pages",
+                    "Portal", "Webhooks",
                     "CStorage",
                 ]),
                 others: nil),
