@@ -3,6 +3,7 @@ import Foundation
 import HTTPTypes
 package import Hummingbird
 import Ledger
+import Localization
 import Markup
 package import Primitives
 
@@ -69,7 +70,9 @@ package struct PortalRoutes: Sendable {
         addMarket(to: router)
         addAccounts(to: router)
         get("/my/**", router) { _ in
-            .problem("No such page", "<p>Continue from <a href=\"/my\">Today</a>.</p>", .notFound)
+            .problem(
+                Phrase("No such page"), tr("Continue from the <a>overview</a>.", link: "/my"),
+                .notFound)
         }
     }
 
@@ -167,7 +170,7 @@ package struct PortalRoutes: Sendable {
     // MARK: Who may do what
 
     /// A page that needs no login; `make` gets the query, or the form that was sent.
-    private func open(
+    func open(
         _ method: HTTPRequest.Method, _ path: RouterPath, _ router: Router<some RequestContext>,
         _ make: @Sendable @escaping (FormValues, Request) async throws -> PortalAnswer
     ) {
@@ -242,8 +245,19 @@ package struct PortalRoutes: Sendable {
         return .redirect("/my/login?to=\(request.uri.path)\(query)")
     }
 
-    /// Answers a request; what the ledger or the node says no to becomes a page that says so.
+    /// Responds in the user's language. A refusal or failure becomes a page that explains it.
     func answer(
+        _ request: Request, _ make: (Visitor?) async throws -> PortalAnswer
+    ) async throws -> Response {
+        var choice = LanguageChoice(
+            query: request.uri.query, cookies: request.headers[values: .cookie],
+            acceptLanguage: request.headers[.acceptLanguage])
+        // A form's target may have no page of its own.
+        if request.method == .post { choice.path = "/my" }
+        return try await choice.apply { try await authenticate(request, make) }
+    }
+
+    private func authenticate(
         _ request: Request, _ make: (Visitor?) async throws -> PortalAnswer
     ) async throws -> Response {
         var visitor: Visitor?
@@ -251,8 +265,8 @@ package struct PortalRoutes: Sendable {
         do {
             guard request.method != .post || isOwnForm(request) else {
                 return PortalAnswer.problem(
-                    "Not from here",
-                    "<p>This form was sent by another site, so nothing was done.</p>",
+                    Phrase("Form from another site"),
+                    tr("This form was sent by another site, so nothing was done."),
                     .forbidden
                 ).response(for: nil, isSecure: isSecure)
             }

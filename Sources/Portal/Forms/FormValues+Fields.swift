@@ -1,22 +1,21 @@
 import Catalogue
 import Client
-import Intake
+import Localization
 import Markup
 import Primitives
 
 extension FormValues {
     /// A number in units of 10^−places; nil if the field has none.
     func number(_ name: String, places: Int = 0) -> UInt64? {
-        try? TypedValue.number(self[name], places: places)
+        try? LocalNumber.parse(self[name], places: places)
     }
 
     /// The same; nil comes with a problem that says why.
     func number(_ name: String, places: Int = 0, _ problems: inout [String: String]) -> UInt64? {
         do {
-            return try TypedValue.number(self[name], places: places)
+            return try LocalNumber.parse(self[name], places: places)
         } catch {
-            problems[name] =
-                self[name].isEmpty ? "A number, please." : "“\(self[name].prefix(40))” \(error)."
+            problems[name] = error.phrase.localized
             return nil
         }
     }
@@ -55,7 +54,7 @@ extension FormValues {
     /// The country that a field names; nil, and a problem, where it names none.
     func country(_ name: String, _ problems: inout [String: String]) -> Country? {
         let country = Country.named(self[name])
-        if country == nil { problems[name] = "No country has this code or name." }
+        if country == nil { problems[name] = Phrase("No country has this code or name.").localized }
         return country
     }
 

@@ -199,9 +199,9 @@ struct MarketPage: VisitorPage {
     private func pay(_ values: FormValues) async throws -> PortalAnswer {
         let (payment, problems) = try await MarketActions.transfer.read(values, routes.client)
         guard problems.isEmpty else { return try await page(values, problems: problems) }
-        guard LastLook.isTaken(values) else {
+        guard ConfirmationPage.isConfirmed(values) else {
             let name = try await routes.client.name(of: "\(AccountID(payment.to))")
-            return LastLook.page(
+            return ConfirmationPage.page(
                 "<strong>\(decimal: payment.micro.millionth) EDM</strong> go to \(user: name).",
                 values, to: MarketPage.place, "Yes, send them", place: MarketPage.place,
                 back: values.address(MarketPage.place, ["do", "to", "amount"]))
@@ -228,8 +228,8 @@ struct MarketPage: VisitorPage {
         } catch ClientFailure.refused(let reason) {
             return try await page(values, problems: ["range": reason])
         }
-        guard LastLook.isTaken(values) else {
-            return LastLook.page(
+        guard ConfirmationPage.isConfirmed(values) else {
+            return ConfirmationPage.page(
                 total(of: range, offer, preview), values,
                 to: MarketPage.place,
                 "Yes, offer them", place: MarketPage.place,

@@ -187,7 +187,7 @@ struct CertificatesPage: VisitorPage {
             isOfficial
             ? values.address(OfficialPage.place, OfficialPage.names)
             : values.address("/my/certificates", CertificatesPage.names)
-        return LastLook.review(
+        return ConfirmationPage.review(
             """
             <p class="lead">\(deed.sentence)</p>
             <p>The certificates belong to \(user: visitor.accountName).</p>

@@ -130,16 +130,16 @@ struct DevicePage: VisitorPage {
                     "Only the owner can erase it", "<p>Ask an administrator of the account.</p>",
                     .forbidden)
             }
-            guard LastLook.isTaken(values) else { return erasure.question(id, values) }
+            guard ConfirmationPage.isConfirmed(values) else { return erasure.question(id, values) }
             return try await page(text, notice: try await erasure.erase(id, record))
         }
         let field = ["change": "effective", "meter": "meter"][values["do"]] ?? "end"
         do {
             let action = try await action(id, values, field)
-            if values["do"] == "close", !LastLook.isTaken(values) {
+            if values["do"] == "close", !ConfirmationPage.isConfirmed(values) {
                 let names = try await routes.store.deviceNames(of: visitor.account)
                 let name = names[record.text("externalIdHash")].map { "\($0) (\(id))" } ?? "\(id)"
-                return LastLook.page(
+                return ConfirmationPage.page(
                     """
                     \(user: name) is permanently closed: later readings are refused.
                     """,

@@ -127,7 +127,7 @@ struct OrdersPage: VisitorPage {
             isUse ? "Everybody can read the beneficiary, the country and the purpose." : nil,
         ].compactMap(\.self)
         let fields = OrdersPage.names.map { HTML.hidden($0, terms[$0] ?? "") }
-        return LastLook.review(
+        return ConfirmationPage.review(
             """
             <p class="lead">On the fifth of each month:
             \(try await OrderWords(terms, routes.client).summary).</p>

@@ -204,7 +204,7 @@ struct ReservationPage: VisitorPage {
             guard devices != nil || values.filled("devices") == nil else {
                 throw ClientFailure.refused("Name devices by their numbers, such as D5..9, D12.")
             }
-            if values["do"] == "give", !LastLook.isTaken(values) {
+            if values["do"] == "give", !ConfirmationPage.isConfirmed(values) {
                 return try await lastLook(entry, devices, values)
             }
             let done = try await sign(values["do"], entry, devices)
@@ -223,7 +223,7 @@ struct ReservationPage: VisitorPage {
         let buyer = try await routes.client.name(of: item.text("buyer"))
         let target = item.number("targetKilowattHours") ?? 0
         let path = "/my/reservations/\(entry.rawValue)"
-        return LastLook.page(
+        return ConfirmationPage.page(
             """
             The energy of <strong>\(count: devices.count, "device", "devices")</strong> \
             (\(ReservationPage.some(devices))) from \

@@ -147,7 +147,7 @@ struct ReservationsPage: VisitorPage {
             answers.</p>
             """
         }
-        return LastLook.review(
+        return ConfirmationPage.review(
             """
             <p class="lead">\(wish.sentence)</p>
             <p>\(terms.conditions.joined(separator: " "))</p>\(order ?? .empty)

@@ -27,7 +27,7 @@ struct DeviceErasure: VisitorPage {
     }
 
     func question(_ id: DeviceID, _ values: FormValues) -> PortalAnswer {
-        LastLook.page(
+        ConfirmationPage.page(
             """
             The name, address and exact position of \(id.description) are erased at all members, \
             permanently. So are this account’s stored uploads and refused rows, which may mention \

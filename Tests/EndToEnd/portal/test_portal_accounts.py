@@ -194,7 +194,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("Lake Farm", agent.ask("GET", "/my/clients")[2])
         self.assertEqual(agent.ask("POST", "/my/act", {"account": "A1"})[0], 422)
         self.assertEqual(agent.ask("POST", "/my/act", {"account": account})[1], "/my")
-        self.assertIn("Back to A2", agent.ask("GET", "/my")[2])
+        self.assertIn("Back to your own account", agent.ask("GET", "/my")[2])
         device = {
             "externalId": "BARN", "countryCode": "UGA", "latitude": "0.35", "longitude": "32.58",
             "capacity": "5", "commissioningDate": "2022-01-01", "deviceDescription": "Rooftop Solar",
@@ -227,7 +227,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("Web form", activity)
         self.assertIn('href="/accounts/A2"', activity)
         agent.ask("POST", "/my/act", {})
-        self.assertNotIn("Back to A2", agent.ask("GET", "/my")[2])
+        self.assertNotIn("Back to your own account", agent.ask("GET", "/my")[2])
         # A monthly order by who works for the account; its owner ends it.
         agent.ask("POST", "/my/act", {"account": account})
         order = {"deed": "use", "share": "100", "beneficiary": "Fay", "location": "UGA", "purpose": "Light"}
@@ -238,7 +238,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("It has ended", fay.ask("POST", "/my/orders", {"end": key})[2])
         # What has ended has ended for whoever is there.
         self.assertIn("The change is saved", fay.ask("POST", "/my/people", {"delegate": "A2"})[2])
-        self.assertNotIn("Back to A2", agent.ask("GET", "/my")[2])
+        self.assertNotIn("Back to your own account", agent.ask("GET", "/my")[2])
         self.assertEqual(fay.ask("POST", "/my/people", {"delegate": "A999", "lent": "site"})[0], 422)
 
     def test_the_initiative_approves_and_sets_yields(self):

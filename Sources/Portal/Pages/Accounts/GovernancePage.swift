@@ -139,9 +139,9 @@ struct GovernancePage: VisitorPage {
         case "approve", "suspend":
             let id = try await values.account("account", routes.client, &problems)
             let isApproval = values["do"] == "approve"
-            if let id, !isApproval, !LastLook.isTaken(values) {
+            if let id, !isApproval, !ConfirmationPage.isConfirmed(values) {
                 let name = try await routes.client.name(of: "\(id)")
-                return LastLook.page(
+                return ConfirmationPage.page(
                     "\(user: name) (\(id.description)) can do nothing until you let it act again.",
                     values, to: "/my/network", "Yes, suspend it", place: "/my/network",
                     isGrave: true)
@@ -161,7 +161,9 @@ struct GovernancePage: VisitorPage {
             done = "The change is cancelled."
         default:
             action = yield(from: values, &problems)
-            if problems.isEmpty, case .setYield(let change)? = action, !LastLook.isTaken(values) {
+            if problems.isEmpty, case .setYield(let change)? = action,
+                !ConfirmationPage.isConfirmed(values)
+            {
                 return try await lastLook(change, values)
             }
             if case .setYield(var change)? = action {
@@ -202,7 +204,7 @@ struct GovernancePage: VisitorPage {
         let when: HTML =
             change.effective == 0
             ? "as soon as the network permits" : "from \(HTML.day(Timestamp(change.effective)))"
-        return LastLook.page(
+        return ConfirmationPage.page(
             """
             The yield of \(Country.named(change.country)?.name ?? change.country) becomes \
             <strong>\(grouped: change.yield.kwhPerKwp) kWh</strong> per kWp a year, \(when). \

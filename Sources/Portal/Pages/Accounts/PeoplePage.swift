@@ -110,7 +110,7 @@ struct PeoplePage: VisitorPage {
         }
         if let key = PublicKey(hex: values["remove"]) {
             let ending = try await AccessEnding(of: key, routes, visitor)
-            guard LastLook.isTaken(values) else { return ending.question }
+            guard ConfirmationPage.isConfirmed(values) else { return ending.question }
             return try await page(notice: try await ending.end(keeping: values["made"] == "keep"))
         }
         if let choice = values.filled("codes"), visitor.hasSecond, !visitor.isClient {

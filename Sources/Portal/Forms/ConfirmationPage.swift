@@ -1,10 +1,11 @@
+import Localization
 import Markup
 
-/// What cannot be taken back is looked at once more: the same form again, with a yes.
-enum LastLook {
-    static let title = "Is that right?"
+/// Asks for confirmation before an action that cannot be undone, by sending the same form again.
+enum ConfirmationPage {
+    static var title: String { Phrase("Is that right?").localized }
 
-    static func isTaken(_ values: FormValues) -> Bool { values["sure"] == "yes" }
+    static func isConfirmed(_ values: FormValues) -> Bool { values["sure"] == "yes" }
 
     /// - Parameters:
     ///   - sentence: what will happen, in exact numbers.
@@ -12,7 +13,7 @@ enum LastLook {
     ///   - isGrave: whether it takes something away.
     static func page(
         _ sentence: HTML, _ values: FormValues, to path: String, _ yes: HTML, place: String,
-        back: String? = nil, title: String = LastLook.title, isGrave: Bool = false
+        back: String? = nil, title: String = ConfirmationPage.title, isGrave: Bool = false
     ) -> PortalAnswer {
         // The page says for whom it is by itself.
         let fields = values.filled.filter { !["for", "sure"].contains($0.name) }
@@ -24,7 +25,7 @@ enum LastLook {
                 \(HTML.form(
                     path, yes, isGrave: isGrave,
                     fields.joined(by: .empty) + HTML.hidden("sure", "yes")))
-                <p><a href="\(back ?? place)">No, back</a></p></section>
+                <p><a href="\(back ?? place)">\(tr("No, back"))</a></p></section>
 
                 """)
     }
@@ -43,7 +44,7 @@ enum LastLook {
             body: """
                 <section class="narrow">\(FormOwner.warning(values))\(text)
                 \(HTML.form(path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
-                <p><a href="\(back)">No, change it</a></p></section>
+                <p><a href="\(back)">\(tr("No, change it"))</a></p></section>
 
                 """)
     }

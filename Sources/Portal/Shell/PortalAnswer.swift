@@ -2,11 +2,12 @@ import Client
 import HTTPTypes
 import Hummingbird
 import Ledger
+import Localization
 import Markup
 import NIOCore
 import Primitives
 
-/// What the portal answers.
+/// A response of the portal before it is written out.
 enum PortalAnswer: Sendable {
     /// With a new cookie where there is one, as below.
     case page(PortalPage, cookie: String? = nil, seen: String? = nil)
@@ -16,83 +17,6 @@ enum PortalAnswer: Sendable {
     case redirect(String, cookie: String? = nil, seen: String? = nil)
     /// A file to save.
     case file([UInt8], name: String)
-}
-
-/// One page of the portal before it is written out.
-struct PortalPage: Sendable {
-    let title: String
-    let heading: HTML
-    let body: HTML
-    var status = HTTPResponse.Status.ok
-    /// Where in the menu it belongs.
-    var place = ""
-    /// Seconds after which the browser asks again; nil for a page that stays as it is.
-    var refresh: Int?
-
-    /// Something that went wrong, in words that say what to do.
-    static func problem(_ title: String, _ body: HTML, _ status: HTTPResponse.Status) -> PortalPage
-    {
-        PortalPage(
-            title: title, heading: HTML(title),
-            body: "<div class=\"notice bad\" role=\"alert\">\(body)</div>\n", status: status)
-    }
-
-    /// Why something was refused.
-    static func refusal(_ reason: String) -> HTML {
-        "<p class=\"notice bad\" role=\"alert\">\(user: reason)</p>\n"
-    }
-
-    /// What the person works on, first what is their own kind's task.
-    private static func menu(for visitor: Visitor) -> [(path: String, name: HTML)] {
-        let (generates, judges) = (visitor.generates, visitor.judges)
-        let entries: [(isShown: Bool, path: String, name: HTML)] = [
-            (true, "/my", "Today"), (visitor.isInitiative, "/my/network", "Network"),
-            (generates, "/my/devices", "Devices"), (generates, "/my/readings", "Readings"),
-            (visitor.isAttestor, AttestationsPage.place, "Attestations"),
-            (visitor.isReviewer, "/my/reviews", "Reviews"),
-            (visitor.isRegistry, RegistrarPage.place, "Registry"),
-            (
-                visitor.maySponsor || visitor.isClient && visitor.ownKind.maySponsor, "/my/clients",
-                "Clients"
-            ),
-            (!judges, "/my/certificates", "Certificates"),
-            (!judges, "/my/reservations", "Reservations"),
-            (!judges || visitor.isInitiative, "/my/market", "Market"),
-            (true, "/my/people", "People"), (true, "/my/activity", "Activity"),
-        ]
-        return entries.filter(\.isShown).map { ($0.path, $0.name) }
-    }
-
-    func document(for visitor: Visitor?) -> HTML {
-        var navigation: [HTML] = ["<li><a href=\"/\">Look up certificates</a></li>"]
-        var leave = HTML.empty
-        if let visitor {
-            navigation = PortalPage.menu(for: visitor).map { item in
-                let mark: HTML = item.path == place ? " aria-current=\"page\"" : .empty
-                return "<li><a href=\"\(item.path)\"\(mark)>\(item.name)</a></li>"
-            }
-            let back: HTML =
-                visitor.account == visitor.own
-                ? .empty : HTML.button("Back to \(visitor.own.description)", "/my/act")
-            let number = visitor.account.description
-            let name: HTML =
-                visitor.accountName == number ? .empty : "\(user: visitor.accountName) "
-            leave = """
-                <span class="note"><a href="/my/you">\(user: visitor.name)</a>, \(name)\(number)\
-                </span>
-                \(back)\(HTML.button("Log out", "/my/leave"))
-                """
-        }
-        let again: HTML =
-            refresh.map { "<meta http-equiv=\"refresh\" content=\"\($0)\">\n" } ?? .empty
-        return HTML.document(
-            title: title, head: again, home: "/my", menu: navigation, tools: leave,
-            heading: heading, body: body,
-            footer: """
-                <p>Times are UTC.</p>
-
-                """)
-    }
 }
 
 extension PortalAnswer {
@@ -110,6 +34,10 @@ extension PortalAnswer {
     }
 
     static func problem(_ title: String, _ body: HTML, _ status: HTTPResponse.Status) -> Self {
+        .page(.problem(title, body, status))
+    }
+
+    static func problem(_ title: Phrase, _ body: HTML, _ status: HTTPResponse.Status) -> Self {
         .page(.problem(title, body, status))
     }
 
@@ -139,6 +67,7 @@ extension PortalAnswer {
         headers[.contentSecurityPolicy] = PageScript.contentSecurityPolicy
         headers[.xContentTypeOptions] = "nosniff"
         headers[.cacheControl] = "no-store"
+        headers[.setCookie] = LanguageChoice.current.cookie
         if isSecure { headers[.strictTransportSecurity] = "max-age=31536000" }
         // With `no-referrer` browsers would say `Origin: null` of a form.
         if let name = HTTPField.Name("Referrer-Policy") { headers[name] = "same-origin" }

@@ -1,0 +1,82 @@
+import HTTPTypes
+import Localization
+import Markup
+
+/// One page of the portal before it is written out.
+struct PortalPage: Sendable {
+    let title: String
+    var heading: HTML
+    let body: HTML
+    var status = HTTPResponse.Status.ok
+    /// The path of its menu entry.
+    var place = ""
+    /// Seconds after which the browser asks again; nil for a page that stays as it is.
+    var refresh: Int?
+    /// A line below the heading.
+    var subtitle = HTML.empty
+    /// Buttons or steps beside the heading.
+    var actions = HTML.empty
+
+    /// Something that went wrong, in words that say what to do.
+    static func problem(_ title: String, _ body: HTML, _ status: HTTPResponse.Status) -> PortalPage
+    {
+        PortalPage(
+            title: title, heading: HTML(title),
+            body: "<div class=\"notice bad\" role=\"alert\">\(body)</div>\n", status: status)
+    }
+
+    /// Why something was refused.
+    static func refusal(_ reason: String) -> HTML {
+        "<p class=\"notice bad\" role=\"alert\">\(user: reason)</p>\n"
+    }
+
+    func document(for visitor: Visitor?) -> HTML {
+        let head: HTML =
+            refresh.map { "<meta http-equiv=\"refresh\" content=\"\($0)\">\n" } ?? .empty
+        let links: [HTML] = [
+            .link("/my/help", tr("Help")), .link("/my/help#contact", tr("Contact")),
+            .link("/my/help#privacy", tr("Privacy")), .link("/", tr("Public ledger")),
+        ]
+        let footer: HTML = "<p>\(links.joined(by: " · ")) · \(tr("Times are UTC."))</p>\n"
+        guard let visitor else {
+            return HTML.document(
+                title: title, head: head, home: "/my",
+                menu: ["<li><a href=\"/\">\(tr("Look up certificates"))</a></li>"], tools: .empty,
+                heading: heading, body: body, footer: footer)
+        }
+        let navigation = Navigation(visitor: visitor, current: place)
+        return HTML.document(
+            title: title, head: head, hasSidebar: true,
+            """
+            \(navigation.sidebar)<div>\(navigation.searchBar)\
+            <main id="main" class="wrap" tabindex="-1">
+            \(HTML.title(heading, subtitle: subtitle, actions: actions))\(body)</main>
+            <footer><div class="wrap">\(footer)</div></footer></div>
+
+            """)
+    }
+}
+
+extension PortalPage {
+    /// - Parameters:
+    ///   - menu: the path of its menu entry.
+    ///   - hasProblems: whether it shows a form again because of invalid input.
+    init(
+        _ title: Phrase, menu: String = "", subtitle: HTML = .empty, actions: HTML = .empty,
+        hasProblems: Bool = false, body: HTML
+    ) {
+        self.init(
+            title: title.localized, heading: HTML(title), body: body,
+            status: hasProblems ? .unprocessableContent : .ok, place: menu, subtitle: subtitle,
+            actions: actions)
+    }
+
+    /// A failure, with what to do about it.
+    static func problem(_ title: Phrase, _ body: HTML, _ status: HTTPResponse.Status) -> PortalPage
+    {
+        var page = PortalPage(
+            title, body: "<div class=\"notice bad\" role=\"alert\">\(body)</div>\n")
+        page.status = status
+        return page
+    }
+}
