@@ -22,8 +22,10 @@ CALL = re.compile(
     rf"(?:,\s*plural:\s*(?P<plural>{LITERAL}))?(?:,\s*context:\s*(?P<context>{LITERAL}))?",
     re.DOTALL,
 )
+# The catalogue declares the labels of fields and filters as plain literals, after their names.
+LABEL = re.compile(rf'\b(?:Field\(|Filter\(\s*\.\w+,)\s*"\w+",\s*(?P<text>{LITERAL})')
 # A pattern that is chosen at run time would escape translation unnoticed.
-INDIRECT_CALL = re.compile(r'(?<!func )\b(?:Phrase|tr)\((?!\s*(?:"|verbatim:|value:|sentences:|from:))')
+INDIRECT_CALL = re.compile(r'(?<!func )\b(?:Phrase|tr)\((?!\s*(?:"|verbatim:|value:|sentences:|label:|from:))')
 MARKER = re.compile(r"\{[A-Za-z0-9]+\}|</?[ab]>")
 
 
@@ -60,6 +62,8 @@ def sentences(sources: pathlib.Path) -> Iterator[Sentence]:
         for call in CALL.finditer(code):
             plural, context = (call[name] and unquote(call[name]) for name in ("plural", "context"))
             yield Sentence(unquote(call["text"]), plural, context, path)
+        if path.startswith("Catalogue/"):
+            yield from (Sentence(unquote(label["text"]), None, None, path) for label in LABEL.finditer(code))
 
 
 def read(path: pathlib.Path) -> Catalog:

@@ -14,7 +14,7 @@ extension Field {
 extension Kind {
     /// A record that is only a part of others.
     static func object(@FieldsBuilder<Value> _ fields: () -> [Field<Value>]) -> Kind {
-        .record(Fields(nil, "", fields))
+        .record(Fields(nil, fields))
     }
 }
 

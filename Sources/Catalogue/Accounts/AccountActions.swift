@@ -1,9 +1,11 @@
+import Localization
 package import Wire
 
 /// What accounts do with themselves and with each other.
 package enum AccountActions {
     static let register = Action(
-        AnyAction.registerAccount, "Register account", past: "registered an account"
+        AnyAction.registerAccount, Phrase("Register account"),
+        sentence: Phrase("{who} registered an account")
     ) {
         Field("kind", "Kind", .choice) { $0.kind }
         Field("legalName", "Legal name", .textOrNone, about: "Of organisations.") { $0.legalName }
@@ -16,41 +18,45 @@ package enum AccountActions {
     }
 
     package static let approve = Action(
-        AnyAction.approveAccount, "Approve account", past: "approved an account"
+        AnyAction.approveAccount, Phrase("Approve account"),
+        sentence: Phrase("{who} approved an account")
     ) {
-        Field("account", "Account", .account, at: \.account, help: "The account.")
+        Field("account", "Account", .account, at: \.account, hint: Phrase("The account."))
     }
 
     package static let suspend = Action(
-        AnyAction.suspendAccount, "Suspend account", past: "suspended an account"
+        AnyAction.suspendAccount, Phrase("Suspend account"),
+        sentence: Phrase("{who} suspended an account")
     ) {
-        Field("account", "Account", .account, at: \.account, help: "The account.")
+        Field("account", "Account", .account, at: \.account, hint: Phrase("The account."))
     }
 
     static let changeKeys = Action(
-        AnyAction.changeKeys, "Change keys", past: "changed who can sign"
+        AnyAction.changeKeys, Phrase("Change keys"), sentence: Phrase("{who} changed who can sign")
     ) {
         Field("add", "Added", .list(.record(grant))) { $0.add }
         Field("remove", "Removed", .list(.hash)) { $0.remove }
     }
 
     static let changeDelegation = Action(
-        AnyAction.changeDelegation, "Change delegation", past: "changed who may act for it"
+        AnyAction.changeDelegation, Phrase("Change delegation"),
+        sentence: Phrase("{who} changed who may act for it")
     ) {
         Field("delegate", "Delegate", .account) { $0.delegate }
         Field("roles", "Roles", .roles) { $0.roles }
     }
 
     static let takeOver = Action(
-        AnyAction.takeOver, "Take over account",
-        past: "took the account over with its recovery sheet"
+        AnyAction.takeOver, Phrase("Take over account"),
+        sentence: Phrase("{who} took the account over with its recovery sheet")
     ) {
         Field("keys", "New keys", .list(.record(grant))) { $0.keys }
         Field("takeoverKey", "Next takeover key", .hashOrNone) { $0.takeoverKey }
     }
 
     static let commitProfile = Action(
-        AnyAction.commitProfile, "Commit to a profile", past: "changed a profile"
+        AnyAction.commitProfile, Phrase("Commit to a profile"),
+        sentence: Phrase("{who} changed a profile")
     ) {
         Field("device", "Device", .deviceOrNone, about: "Null for the account itself.") {
             $0.device
@@ -67,27 +73,27 @@ package enum AccountActions {
 /// What became of accounts.
 package enum AccountEvents {
     static let registered = Event<ProtoAccountRegistered>(
-        .accountRegistered, "Account registered", .registration
+        .accountRegistered, Phrase("Account registered"), .registration
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("status", "Status", .choice) { $0.status }
     }.inHistories { [$0.account] }
 
     static let statusChanged = Event<ProtoAccountStatusChanged>(
-        .accountStatusChanged, "Account’s status changed", .change
+        .accountStatusChanged, Phrase("Account’s status changed"), .change
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("status", "Status", .choice) { $0.status }
     }.inHistories { [$0.account] }
 
-    static let keyChanged = Event<ProtoKeyChanged>(.keyChanged, "Key changed", .change) {
+    static let keyChanged = Event<ProtoKeyChanged>(.keyChanged, Phrase("Key changed"), .change) {
         Field("account", "Account", .account) { $0.account }
         Field("publicKey", "Key", .hash) { $0.publicKey }
         Field("roles", "Roles", .roles) { $0.roles }
     }
 
     static let delegationChanged = Event<ProtoDelegationChanged>(
-        .delegationChanged, "Delegation changed", .change
+        .delegationChanged, Phrase("Delegation changed"), .change
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("delegate", "Delegate", .account) { $0.delegate }
@@ -95,7 +101,7 @@ package enum AccountEvents {
     }.inHistories { [$0.delegate] }
 
     static let profileCommitted = Event<ProtoProfileCommitted>(
-        .profileCommitted, "Profile committed to", .change
+        .profileCommitted, Phrase("Profile committed to"), .change
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("device", "Device", .deviceOrNone) { $0.device }

@@ -1,32 +1,33 @@
+package import Localization
 import SwiftProtobuf
 package import Wire
 
 extension ProtoAccountKind: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .initiative: "Initiative"
-        case .authority: "Authority"
-        case .developer: "Developer"
-        case .aggregator: "Aggregator"
-        case .buyer: "Buyer"
-        case .intermediary: "Intermediary"
-        case .onSiteGenerator: "On-site generator"
-        case .auditor: "Auditor"
-        case .meteringOperator: "Metering operator"
-        case .gridOperator: "Grid operator"
-        case .registry: "Registry"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .initiative: Phrase("Initiative")
+        case .authority: Phrase("Authority")
+        case .developer: Phrase("Developer")
+        case .aggregator: Phrase("Aggregator")
+        case .buyer: Phrase("Buyer")
+        case .intermediary: Phrase("Intermediary")
+        case .onSiteGenerator: Phrase("On-site generator")
+        case .auditor: Phrase("Auditor")
+        case .meteringOperator: Phrase("Metering operator")
+        case .gridOperator: Phrase("Grid operator")
+        case .registry: Phrase("Registry")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoAccountStatus: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .active: "Active"
-        case .pending: "Waiting for approval"
-        case .suspended: "Suspended"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .active: Phrase("Active")
+        case .pending: Phrase("Waiting for approval")
+        case .suspended: Phrase("Suspended")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 
@@ -40,14 +41,14 @@ extension ProtoAccountStatus: Labelled {
 }
 
 extension ProtoChannel: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .api: "API"
-        case .web: "Web form"
-        case .csv: "CSV file"
-        case .cli: "Command line"
-        case .paymentEvent: "Payment event"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .api: Phrase("API")
+        case .web: Phrase("Web form")
+        case .csv: Phrase("CSV file")
+        case .cli: Phrase("Command line")
+        case .paymentEvent: Phrase("Payment event")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }

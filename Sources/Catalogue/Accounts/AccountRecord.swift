@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -44,7 +45,8 @@ extension AccountRecord: NumberedItem {
     }
 
     package static let list = ListDescription<AccountRecord>(
-        "accounts", "Participants", one: "participant", many: "participants", verb: "account list",
+        "accounts", Phrase("Participants"), verb: "account list",
+        count: { Phrase("{count} participant", plural: "{count} participants", count: $0) },
         filters: [
             Filter(.accountKind, "kind", "Kind", .choice(ProtoAccountKind.self)) {
                 [.choice($0.value.kind)]

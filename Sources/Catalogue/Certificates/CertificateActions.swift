@@ -1,11 +1,14 @@
 import Ledger
+import Localization
 import Primitives
 import Wire
 
 /// Reads, and what is done with D-RECs.
 package enum CertificateActions {
-    static let submitReads = Action(AnyAction.submitReads, "Submit reads", past: "sent readings") {
-        Field("deferMint", "Minted later", .flag) { $0.deferMint }
+    static let submitReads = Action(
+        AnyAction.submitReads, Phrase("Submit readings"), sentence: Phrase("{who} sent readings")
+    ) {
+        Field("deferMint", "Issued later", .flag) { $0.deferMint }
         Field("replaces", "Replaces", Kind.list(.record(replaced)).later { $0.isEmpty }) {
             $0.replaces
         }
@@ -19,7 +22,7 @@ package enum CertificateActions {
 
     private static let counter = Fields<ProtoCorrectedCounter>("CorrectedCounter") {
         Field("device", "Device", .device) { $0.device }
-        Field("at", "At", .time) { $0.at }
+        Field("at", "Time", .time) { $0.at }
         Field("wattHours", "Counter", .wattHours) { $0.wattHours }
     }
 
@@ -41,32 +44,43 @@ package enum CertificateActions {
     static let vintageRuns = Kind.list(.record(vintageRun)).later { $0.isEmpty }
 
     static let withdrawReads = Action(
-        AnyAction.withdrawReads, "Withdraw reads", past: "withdrew readings"
+        AnyAction.withdrawReads, Phrase("Withdraw readings"),
+        sentence: Phrase("{who} withdrew readings")
     ) {
         Field("entry", "Ledger entry", .entry) { $0.entry }
         Field("rows", "Rows", .list(.small), about: "From 0; none for all.") { $0.rows }
     }
 
-    static let mint = Action(AnyAction.mint, "Mint", past: "had energy certified") {
-        Field("evidence", "Deferred reads", .entry) { $0.evidence }
+    static let mint = Action(
+        AnyAction.mint, Phrase("Issue certificates"),
+        sentence: Phrase("{who} had certificates issued")
+    ) {
+        Field("evidence", "Deferred readings", .entry) { $0.evidence }
     }
 
-    static let trade = Action(AnyAction.trade, "Trade", past: "transferred certificates") {
+    static let trade = Action(
+        AnyAction.trade, Phrase("Transfer certificates"),
+        sentence: Phrase("{who} transferred certificates")
+    ) {
         Field("ranges", "D-RECs", .list(.drecs)) { $0.ranges }
-        Field("to", "To", .account) { $0.to }
+        Field("to", "Recipient", .account) { $0.to }
     }
 
-    static let redeem = Action(AnyAction.redeem, "Redeem", past: "used certificates") {
+    static let redeem = Action(
+        AnyAction.redeem, Phrase("Redeem certificates"),
+        sentence: Phrase("{who} redeemed certificates")
+    ) {
         Field("ranges", "D-RECs", .list(.drecs)) { $0.ranges }
         Field("beneficiary", "Beneficiary", .text, about: "For whom.") { $0.beneficiary }
-        Field("location", "Used in", .country) { $0.location }
+        Field("location", "Country of consumption", .country) { $0.location }
         Field("purpose", "Purpose", .text, about: "For what.") { $0.purpose }
         Field("periodStart", "Period from", .time) { $0.periodStart }
         Field("periodEnd", "Period until", .time) { $0.periodEnd }
     }
 
     static let retire = Action(
-        AnyAction.retire, "Retire", past: "took certificates out of circulation"
+        AnyAction.retire, Phrase("Withdraw without a claim"),
+        sentence: Phrase("{who} withdrew certificates without a claim")
     ) {
         Field("ranges", "D-RECs", .list(.drecs)) { $0.ranges }
         Field("reason", "Reason", .choice) { $0.reason }
@@ -75,34 +89,38 @@ package enum CertificateActions {
 
 /// What became of energy and of D-RECs.
 package enum CertificateEvents {
-    static let readsAccepted = Event<ProtoReadsAccepted>(.readsAccepted, "Reads accepted", .reads) {
-        Field("readsRoot", "Root of the reads", .hash) { $0.readsRoot }
-        Field("count", "Reads", .small) { $0.count }
+    static let readsAccepted = Event<ProtoReadsAccepted>(
+        .readsAccepted, Phrase("Readings accepted"), .reads
+    ) {
+        Field("readsRoot", "Root of the readings", .hash) { $0.readsRoot }
+        Field("count", "Readings", .small) { $0.count }
         Field("wattHours", "Energy", .wattHours) { $0.wattHours }
-        Field("deferred", "Minted later", .flag) { $0.deferred }
+        Field("deferred", "Issued later", .flag) { $0.deferred }
     }
 
     static let readsWithdrawn = Event<ProtoReadsWithdrawn>(
-        .readsWithdrawn, "Reads withdrawn", .reads
+        .readsWithdrawn, Phrase("Readings withdrawn"), .reads
     ) {
         Field("entry", "Ledger entry", .entry) { $0.entry }
-        Field("count", "Reads", .small) { $0.count }
-        Field("wattHours", "Taken back", .wattHours) { $0.wattHours }
+        Field("count", "Readings", .small) { $0.count }
+        Field("wattHours", "Energy withdrawn", .wattHours) { $0.wattHours }
         Field("lostWattHours", "Lost with it", .wattHours) { $0.lostWattHours }
-        Field("filled", "Completed to be retired", .list(.record(issue))) { $0.filled }
+        Field("filled", "Completed to be withdrawn", .list(.record(issue))) { $0.filled }
         Field("skippedKilowattHours", "Withdrawn before", Kind.kilowattHours.later) { $0.skipped }
     }
 
-    static let energyPlaced = Event<ProtoEnergyPlaced>(.energyPlaced, "Energy placed", .mint) {
+    static let energyPlaced = Event<ProtoEnergyPlaced>(
+        .energyPlaced, Phrase("Energy placed"), .mint
+    ) {
         Field("placementsRoot", "Root of the placements", .hash) { $0.placementsRoot }
         Field("placementsCount", "Placements", .small) { $0.placementsCount }
         Field("issues", "Issued", .list(.record(issue))) { $0.issues }
-        Field("evidence", "Deferred reads", .entryPlusOne) { $0.evidence }
+        Field("evidence", "Deferred readings", .entryPlusOne) { $0.evidence }
         Field("vintages", "Year by local time", CertificateActions.vintageRuns) { $0.vintages }
     }.inHistories { $0.issues.filter { $0.reservation > 0 }.map(\.owner) }
 
     static let lotsMoved = Event<ProtoLotsMoved>(
-        .lotsMoved, "D-RECs moved", kind: EventKind.init(of:)
+        .lotsMoved, Phrase("D-RECs moved"), kind: EventKind.init(of:)
     ) {
         Field("action", "Action", .choice) { $0.action }
         Field("consumed", "Before", .list(.record(lot))) { $0.consumed }
@@ -130,7 +148,7 @@ package enum CertificateEvents {
         Field("range", "D-RECs", .drecs) { $0.range }
         Field("owner", "Owner", .account) { $0.owner }
         Field("status", "Status", .choice) { $0.status }
-        Field("entry", "Made by", .entry) { $0.entry }
+        Field("entry", "Ledger entry", .entry) { $0.entry }
     }
 }
 

@@ -1,15 +1,16 @@
+package import Localization
 import SwiftProtobuf
 package import Wire
 
 extension ProtoLotStatus: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .active: "Not used"
-        case .listed: "For sale"
-        case .registryLocked: "In an official certificate"
-        case .redeemed: "Used"
-        case .retired: "Taken out of use"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .active: Phrase("Not redeemed")
+        case .listed: Phrase("For sale")
+        case .registryLocked: Phrase("In a registry certificate")
+        case .redeemed: Phrase("Redeemed")
+        case .retired: Phrase("Withdrawn without a claim")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 
@@ -23,40 +24,40 @@ extension ProtoLotStatus: Labelled {
 }
 
 extension ProtoLotsAction: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .trade: "Traded"
-        case .redeem: "Redeemed"
-        case .retire: "Retired"
-        case .offer: "Offered"
-        case .withdrawOffer: "Taken off the market"
-        case .sell: "Sold"
-        case .request: "Requested from a registry"
-        case .release: "Refused or cancelled by the registry"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .trade: Phrase("Transferred")
+        case .redeem: Phrase("Redeemed")
+        case .retire: Phrase("Withdrawn without a claim")
+        case .offer: Phrase("Offered")
+        case .withdrawOffer: Phrase("Taken off the market")
+        case .sell: Phrase("Sold")
+        case .request: Phrase("Requested from a registry")
+        case .release: Phrase("Refused or cancelled by the registry")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoProjectKind: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .default: "Default project of its owner and country"
-        case .reservation: "Reservation"
-        case .attested: "Attested"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .default: Phrase("Default project of its owner and country")
+        case .reservation: Phrase("Reservation")
+        case .attested: Phrase("Attested")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoRetirementReason: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .voluntary: "Voluntary"
-        case .expired: "Expired"
-        case .externalRegistry: "Converted to another registry"
-        case .correction: "Correction"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .voluntary: Phrase("Voluntary")
+        case .expired: Phrase("Expired")
+        case .externalRegistry: Phrase("Converted to another registry")
+        case .correction: Phrase("Correction")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }

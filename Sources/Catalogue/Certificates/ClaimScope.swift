@@ -1,3 +1,4 @@
+package import Localization
 package import Primitives
 
 /// Whether redeemed energy was generated in the market and the period of its use.
@@ -49,21 +50,24 @@ package struct ClaimScope: Sendable {
         isOutsidePeriod = years.contains { !period.contains(Int($0)) }
     }
 
-    /// `outside the market and period of its use`; nil if the energy is inside both.
-    package var remark: String? {
+    /// The sentence that names the mismatch; nil if the energy is inside market and period.
+    package var mismatch: Phrase? {
         switch (isOutsideMarket, isOutsidePeriod) {
-        case (true, true): "outside the market and period of its use"
-        case (true, false): "outside the market of its use"
-        case (false, true): "outside the period of its use"
+        case (true, true):
+            Phrase(
+                "Energy in this redemption was generated outside the market and period of its use.")
+        case (true, false):
+            Phrase("Energy in this redemption was generated outside the market of its use.")
+        case (false, true):
+            Phrase("Energy in this redemption was generated outside the period of its use.")
         case (false, false): nil
         }
     }
 
     /// The warning before a signature; nil if none is needed.
-    package var warning: String? {
-        remark.map {
-            "Energy in this redemption was generated \($0). The public statement will say so, and "
-                + "most reporting standards will not count it."
-        }
+    package var warning: Phrase? {
+        let consequence = Phrase(
+            "The public statement will say so, and most reporting standards will not count it.")
+        return mismatch.map { Phrase(sentences: [$0, consequence]) }
     }
 }

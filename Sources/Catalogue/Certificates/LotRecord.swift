@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -78,7 +79,7 @@ extension LotRecord: Listed {
         Field("kilowattHours", "kWh", .kilowattHours) { $0.range.count }
         Field("owner", "Owner", .account) { $0.owner.rawValue }
         Field("status", "Status", .choice) { $0.status }
-        Field("entry", "Made by", .entry) { $0.entry.rawValue }
+        Field("entry", "Ledger entry", .entry) { $0.entry.rawValue }
         Field("standing", "Standing", .verdict) { $0.standing.worst }
         // Lists have many lots, and for most of them one word says everything.
         Field("standingParts", "Parts", .list(.record(Standing.Part.fields))) {
@@ -87,11 +88,13 @@ extension LotRecord: Listed {
     }
 
     package static let list = ListDescription<LotRecord>(
-        "lots", "Certificates", one: "lot", many: "lots",
-        note: """
+        "lots", Phrase("Certificates"), verb: "lot list",
+        count: { Phrase("{count} lot", plural: "{count} lots", count: $0) },
+        note: Phrase(
+            """
             Each certificate is 1 kWh. Consecutive certificates that one owner received together \
             form a lot.
-            """,
+            """),
         filters: [
             Filter(.lotStatus, "status", "Status", .choice(ProtoLotStatus.self)) {
                 [.choice($0.status)]
@@ -103,11 +106,11 @@ extension LotRecord: Listed {
             // What a lot's energy is from is no part of the record: the store knows.
             Filter(.lotCountry, "country", "Country", .country, nil),
             Filter(
-                .lotDeviceKind, "deviceKind", "Kind of device", .choice(ProtoDeviceKind.self),
+                .lotDeviceKind, "deviceKind", "Device type", .choice(ProtoDeviceKind.self),
                 about: "Some of the lot's energy is from a device of this kind at the time.",
                 nil),
             Filter(
-                .lotOffTaker, "offTaker", "Used by", .choice(ProtoOffTaker.self),
+                .lotOffTaker, "offTaker", "Off-taker", .choice(ProtoOffTaker.self),
                 about: """
                     Some of the lot's energy is from a device that had this off-taker at the time.
                     """,

@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -74,7 +75,8 @@ extension ProjectRecord: NumberedItem {
     }
 
     package static let list = ListDescription<ProjectRecord>(
-        "projects", "Projects", one: "project", many: "projects",
+        "projects", Phrase("Projects"), verb: "project list",
+        count: { Phrase("{count} project", plural: "{count} projects", count: $0) },
         filters: [
             Filter(.projectCountry, "country", "Country", .country) {
                 [.country($0.value.country)]
@@ -119,7 +121,8 @@ extension SeriesRecord: Described {
     /// A field for the kWh in each status.
     package static let statuses = Fields<ProtoSeriesValue> {
         ProtoLotStatus.counted.map { status in
-            Field<ProtoSeriesValue>("\(status)KilowattHours", status.label, .kilowattHours) {
+            Field<ProtoSeriesValue>("\(status)KilowattHours", phrase: status.phrase, .kilowattHours)
+            {
                 $0[status]
             }
         }

@@ -1,4 +1,5 @@
 package import Ledger
+package import Localization
 package import Primitives
 package import Wire
 
@@ -106,14 +107,14 @@ package struct EnergySource: Sendable {
 /// What one entry did to a part of some D-RECs.
 package struct ProvenanceStep: Sendable {
     /// What happened to the part.
-    package enum Kind: Hashable, Sendable, CustomStringConvertible {
+    package enum Kind: Hashable, Phrased, Sendable, CustomStringConvertible {
         case mint
         case moved(ProtoLotsAction)
 
-        package var label: String {
+        package var phrase: Phrase {
             switch self {
-            case .mint: "Minted"
-            case .moved(let action): action.label
+            case .mint: Phrase("Issued")
+            case .moved(let action): action.phrase
             }
         }
 
@@ -172,7 +173,8 @@ extension ProvenanceRecord {
             return step.kind.label
         }
         return cancellations.contains { $0.entry == step.entry }
-            ? "Cancelled by the registry" : "Refused by the registry"
+            ? Phrase("Cancelled by the registry").localized
+            : Phrase("Refused by the registry").localized
     }
 
     /// The devices behind valid and frozen energy, ascending.

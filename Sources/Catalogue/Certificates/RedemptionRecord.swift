@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -38,7 +39,7 @@ extension RedemptionRecord: NumberedItem {
         Field("ranges", "D-RECs", .list(.drecs)) { $0.value.ranges }
         Field("kilowattHours", "kWh", .kilowattHours) { $0.count }
         Field("beneficiary", "Beneficiary", .text, about: "For whom.") { $0.value.beneficiary }
-        Field("location", "Used in", .country) { $0.value.location }
+        Field("location", "Country of consumption", .country) { $0.value.location }
         Field("purpose", "Purpose", .text, about: "For what.") { $0.value.purpose }
         Field("periodStart", "Period from", .time) { $0.value.periodStart }
         Field("periodEnd", "Period until", .time) { $0.value.periodEnd }
@@ -47,8 +48,8 @@ extension RedemptionRecord: NumberedItem {
     }
 
     package static let list = ListDescription<RedemptionRecord>(
-        "redemptions", "Statements of use", one: "statement", many: "statements",
-        verb: "redemption list",
+        "redemptions", Phrase("Redemption statements"), verb: "redemption list",
+        count: { Phrase("{count} statement", plural: "{count} statements", count: $0) },
         filters: [
             // Two texts may share the head of their hashes.
             Filter(
@@ -57,13 +58,13 @@ extension RedemptionRecord: NumberedItem {
             ) {
                 [.text($0.value.beneficiary)]
             },
-            Filter(.redemptionLocation, "location", "Used in", .country) {
+            Filter(.redemptionLocation, "location", "Country of consumption", .country) {
                 [.country($0.value.location)]
             },
             Filter(.redemptionVintage, "vintage", "Year generated", .year) {
                 $0.value.ranges.map { .number(UInt64($0.vintage)) }
             },
-            Filter(.redemptionYear, "year", "Redeemed in", .year) { [.year($0.value.time)] },
+            Filter(.redemptionYear, "year", "Year redeemed", .year) { [.year($0.value.time)] },
             Filter(.redemptionAccount, "account", "Redeemed by", .account) {
                 [.number($0.value.account)]
             },

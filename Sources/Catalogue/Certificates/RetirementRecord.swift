@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -35,7 +36,7 @@ extension RetirementRecord: NumberedItem {
     package static let fields = Fields<RetirementRecord>("Retirement") {
         Field("entry", "Entry", .entry) { $0.entry.rawValue }
         Field("transaction", "Transaction", .optional(.transaction)) { $0.transaction }
-        Field("account", "Retired by", .account) { $0.value.account }
+        Field("account", "Withdrawn by", .account) { $0.value.account }
         Field("ranges", "D-RECs", .list(.drecs)) { $0.value.ranges }
         Field("kilowattHours", "kWh", .kilowattHours) { $0.count }
         Field("reason", "Reason", .choice) { $0.value.reason }
@@ -45,7 +46,8 @@ extension RetirementRecord: NumberedItem {
     }
 
     package static let list = ListDescription<RetirementRecord>(
-        "retirements", "Retirements", one: "retirement", many: "retirements",
+        "retirements", Phrase("Withdrawals without a claim"), verb: "retirement list",
+        count: { Phrase("{count} withdrawal", plural: "{count} withdrawals", count: $0) },
         filters: [
             Filter(
                 .retirementReason, "reason", "Reason", .choice(ProtoRetirementReason.self),
@@ -56,8 +58,8 @@ extension RetirementRecord: NumberedItem {
             Filter(.retirementVintage, "vintage", "Year generated", .year) {
                 $0.value.ranges.map { .number(UInt64($0.vintage)) }
             },
-            Filter(.retirementYear, "year", "Retired in", .year) { [.year($0.value.time)] },
-            Filter(.retirementAccount, "account", "Retired by", .account) {
+            Filter(.retirementYear, "year", "Year withdrawn", .year) { [.year($0.value.time)] },
+            Filter(.retirementAccount, "account", "Withdrawn by", .account) {
                 [.number($0.value.account)]
             },
         ]

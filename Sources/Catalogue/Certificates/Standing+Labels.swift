@@ -1,19 +1,80 @@
 import Ledger
+package import Localization
 package import Primitives
 import Wire
 
-extension Standing.Verdict {
-    package var label: String {
+extension Standing.Verdict: Phrased {
+    package var phrase: Phrase {
         switch self {
-        case .withdrawn: "Withdrawn"
-        case .frozen: "Frozen"
-        case .doubted: "Doubted"
-        case .redeemed: "Used"
-        case .retired: "Retired"
-        case .requested: "Requested from a registry"
-        case .offered: "For sale"
-        case .available: "Not used"
+        case .withdrawn: Phrase("Withdrawn as a correction")
+        case .frozen: Phrase("Frozen")
+        case .doubted: Phrase("Doubted")
+        case .redeemed: Phrase("Redeemed")
+        case .retired: Phrase("Withdrawn without a claim")
+        case .requested: Phrase("Requested from a registry")
+        case .offered: Phrase("For sale")
+        case .available: Phrase("Not redeemed")
         }
+    }
+
+    /// `120 kWh frozen`
+    package func phrase(kilowattHours amount: some PhraseArgument) -> Phrase {
+        switch self {
+        case .withdrawn: Phrase("{amount} kWh withdrawn", ["amount": amount])
+        case .frozen: Phrase("{amount} kWh frozen", ["amount": amount])
+        case .doubted: Phrase("{amount} kWh doubted", ["amount": amount])
+        case .redeemed: Phrase("{amount} kWh redeemed", ["amount": amount])
+        case .retired: Phrase("{amount} kWh withdrawn without a claim", ["amount": amount])
+        case .requested: Phrase("{amount} kWh requested from a registry", ["amount": amount])
+        case .offered: Phrase("{amount} kWh for sale", ["amount": amount])
+        case .available: Phrase("{amount} kWh not redeemed", ["amount": amount])
+        }
+    }
+
+    /// `120 kWh are frozen.`, or `120 of 500 kWh are frozen.`
+    package func sentence(kilowattHours count: UInt64, of total: UInt64) -> Phrase {
+        let amount: KeyValuePairs<String, any PhraseArgument> = [
+            "amount": Self.share(count, of: total)
+        ]
+        return switch self {
+        case .withdrawn:
+            Phrase(
+                "{amount} kWh is withdrawn.", plural: "{amount} kWh are withdrawn.", count: count,
+                amount)
+        case .frozen:
+            Phrase(
+                "{amount} kWh is frozen.", plural: "{amount} kWh are frozen.", count: count, amount)
+        case .doubted:
+            Phrase(
+                "{amount} kWh is doubted.", plural: "{amount} kWh are doubted.", count: count,
+                amount)
+        case .redeemed:
+            Phrase(
+                "{amount} kWh is redeemed.", plural: "{amount} kWh are redeemed.", count: count,
+                amount)
+        case .retired:
+            Phrase(
+                "{amount} kWh is withdrawn without a claim.",
+                plural: "{amount} kWh are withdrawn without a claim.", count: count, amount)
+        case .requested:
+            Phrase(
+                "{amount} kWh is requested from a registry.",
+                plural: "{amount} kWh are requested from a registry.", count: count, amount)
+        case .offered:
+            Phrase(
+                "{amount} kWh is for sale.", plural: "{amount} kWh are for sale.", count: count,
+                amount)
+        case .available:
+            Phrase(
+                "{amount} kWh is not redeemed.", plural: "{amount} kWh are not redeemed.",
+                count: count, amount)
+        }
+    }
+
+    fileprivate static func share(_ count: UInt64, of total: UInt64) -> Phrase {
+        count == total
+            ? Phrase(value: count.phraseValue)
+            : Phrase("{part} of {total}", ["part": count, "total": total])
     }
 
     package var tone: Choice.Tone {
@@ -26,29 +87,50 @@ extension Standing.Verdict {
     }
 
     /// The reason for a fault; nil for other verdicts.
-    package var explanation: String? {
+    package var explanation: Phrase? {
         switch self {
-        case .withdrawn: "Withdrawn energy was recorded in error and does not count."
-        case .frozen: "Frozen energy lacks valid evidence and cannot be sold or claimed."
+        case .withdrawn: Phrase("Withdrawn energy was recorded in error and does not count.")
+        case .frozen: Phrase("Frozen energy lacks valid evidence and cannot be sold or claimed.")
         case .doubted:
-            "Doubted energy relies on a banned attestor or was claimed before, and must not be "
-                + "sold or claimed."
+            Phrase(
+                """
+                Doubted energy relies on a banned attestor or was claimed before, and must not be \
+                sold or claimed.
+                """
+            )
         case .redeemed, .retired, .requested, .offered, .available: nil
         }
     }
 }
 
-extension Standing.Note {
-    /// Completes "120 kWh …".
-    package var label: String {
+extension Standing.Note: Phrased {
+    /// `120 kWh restored after a freeze`
+    package func phrase(kilowattHours amount: UInt64) -> Phrase {
         switch self {
-        case .estimated: "derived from payments, not metered"
-        case .restored: "restored after a freeze"
-        case .corrected: "backed by corrected readings"
-        case .replaced: "corrected away and replaced by other energy"
-        case .registryNumber: "with a registry’s serial number"
-        case .holderSuspended: "held by a suspended account"
-        case .offerExpired: "in an offer that has expired"
+        case .estimated:
+            Phrase("{amount} kWh derived from payments, not metered", ["amount": amount])
+        case .restored: Phrase("{amount} kWh restored after a freeze", ["amount": amount])
+        case .corrected: Phrase("{amount} kWh backed by corrected readings", ["amount": amount])
+        case .replaced:
+            Phrase("{amount} kWh corrected away and replaced by other energy", ["amount": amount])
+        case .registryNumber:
+            Phrase("{amount} kWh with a registry’s serial number", ["amount": amount])
+        case .holderSuspended:
+            Phrase("{amount} kWh held by a suspended account", ["amount": amount])
+        case .offerExpired: Phrase("{amount} kWh in an offer that has expired", ["amount": amount])
+        }
+    }
+
+    /// For a line of a list.
+    package var phrase: Phrase {
+        switch self {
+        case .estimated: Phrase("derived from payments, not metered")
+        case .restored: Phrase("restored after a freeze")
+        case .corrected: Phrase("backed by corrected readings")
+        case .replaced: Phrase("corrected away and replaced by other energy")
+        case .registryNumber: Phrase("with a registry’s serial number")
+        case .holderSuspended: Phrase("held by a suspended account")
+        case .offerExpired: Phrase("in an offer that has expired")
         }
     }
 }
@@ -77,26 +159,27 @@ extension [Standing.Part] {
     }
 
     /// For a line of a list: `frozen`, or `500 of 2000 kWh frozen`; nil if no part has a fault.
-    ///
-    /// - Parameter digits: formats an amount.
-    package func faultSummary(digits: (UInt64) -> String = { String($0) }) -> String? {
+    package func faultSummary() -> Phrase? {
         let total = kilowattHours
-        let words = faults.amounts.map { verdict, count in
-            count == total
-                ? verdict.rawValue : "\(digits(count)) of \(digits(total)) kWh \(verdict.rawValue)"
+        let items = faults.amounts.map { verdict, count in
+            switch verdict {
+            case .withdrawn where count == total: Phrase("withdrawn")
+            case .frozen where count == total: Phrase("frozen")
+            case .doubted where count == total: Phrase("doubted")
+            default: verdict.phrase(kilowattHours: Standing.Verdict.share(count, of: total))
+            }
         }
-        return words.isEmpty ? nil : words.joined(separator: ", ")
+        return items.isEmpty ? nil : Phrase(value: .list(items.map(\.phraseValue)))
     }
 
     /// Each fault with its amount and its reason, in sentences; nil if no part has a fault.
-    package func warning(digits: (UInt64) -> String = { String($0) }) -> String? {
+    package func warning() -> Phrase? {
         let total = kilowattHours
-        let sentences = faults.amounts.map { verdict, count in
-            let amount = count == total ? digits(total) : "\(digits(count)) of \(digits(total))"
-            return "\(amount) kWh \(total == 1 ? "is" : "are") \(verdict.rawValue). "
-                + (verdict.explanation ?? "")
+        let sentences = faults.amounts.flatMap { verdict, count in
+            [verdict.sentence(kilowattHours: count, of: total), verdict.explanation].compactMap(
+                \.self)
         }
-        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+        return sentences.isEmpty ? nil : Phrase(sentences: sentences)
     }
 }
 

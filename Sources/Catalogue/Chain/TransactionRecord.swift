@@ -1,4 +1,5 @@
 package import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -40,8 +41,8 @@ extension TransactionRecord: NumberedItem {
         Field("channel", "Submitted with", .choice) { $0.body.channel }
         Field("notAfter", "Valid until", .time) { $0.body.notAfter }
         Field("signers", "Signed by", .list(.record(signer))) { $0.body.signers }
-        Field("readsRoot", "Root of the reads", .hashOrNone) { $0.body.readsRoot }
-        Field("readsCount", "Reads", .small) { $0.body.readsCount }
+        Field("readsRoot", "Root of the readings", .hashOrNone) { $0.body.readsRoot }
+        Field("readsCount", "Readings", .small) { $0.body.readsCount }
     }
 
     private static let signer = Fields<ProtoSigner> {
@@ -50,7 +51,8 @@ extension TransactionRecord: NumberedItem {
     }
 
     package static let list = ListDescription<TransactionRecord>(
-        "transactions", "Transactions", one: "transaction", many: "transactions",
+        "transactions", Phrase("Transactions"), verb: "transaction list",
+        count: { Phrase("{count} transaction", plural: "{count} transactions", count: $0) },
         isHistory: true,
         filters: [
             Filter(

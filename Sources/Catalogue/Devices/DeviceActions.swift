@@ -1,31 +1,36 @@
+import Localization
 package import Wire
 
 /// What owners do with devices.
 package enum DeviceActions {
     static let register = Action(
-        AnyAction.registerDevices, "Register devices", past: "registered devices"
+        AnyAction.registerDevices, Phrase("Register devices"),
+        sentence: Phrase("{who} registered devices")
     ) {
         Field("devices", "Devices", .list(.record(registration))) { $0.devices }
     }
 
-    static let update = Action(AnyAction.updateDevice, "Update device", past: "changed a device") {
+    static let update = Action(
+        AnyAction.updateDevice, Phrase("Update device"), sentence: Phrase("{who} changed a device")
+    ) {
         Field("device", "Device", .device) { $0.device }
         Field("effective", "In force from", .time) { $0.effective }
         Field("details", "Details", .record(details)) { $0.details }
     }
 
     package static let close = Action(
-        AnyAction.closeDevice, "Close device", past: "closed a device"
+        AnyAction.closeDevice, Phrase("Close device"), sentence: Phrase("{who} closed a device")
     ) {
-        Field("device", "Device", .device, at: \.device, help: "The device.")
+        Field("device", "Device", .device, at: \.device, hint: Phrase("The device."))
         Field(
             "effective", "In force from", .time, at: \.effective, or: 0,
-            help: "Day or moment in UTC, not in the future; now if left out.")
+            hint: Phrase("Day or moment in UTC, not in the future; now if left out."))
         Field("buyer", "Sold to", Kind.account.later) { $0.buyer }
     }
 
     static let handOverMeter = Action(
-        AnyAction.handOverMeter, "Hand over meter", past: "changed a meter"
+        AnyAction.handOverMeter, Phrase("Hand over meter"),
+        sentence: Phrase("{who} changed a meter")
     ) {
         Field("device", "Device", .device) { $0.device }
         Field("meterHash", "Meter’s hash", .hashOrNone) { $0.meterHash }
@@ -46,9 +51,9 @@ package enum DeviceActions {
         Field("fuelCode", "Fuel", .code("^ES[0-9]+$", "ES100")) { "ES\($0.fuelCode)" }
         Field("typeCode", "Technology", .code("^TC[0-9]+$", "TC110")) { "TC\($0.typeCode)" }
         Field("capacityWatts", "Capacity", .watts) { $0.capacityWatts }
-        Field("commissioned", "Commissioned", .time) { $0.commissioned }
+        Field("commissioned", "Commissioning date", .time) { $0.commissioned }
         Field("gridConnection", "Grid", .choice) { $0.grid }
-        Field("offTaker", "Used by", .choice) { $0.offTaker }
+        Field("offTaker", "Off-taker", .choice) { $0.offTaker }
         Field("dataSource", "Data from", .choice) { $0.source }
         Field("latitudeHundredths", "Latitude", .small, scale: .hundredthDegrees) { $0.latitudeE2 }
         Field("longitudeHundredths", "Longitude", .small, scale: .hundredthDegrees) {
@@ -63,20 +68,22 @@ package enum DeviceActions {
 /// What became of devices and projects.
 package enum DeviceEvents {
     static let registered = Event<ProtoDevicesRegistered>(
-        .devicesRegistered, "Devices registered", .registration
+        .devicesRegistered, Phrase("Devices registered"), .registration
     ) {
         Field("first", "First device", .device) { $0.first }
         Field("count", "Devices", .small) { $0.count }
     }
 
-    static let changed = Event<ProtoDeviceChanged>(.deviceChanged, "Device changed", .change) {
+    static let changed = Event<ProtoDeviceChanged>(
+        .deviceChanged, Phrase("Device changed"), .change
+    ) {
         Field("device", "Device", .device) { $0.device }
         Field("effective", "In force from", .time) { $0.effective }
         Field("status", "Status", .choice) { $0.status }
     }
 
     static let projectCreated = Event<ProtoProjectCreated>(
-        .projectCreated, "Project created", .registration
+        .projectCreated, Phrase("Project created"), .registration
     ) {
         Field("project", "Project", .project) { $0.project }
         Field("owner", "Owner", .account) { $0.owner }

@@ -1,30 +1,31 @@
+package import Localization
 import SwiftProtobuf
 package import Wire
 
 extension ProtoDeviceKind: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .solarHomeSystem: "Solar home system"
-        case .miniGrid: "Mini-grid"
-        case .microGrid: "Micro-grid"
-        case .irrigationPump: "Irrigation pump"
-        case .standAloneBattery: "Stand-alone battery"
-        case .rooftop: "Rooftop"
-        case .behindTheMeter: "Behind the meter"
-        case .gridWithExport: "Grid-connected with export"
-        case .lantern: "Solar lantern"
-        case .other: "Other"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .solarHomeSystem: Phrase("Solar home system")
+        case .miniGrid: Phrase("Mini-grid")
+        case .microGrid: Phrase("Micro-grid")
+        case .irrigationPump: Phrase("Irrigation pump")
+        case .standAloneBattery: Phrase("Stand-alone battery")
+        case .rooftop: Phrase("Rooftop")
+        case .behindTheMeter: Phrase("Behind the meter")
+        case .gridWithExport: Phrase("Grid-connected with export")
+        case .lantern: Phrase("Solar lantern")
+        case .other: Phrase("Other")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoDeviceStatus: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .active: "Active"
-        case .closed: "Closed"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .active: Phrase("Active")
+        case .closed: Phrase("Closed")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 
@@ -38,55 +39,55 @@ extension ProtoDeviceStatus: Labelled {
 }
 
 extension ProtoGridConnection: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .offGrid: "Not connected"
-        case .captive: "Connected, for own use"
-        case .exportAllowed: "Connected, may feed in"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .offGrid: Phrase("Not connected")
+        case .captive: Phrase("Connected, for own use")
+        case .exportAllowed: Phrase("Connected, may feed in")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoOffTaker: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .school: "School"
-        case .education: "Education"
-        case .healthFacility: "Health facility"
-        case .residential: "Homes"
-        case .commercial: "Commercial"
-        case .industrial: "Industrial"
-        case .publicSector: "Public sector"
-        case .agriculture: "Agriculture"
-        case .utility: "Utility"
-        case .community: "Community"
-        case .unspecified, .UNRECOGNIZED: ""
+        case .school: Phrase("School")
+        case .education: Phrase("Education")
+        case .healthFacility: Phrase("Health facility")
+        case .residential: Phrase("Homes")
+        case .commercial: Phrase("Commercial")
+        case .industrial: Phrase("Industrial")
+        case .publicSector: Phrase("Public sector")
+        case .agriculture: Phrase("Agriculture")
+        case .utility: Phrase("Utility")
+        case .community: Phrase("Community")
+        case .unspecified, .UNRECOGNIZED: Phrase(verbatim: "")
         }
     }
 }
 
 extension ProtoDataSource: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .platform: "Monitoring platform"
-        case .smartMeter: "Smart meter"
-        case .inverter: "Inverter"
-        case .chargeController: "Charge controller"
-        case .manual: "Read by hand"
-        case .paymentEvent: "Payment events"
-        case .unspecified, .UNRECOGNIZED: ""
+        case .platform: Phrase("Monitoring platform")
+        case .smartMeter: Phrase("Smart meter")
+        case .inverter: Phrase("Inverter")
+        case .chargeController: Phrase("Charge controller")
+        case .manual: Phrase("Read by hand")
+        case .paymentEvent: Phrase("Payment events")
+        case .unspecified, .UNRECOGNIZED: Phrase(verbatim: "")
         }
     }
 }
 
 extension ProtoReadKind: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .history: "History"
-        case .delta: "Delta"
-        case .aggregate: "Counter"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .history: Phrase("History")
+        case .delta: Phrase("Delta")
+        case .aggregate: Phrase("Counter")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }

@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -40,7 +41,7 @@ extension DeviceRecord: NumberedItem {
         Field("externalIdHash", "External id’s hash", .hashOrNone) { $0.value.externalIDHash }
         Field("channel", "Submitted with", .choice) { $0.value.channel }
         Field("wattHours", "Energy", .wattHours) { $0.energy.rawValue }
-        Field("readCount", "Reads", .number) { $0.readCount }
+        Field("readCount", "Readings", .number) { $0.readCount }
         Field(
             "countsFrom", "Counts from", Kind.time.later,
             about: "Earlier energy belongs to another device or registry."
@@ -55,7 +56,8 @@ extension DeviceRecord: NumberedItem {
     }
 
     package static let list = ListDescription<DeviceRecord>(
-        "devices", "Devices", one: "device", many: "devices",
+        "devices", Phrase("Devices"), verb: "device list",
+        count: { Phrase("{count} device", plural: "{count} devices", count: $0) },
         filters: [
             // The index has past and future revisions as well.
             Filter(.deviceCountry, "country", "Country", .country, isExact: false) {
@@ -67,7 +69,7 @@ extension DeviceRecord: NumberedItem {
                 [.choice($0.value.details.kind)]
             },
             Filter(
-                .deviceOffTaker, "offTaker", "Used by", .choice(ProtoOffTaker.self),
+                .deviceOffTaker, "offTaker", "Off-taker", .choice(ProtoOffTaker.self),
                 isExact: false
             ) {
                 [.choice($0.value.details.offTaker)]
@@ -78,7 +80,7 @@ extension DeviceRecord: NumberedItem {
                 [.choice($0.value.status)]
             },
             Filter(
-                .deviceCommissioned, "commissioned", "Commissioned in", .year, isExact: false
+                .deviceCommissioned, "commissioned", "Commissioning year", .year, isExact: false
             ) {
                 [.year($0.value.details.commissioned)]
             },

@@ -1,4 +1,5 @@
 import Ledger
+package import Localization
 package import Primitives
 package import Wire
 
@@ -86,14 +87,23 @@ package struct DeviceSelection: Sendable {
         }
 
         /// `3 of other sizes`
-        package var words: String {
-            let others = [
-                "country": "in other countries", "kind": "of other kinds",
-                "offTaker": "for other users",
-                "size": "of other sizes", "commissionedFrom": "that are older",
-                "free": "whose energy is already committed in that period", "buyer": "of your own",
-            ]
-            return "\(isCut ? "over " : "")\(count) \(others[without] ?? without)"
+        package var phrase: Phrase {
+            let number =
+                isCut
+                ? Phrase("over {number}", ["number": count]) : Phrase(value: count.phraseValue)
+            return switch without {
+            case "country": Phrase("{devices} in other countries", ["devices": number])
+            case "kind": Phrase("{devices} of other kinds", ["devices": number])
+            case "offTaker": Phrase("{devices} for other users", ["devices": number])
+            case "size": Phrase("{devices} of other sizes", ["devices": number])
+            case "commissionedFrom": Phrase("{devices} that are older", ["devices": number])
+            case "free":
+                Phrase(
+                    "{devices} whose energy is already committed in that period",
+                    ["devices": number])
+            case "buyer": Phrase("{devices} of your own", ["devices": number])
+            default: Phrase("{devices} with one filter removed", ["devices": number])
+            }
         }
     }
 

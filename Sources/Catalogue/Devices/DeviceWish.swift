@@ -1,4 +1,5 @@
 import Ledger
+package import Localization
 import Primitives
 import Wire
 
@@ -7,67 +8,73 @@ package struct DeviceWish {
     /// A field of such a form.
     package struct Question: Sendable {
         package let name: String
-        package let label: String
+        package let label: Phrase
         /// The type of its input, where it has no choices.
         package var input = "text"
         package var choices: [(value: String, name: String)] = []
     }
 
-    package static let questions = [
-        Question(name: "country", label: "Country"),
-        Question(
-            name: "offTaker", label: "Who uses the energy",
-            choices: ProtoOffTaker.options(or: "anybody")),
-        Question(
-            name: "kind", label: "Kind of device", choices: ProtoDeviceKind.options(or: "any")),
-        Question(name: "leastKilowatts", label: "Minimum size, kW"),
-        Question(name: "mostKilowatts", label: "Maximum size, kW"),
-        Question(name: "since", label: "Not older than the year", input: "number"),
-        Question(name: "from", label: "First day", input: "date"),
-        Question(name: "to", label: "Last day", input: "date"),
-    ]
+    /// With choices in the current language.
+    package static var questions: [Question] {
+        [
+            Question(name: "country", label: Phrase("Country")),
+            Question(
+                name: "offTaker", label: Phrase("Off-taker"),
+                choices: ProtoOffTaker.options(or: Phrase("Any").localized)),
+            Question(
+                name: "kind", label: Phrase("Device type"),
+                choices: ProtoDeviceKind.options(or: Phrase("Any").localized)),
+            Question(name: "leastKilowatts", label: Phrase("Minimum size, kW")),
+            Question(name: "mostKilowatts", label: Phrase("Maximum size, kW")),
+            Question(name: "since", label: Phrase("Earliest commissioning year"), input: "number"),
+            Question(name: "from", label: Phrase("First day"), input: "date"),
+            Question(name: "to", label: Phrase("Last day"), input: "date"),
+        ]
+    }
 
     package private(set) var criteria = DeviceCriteria()
-    /// What is wrong with which field.
-    package private(set) var problems: [String: String] = [:]
+    /// The message for each invalid field.
+    package private(set) var mistakes: [String: Phrase] = [:]
 
     /// - Parameter answer: nil for a field that is empty.
     package init(needsPeriod: Bool, _ answer: (String) -> String?) {
-        var problems: [String: String] = [:]
-        func read<Value>(_ name: String, _ problem: String, _ value: (String) -> Value?) -> Value? {
+        var mistakes: [String: Phrase] = [:]
+        func read<Value>(_ name: String, _ problem: Phrase, _ value: (String) -> Value?) -> Value? {
             let found = answer(name).flatMap(value)
-            if found == nil, answer(name) != nil { problems[name] = problem }
+            if found == nil, answer(name) != nil { mistakes[name] = problem }
             return found
         }
-        func watts(_ text: String) -> UInt64? {
-            // 1,000 may be a thousand.
-            guard text.wholeMatch(of: /[1-9][0-9]{0,2},[0-9]{3}/) == nil else { return nil }
-            return UInt64(millionth: text.replacing(",", with: ".")).map { $0 / 1_000 }
+        func watts(_ name: String) -> UInt64? {
+            guard let text = answer(name) else { return nil }
+            do { return try LocalNumber.parse(text, places: 6) / 1_000 } catch {
+                mistakes[name] = error.phrase
+                return nil
+            }
         }
-        criteria.country = read("country", "No country has this code or name.") {
+        criteria.country = read("country", Phrase("No country has this code or name.")) {
             Country.named($0)?.code
         }
-        criteria.offTaker = read("offTaker", "Choose one.") { ProtoOffTaker(word: $0) }
-        criteria.kind = read("kind", "Choose one.") { ProtoDeviceKind(word: $0) }
-        criteria.leastWatts = read("leastKilowatts", "A number, such as 5 or 0.5.", watts)
-        criteria.mostWatts = read("mostKilowatts", "A number, such as 5 or 0.5.", watts)
+        criteria.offTaker = read("offTaker", Phrase("Choose one.")) { ProtoOffTaker(word: $0) }
+        criteria.kind = read("kind", Phrase("Choose one.")) { ProtoDeviceKind(word: $0) }
+        criteria.leastWatts = watts("leastKilowatts")
+        criteria.mostWatts = watts("mostKilowatts")
         if criteria.mostWatts ?? .max < criteria.leastWatts ?? 0 {
-            problems["mostKilowatts"] = "That is less than the minimum size."
+            mistakes["mostKilowatts"] = Phrase("That is less than the minimum size.")
         }
-        criteria.commissionedFrom = read("since", "A year, such as 2020.") {
+        criteria.commissionedFrom = read("since", Phrase("A year, such as 2020.")) {
             Moment(argument: $0 + "-01-01")?.timestamp
         }
         let days = ["from", "to"].map { answer($0).flatMap { Moment(argument: $0)?.timestamp } }
         if let from = days[0], let to = days[1] {
-            if to < from { problems["to"] = "That is before the first day." }
+            if to < from { mistakes["to"] = Phrase("That is before the first day.") }
             criteria.freeFrom = from
             criteria.freeUntil = Timestamp(to.rawValue + Timestamp.secondsPerDay)
         } else if needsPeriod || answer("from") != nil || answer("to") != nil {
             for (name, day) in zip(["from", "to"], days) where day == nil {
-                problems[name] = "A day, such as 2027-01-31."
+                mistakes[name] = Phrase("A day, such as 2027-01-31.")
             }
         }
-        self.problems = problems
+        self.mistakes = mistakes
     }
 }
 

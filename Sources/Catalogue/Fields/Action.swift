@@ -1,3 +1,4 @@
+package import Localization
 package import SwiftProtobuf
 import Wire
 
@@ -5,27 +6,27 @@ import Wire
 package struct Action<Value: Message>: Sendable {
     package let fields: Fields<Value>
     package let wrap: @Sendable (Value) -> AnyAction
-    private let past: String
+    private let sentence: Phrase
 
-    /// - Parameter past: as a sentence about somebody has it: `bought certificates`.
     init(
-        _ wrap: @escaping @Sendable (Value) -> AnyAction, _ label: String, past: String,
+        _ wrap: @escaping @Sendable (Value) -> AnyAction, _ label: Phrase, sentence: Phrase,
         @FieldsBuilder<Value> _ fields: () -> [Field<Value>]
     ) {
-        self.fields = Fields(Value.schema, label, fields)
+        self.fields = Fields(Value.schema, label: label, fields)
         self.wrap = wrap
-        self.past = past
+        self.sentence = sentence
     }
 
     func of(_ value: Value) -> DescribedAction {
-        DescribedAction(type: fields.type, past: past) { fields.values(of: value) }
+        DescribedAction(type: fields.type, sentence: sentence) { fields.values(of: value) }
     }
 }
 
 /// An action of any kind with its description.
 package struct DescribedAction {
     package let type: RecordType
-    package let past: String
+    /// `{who} bought certificates`; the page supplies the argument.
+    package let sentence: Phrase
     package let values: () -> [FieldValue]
 }
 

@@ -1,12 +1,13 @@
 package import Ledger
+package import Localization
 package import SwiftProtobuf
 
 /// A case of an enumeration, by its number, its name in JSON and its name for people.
-package struct Choice: Sendable {
+package struct Choice: Phrased, Sendable {
     package let number: Int
     /// Nil for a case that this version does not know.
     package let name: String?
-    package let label: String
+    package let phrase: Phrase
     package let tone: Tone
 
     /// What a case says of the thing that has it.
@@ -22,21 +23,20 @@ package struct Choice: Sendable {
         let name = String(describing: value)
         number = value.rawValue
         self.name = name.hasPrefix("UNRECOGNIZED") ? nil : name
-        label = value.label
+        phrase = value.phrase
         tone = value.tone
     }
 
     package init(_ action: ActionName) {
         number = Int(action.rawValue)
         name = "\(action)"
-        label = action.described.type.label
+        phrase = action.described.type.phrase
         tone = .plain
     }
 }
 
 /// An enumeration of the ledger's formats whose cases have names for people.
-package protocol Labelled: SwiftProtobuf.Enum, CaseIterable, Sendable {
-    var label: String { get }
+package protocol Labelled: SwiftProtobuf.Enum, CaseIterable, Phrased, Sendable {
     var tone: Choice.Tone { get }
 }
 

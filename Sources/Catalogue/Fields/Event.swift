@@ -1,3 +1,4 @@
+import Localization
 import SwiftProtobuf
 
 /// A kind of event: what it is called, its fields, and who hears of it.
@@ -8,19 +9,19 @@ struct Event<Value: Message>: Sendable {
     private var histories: @Sendable (Value) -> [UInt64] = { _ in [] }
 
     init(
-        _ name: EventName, _ label: String, _ kind: EventKind,
+        _ name: EventName, _ label: Phrase, _ kind: EventKind,
         @FieldsBuilder<Value> _ fields: () -> [Field<Value>]
     ) {
         self.init(name, label, kind: { _ in kind }, fields)
     }
 
     init(
-        _ name: EventName, _ label: String, kind: @escaping @Sendable (Value) -> EventKind,
+        _ name: EventName, _ label: Phrase, kind: @escaping @Sendable (Value) -> EventKind,
         @FieldsBuilder<Value> _ fields: () -> [Field<Value>]
     ) {
         self.name = name
         self.kind = kind
-        self.fields = Fields(Value.schema, label, fields)
+        self.fields = Fields(Value.schema, label: label, fields)
     }
 
     /// Puts its entry into the histories of other accounts than the one that acted. Stores index

@@ -1,3 +1,5 @@
+package import Localization
+
 /// What a field holds: enough to write JSON, its schema, a page and a form.
 package indirect enum FieldType: Sendable {
     case account
@@ -52,26 +54,26 @@ package indirect enum FieldType: Sendable {
 }
 
 /// Fields with their names, in the order in which people read them.
-package final class RecordType: Sendable {
+package final class RecordType: Phrased, Sendable {
     /// What its schema is called; nil for one that is written where it is used.
     package let schema: String?
     /// What people call it, where it stands by itself.
-    package let label: String
+    package let phrase: Phrase
     package let fields: [FieldDescription]
 
-    package init(schema: String?, label: String, fields: [FieldDescription]) {
+    package init(schema: String?, phrase: Phrase, fields: [FieldDescription]) {
         self.schema = schema
-        self.label = label
+        self.phrase = phrase
         self.fields = fields
     }
 }
 
 /// One field, whatever record it is of.
-package struct FieldDescription: Sendable {
+package struct FieldDescription: Phrased, Sendable {
     /// In JSON, and as a column.
     package let name: String
     /// For people.
-    package let label: String
+    package let phrase: Phrase
     /// What it means, where the label leaves that open.
     package let about: String
     package let type: FieldType

@@ -1,3 +1,5 @@
+package import Localization
+
 /// A field of a record: what it is called, what it holds, and where that is.
 package struct Field<Record>: Sendable {
     package let description: FieldDescription
@@ -10,11 +12,19 @@ package struct Field<Record>: Sendable {
     ///   - about: what it means, where the label leaves that open.
     ///   - scale: how people read its numbers.
     package init<Value>(
-        _ name: String, _ label: String, _ kind: Kind<Value>, about: String = "",
+        _ name: String, _ label: StaticString, _ kind: Kind<Value>, about: String = "",
+        scale: Scale? = nil, _ value: @escaping @Sendable (Record) -> Value
+    ) {
+        self.init(name, phrase: Phrase(label: label), kind, about: about, scale: scale, value)
+    }
+
+    /// A field whose label is declared elsewhere.
+    init<Value>(
+        _ name: String, phrase: Phrase, _ kind: Kind<Value>, about: String = "",
         scale: Scale? = nil, _ value: @escaping @Sendable (Record) -> Value
     ) {
         description = FieldDescription(
-            name: name, label: label, about: about, type: kind.type, scale: scale)
+            name: name, phrase: phrase, about: about, type: kind.type, scale: scale)
         read = { kind.value(value($0)) }
     }
 
@@ -35,11 +45,11 @@ package struct Fields<Record>: Sendable {
     ///   - schema: nil for a record that is only a part of others.
     ///   - label: what people call it, where it stands by itself.
     package init(
-        _ schema: String? = nil, _ label: String = "",
+        _ schema: String? = nil, label: Phrase = Phrase(verbatim: ""),
         @FieldsBuilder<Record> _ fields: () -> [Field<Record>]
     ) {
         all = fields()
-        type = RecordType(schema: schema, label: label, fields: all.map(\.description))
+        type = RecordType(schema: schema, phrase: label, fields: all.map(\.description))
     }
 
     /// Those that people fill in.

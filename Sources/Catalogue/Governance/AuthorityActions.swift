@@ -1,32 +1,36 @@
 import Foundation
+import Localization
 package import Wire
 
 /// Who votes, and how that changes.
 package enum AuthorityActions {
     static let propose = Action(
-        AnyAction.proposeAuthorityChange, "Propose an authority change",
-        past: "proposed an authority change"
+        AnyAction.proposeAuthorityChange, Phrase("Propose an authority change"),
+        sentence: Phrase("{who} proposed an authority change")
     ) {
         Field("effective", "Not before", .time) { $0.effective }
         Field("changes", "Seats", .list(.record(change))) { $0.changes }
     }
 
     static let approve = Action(
-        AnyAction.approveAuthorityChange, "Approve an authority change",
-        past: "approved an authority change"
+        AnyAction.approveAuthorityChange, Phrase("Approve an authority change"),
+        sentence: Phrase("{who} approved an authority change")
     ) {
         Field("change", "Change", .entry) { $0.change }
     }
 
     package static let withdraw = Action(
-        AnyAction.withdrawAuthorityChange, "Withdraw an authority change",
-        past: "withdrew a proposal of authorities"
+        AnyAction.withdrawAuthorityChange, Phrase("Withdraw an authority change"),
+        sentence: Phrase("{who} withdrew a proposal of authorities")
     ) {
-        Field("change", "Change", .entry, at: \.change, help: "Its number in drec authority list.")
+        Field(
+            "change", "Change", .entry, at: \.change,
+            hint: Phrase("Its number in drec authority list."))
     }
 
     static let join = Action(
-        AnyAction.joinAuthorities, "Show an authority’s keys", past: "joined the authorities"
+        AnyAction.joinAuthorities, Phrase("Show an authority’s keys"),
+        sentence: Phrase("{who} joined the authorities")
     ) {
         Field("authority", "Authority", .text, about: "A name.") { $0.name }
         Field("voteKey", "Vote key", .hash) { $0.voteKey }
@@ -37,8 +41,8 @@ package enum AuthorityActions {
     }
 
     static let reportDoubleVote = Action(
-        AnyAction.reportDoubleVote, "Report a double vote",
-        past: "reported an authority that signed twice"
+        AnyAction.reportDoubleVote, Phrase("Report a double vote"),
+        sentence: Phrase("{who} reported an authority that signed twice")
     ) {
         Field("first", "One vote", .record(vote)) { $0.first }
         Field("second", "The other", .record(vote)) { $0.second }
@@ -61,7 +65,7 @@ package enum AuthorityActions {
     package static let vote = Fields<ProtoVote> {
         Field("kind", "Kind", .choice) { $0.kind }
         Field("epoch", "Epoch", .number) { $0.epoch }
-        Field("view", "View", .number) { $0.view }
+        Field("view", "Consensus view", .number) { $0.view }
         Field("seat", "Seat", .small) { $0.signer }
         Field("parentView", "Parent’s view", .optional(.number)) {
             $0.kind == .nullify ? nil : $0.parentView
@@ -74,7 +78,7 @@ package enum AuthorityActions {
 /// What became of authorities.
 package enum AuthorityEvents {
     static let changeMoved = Event<ProtoAuthorityChangeMoved>(
-        .authorityChangeMoved, "Authority change moved", .governance
+        .authorityChangeMoved, Phrase("Authority change moved"), .governance
     ) {
         Field("change", "Change", .entry) { $0.change }
         Field("status", "Status", .choice) { $0.status }
@@ -84,18 +88,18 @@ package enum AuthorityEvents {
     }
 
     static let joined = Event<ProtoAuthorityJoined>(
-        .authorityJoined, "Authority’s keys shown", .governance
+        .authorityJoined, Phrase("Authority’s keys shown"), .governance
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("authority", "Authority", .text, about: "A name.") { $0.name }
     }
 
     static let doubleVoteReported = Event<ProtoDoubleVoteReported>(
-        .doubleVoteReported, "Double vote reported", .governance
+        .doubleVoteReported, Phrase("Double vote reported"), .governance
     ) {
         Field("epoch", "Epoch", .number) { $0.epoch }
         Field("seat", "Seat", .small) { $0.seat }
         Field("authority", "Authority", .text, about: "A name.") { $0.name }
-        Field("view", "View", .number) { $0.view }
+        Field("view", "Consensus view", .number) { $0.view }
     }
 }

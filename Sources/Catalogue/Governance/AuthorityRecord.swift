@@ -110,7 +110,7 @@ extension DoubleVoteRecord: Described {
     package static let fields = Fields<DoubleVoteRecord>("DoubleVote") {
         Field("epoch", "Epoch", .number) { $0.epoch.rawValue }
         Field("seat", "Seat", .number) { $0.seat }
-        Field("view", "View", .number) { $0.value.first.view }
+        Field("view", "Consensus view", .number) { $0.value.first.view }
         Field("authority", "Authority", .optional(.record(AuthorityActions.seat))) {
             $0.authority
         }

@@ -1,16 +1,19 @@
+import Localization
 package import Wire
 
 /// What the initiative decides.
 package enum GovernanceActions {
     static let setParameters = Action(
-        AnyAction.setParameters, "Set parameters", past: "changed the network’s rules"
+        AnyAction.setParameters, Phrase("Set parameters"),
+        sentence: Phrase("{who} changed the network’s rules")
     ) {
         Field("effective", "In force from", .time) { $0.effective }
         Field("parameters", "Parameters", .record(parameters)) { $0.parameters }
     }
 
     static let setYield = Action(
-        AnyAction.setYield, "Set a country’s yield", past: "set a country’s yield"
+        AnyAction.setYield, Phrase("Set a country’s yield"),
+        sentence: Phrase("{who} set a country’s yield")
     ) {
         Field("country", "Country", .country) { $0.country }
         yield.of { $0.yield }
@@ -18,7 +21,8 @@ package enum GovernanceActions {
     }
 
     static let cancelPending = Action(
-        AnyAction.cancelPending, "Cancel a pending change", past: "cancelled a change"
+        AnyAction.cancelPending, Phrase("Cancel a pending change"),
+        sentence: Phrase("{who} cancelled a change")
     ) {
         Field("country", "Country", .countryOrNone, about: "Of a yield; null for parameters.") {
             $0.country
@@ -42,7 +46,7 @@ package enum GovernanceActions {
 /// What governance changed.
 package enum GovernanceEvents {
     static let changed = Event<ProtoGovernanceChanged>(
-        .governanceChanged, "Rules changed", .governance
+        .governanceChanged, Phrase("Rules changed"), .governance
     ) {
         Field("country", "Country", .countryOrNone, about: "Of a yield; null for parameters.") {
             $0.country

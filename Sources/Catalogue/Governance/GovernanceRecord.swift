@@ -112,8 +112,8 @@ extension EvidenceRecord: Described {
     package static let fields = Fields<EvidenceRecord>("DeferredEvidence") {
         Field("entry", "Entry", .entry) { $0.entry.rawValue }
         Field("account", "Account", .account) { $0.value.account }
-        Field("readsRoot", "Root of the reads", .hash) { $0.value.readsRoot }
-        Field("readsCount", "Reads", .small) { $0.value.count }
-        Field("mintedByEntry", "Minted by", .entryPlusOne) { $0.value.mintedAt }
+        Field("readsRoot", "Root of the readings", .hash) { $0.value.readsRoot }
+        Field("readsCount", "Readings", .small) { $0.value.count }
+        Field("mintedByEntry", "Issued by", .entryPlusOne) { $0.value.mintedAt }
     }
 }

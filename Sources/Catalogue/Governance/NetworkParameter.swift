@@ -1,3 +1,4 @@
+import Localization
 package import Wire
 
 /// One of the numbers that the network agrees on, for JSON, pages and verbs.
@@ -14,70 +15,77 @@ package struct NetworkParameter: Sendable {
     package var name: String { field.description.name }
 
     private init(
-        _ option: String, inJSON name: String? = nil, _ label: String,
+        _ option: String, inJSON name: String? = nil, _ label: Phrase,
         _ value: any WritableKeyPath<ProtoParameters, UInt64> & Sendable, scale: Scale? = nil,
         isLater: Bool = false, help: String
     ) {
         (self.option, self.help, self.value, self.isLater) = (option, help, value, isLater)
-        field = Field(name ?? option, label, isLater ? .laterNumber : .number, scale: scale) {
+        field = Field(name ?? option, phrase: label, isLater ? .laterNumber : .number, scale: scale)
+        {
             $0[keyPath: value]
         }
     }
 
     package static let all: [NetworkParameter] = [
         Self(
-            "minimumDelaySeconds", "Shortest notice of a change", \.minimumDelaySeconds,
+            "minimumDelaySeconds", Phrase("Shortest notice of a change"), \.minimumDelaySeconds,
             scale: .seconds,
             help: "Between a governance transaction and its effect."),
         Self(
-            "historyLimitSeconds", "Oldest history before registration", \.historyLimitSeconds,
+            "historyLimitSeconds", Phrase("Oldest history before registration"),
+            \.historyLimitSeconds,
             scale: .seconds,
             help: "How long before registration a history read may start."),
         Self(
-            "windowFactorPpm", inJSON: "windowFactorPPM", "Reading ceiling, share of full power",
+            "windowFactorPpm", inJSON: "windowFactorPPM",
+            Phrase("Reading ceiling, share of full power"),
             \.windowFactorPpm, scale: .partsPerMillion,
             help: "Of the nameplate, for any window; parts per million."),
         Self(
-            "dayFactorPpm", inJSON: "dayFactorPPM", "Daily ceiling, share of yield",
+            "dayFactorPpm", inJSON: "dayFactorPPM", Phrase("Daily ceiling, share of yield"),
             \.dayFactorPpm, scale: .partsPerMillion,
             help: "Of the ceiling, for a UTC day; parts per million."),
         Self(
-            "monthFactorPpm", inJSON: "monthFactorPPM", "Monthly ceiling, share of yield",
+            "monthFactorPpm", inJSON: "monthFactorPPM", Phrase("Monthly ceiling, share of yield"),
             \.monthFactorPpm, scale: .partsPerMillion,
             help: "Of the ceiling, for a UTC month; parts per million."),
         Self(
-            "degradationPpb", inJSON: "degradationPPB", "Annual degradation",
+            "degradationPpb", inJSON: "degradationPPB", Phrase("Annual degradation"),
             \.degradationPpb, scale: .partsPerBillion,
             help: "Loss of the panels in a year; parts per 10⁹."),
         Self(
-            "scalerPpm", inJSON: "scalerPPM", "Allowance for sunny sites", \.scalerPpm,
+            "scalerPpm", inJSON: "scalerPPM", Phrase("Allowance for sunny sites"), \.scalerPpm,
             scale: .partsPerMillion,
             help: "β of the ceiling; parts per million."),
         Self(
             "defaultYieldKwhPerKwp", inJSON: "defaultYieldKilowattHoursPerKilowattPeak",
-            "Default yield, kWh/kWp a year", \.defaultYieldKwhPerKwp,
+            Phrase("Default yield, kWh/kWp a year"), \.defaultYieldKwhPerKwp,
             help: "A year's kWh per kWp where a country has no yield of its own."),
         Self(
-            "blockSignatures", "Signatures in a block", \.blockSignatures,
+            "blockSignatures", Phrase("Signatures in a block"), \.blockSignatures,
             help: "Signatures that a block may hold."),
         Self(
-            "blockLeaves", "Leaves in a block", \.blockLeaves,
+            "blockLeaves", Phrase("Leaves in a block"), \.blockLeaves,
             help: "State leaves that a block may write."),
-        Self("blockLots", "Lots in a block", \.blockLots, help: "Lots that a block may touch."),
-        Self("blockReads", "Reads in a block", \.blockReads, help: "Reads that a block may hold."),
         Self(
-            "minimumBlockIntervalMilliseconds", "Shortest time between blocks",
+            "blockLots", Phrase("Lots in a block"), \.blockLots,
+            help: "Lots that a block may touch."),
+        Self(
+            "blockReads", Phrase("Readings in a block"), \.blockReads,
+            help: "Readings that a block may hold."),
+        Self(
+            "minimumBlockIntervalMilliseconds", Phrase("Shortest time between blocks"),
             \.minimumBlockIntervalMilliseconds, scale: .milliseconds,
             help: "Minimum time between two blocks."),
         Self(
-            "heartbeatMilliseconds", "Longest time between blocks (0: no limit)",
+            "heartbeatMilliseconds", Phrase("Longest time between blocks (0: no limit)"),
             \.heartbeatMilliseconds, scale: .milliseconds,
             help: "Maximum time between two blocks without work; 0: no block without work."),
         Self(
-            "rules", "Rules up to number", \.rules, isLater: true,
+            "rules", Phrase("Rules up to number"), \.rules, isLater: true,
             help: "Enable ledger rules up to this number; cannot be undone."),
         Self(
-            "expectationSigmasPpm", inJSON: "expectationSigmasPPM", "Review threshold",
+            "expectationSigmasPpm", inJSON: "expectationSigmasPPM", Phrase("Review threshold"),
             \.expectationSigmasPpm, scale: .deviations, isLater: true,
             help: """
                 Standard deviations above the expected energy at which readings are held for \

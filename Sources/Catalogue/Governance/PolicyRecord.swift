@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -20,7 +21,8 @@ extension PolicyRecord: NumberedItem {
     }
 
     package static let list = ListDescription<PolicyRecord>(
-        "policies", "Quorum and fees", one: "policy", many: "policies", filters: [])
+        "policies", Phrase("Quorum and fees"), verb: "policy list",
+        count: { Phrase("{count} policy", plural: "{count} policies", count: $0) }, filters: [])
 
     package static let numbers = ItemNumbers.leaves(.routePolicy)
     package var position: UInt64 { effective.rawValue }

@@ -1,15 +1,16 @@
 import Ledger
+package import Localization
 package import Primitives
 import SwiftProtobuf
 
 /// By what a list can be narrowed down: a parameter of its address, a field of its form, a look
 /// into its index.
-package struct Filter<Item>: Sendable {
+package struct Filter<Item>: Phrased, Sendable {
     package let facet: Facet
     /// The parameter.
     package let name: String
     /// For people.
-    package let label: String
+    package let phrase: Phrase
     /// What it means, where the name leaves that open.
     package let about: String
     package let domain: FilterDomain
@@ -20,13 +21,13 @@ package struct Filter<Item>: Sendable {
     package let values: (@Sendable (Item) -> [FilterValue])?
 
     package init(
-        _ facet: Facet, _ name: String, _ label: String, _ domain: FilterDomain,
+        _ facet: Facet, _ name: String, _ label: StaticString, _ domain: FilterDomain,
         about: String = "", isExact: Bool = true,
         _ values: (@Sendable (Item) -> [FilterValue?])?
     ) {
         self.facet = facet
         self.name = name
-        self.label = label
+        phrase = Phrase(label: label)
         self.about = about
         self.domain = domain
         self.isExact = isExact

@@ -1,5 +1,6 @@
 import Foundation
 package import Ledger
+package import Localization
 package import Primitives
 package import SwiftProtobuf
 import Wire
@@ -31,13 +32,13 @@ package protocol Listed: Described {
 package struct ListDescription<Item>: Sendable {
     /// In its address, its cursors and its file: `retirements`.
     package let name: String
-    package let title: String
-    package let one: String
-    package let many: String
+    package let title: Phrase
+    /// `3 devices`
+    package let count: @Sendable (UInt64) -> Phrase
     /// What lists them on the command line: `retirement list`.
     package let verb: String
     /// What has to be known to read it.
-    package let note: String
+    package let note: Phrase?
     /// Whether it is a part of the history, of which a node may hold the end alone.
     package let isHistory: Bool
     package let filters: [Filter<Item>]
@@ -45,14 +46,14 @@ package struct ListDescription<Item>: Sendable {
     package var path: String { "/v1/" + name }
 
     package init(
-        _ name: String, _ title: String, one: String, many: String, verb: String? = nil,
-        note: String = "", isHistory: Bool = false, filters: [Filter<Item>]
+        _ name: String, _ title: Phrase, verb: String,
+        count: @escaping @Sendable (UInt64) -> Phrase,
+        note: Phrase? = nil, isHistory: Bool = false, filters: [Filter<Item>]
     ) {
         self.name = name
         self.title = title
-        self.one = one
-        self.many = many
-        self.verb = verb ?? "\(one) list"
+        self.count = count
+        self.verb = verb
         self.note = note
         self.isHistory = isHistory
         self.filters = filters

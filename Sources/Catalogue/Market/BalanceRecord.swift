@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 import Wire
 
@@ -20,7 +21,8 @@ extension BalanceRecord: NumberedItem {
     }
 
     package static let list = ListDescription<BalanceRecord>(
-        "balances", "Balances", one: "account", many: "accounts", filters: []
+        "balances", Phrase("Balances"), verb: "account list",
+        count: { Phrase("{count} account", plural: "{count} accounts", count: $0) }, filters: []
     )
 
     package static let numbers = ItemNumbers.leaves(.balance)

@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -72,9 +73,10 @@ extension CertificateRecord: Listed {
     private var eacs: String { series.name(of: first...value.last) }
 
     package static let list = ListDescription<CertificateRecord>(
-        "eacs", "Registries’ certificates", one: "answer of a registry",
-        many: "answers of registries",
-        verb: "eac list",
+        "eacs", Phrase("Registry certificates"), verb: "eac list",
+        count: {
+            Phrase("{count} registry request", plural: "{count} registry requests", count: $0)
+        },
         filters: [
             Filter(.certificateSeries, "series", "Series", .series) { [.series($0.series)] }
         ]

@@ -1,12 +1,13 @@
 import Ledger
+import Localization
 import Primitives
 package import Wire
 
 /// Certificates of official registries.
 package enum RegistryActions {
     static let request = Action(
-        AnyAction.requestCertificates, "Request certificates",
-        past: "asked a registry for certificates"
+        AnyAction.requestCertificates, Phrase("Request certificates"),
+        sentence: Phrase("{who} asked a registry for certificates")
     ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
@@ -15,8 +16,8 @@ package enum RegistryActions {
     }
 
     static let anchor = Action(
-        AnyAction.anchorCertificates, "Anchor certificates",
-        past: "recorded a registry’s certificates"
+        AnyAction.anchorCertificates, Phrase("Anchor certificates"),
+        sentence: Phrase("{who} recorded a registry’s certificates")
     ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
@@ -29,19 +30,19 @@ package enum RegistryActions {
     }
 
     static let anchorRetirement = Action(
-        AnyAction.anchorRetirement, "Anchor a registry’s retirement",
-        past: "recorded a retirement at its registry"
+        AnyAction.anchorRetirement, Phrase("Anchor a registry’s retirement"),
+        sentence: Phrase("{who} recorded a retirement at its registry")
     ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
         }
         Field("id", "Registry’s id", .text) { $0.id }
-        Field("retired", "Retired", .time) { $0.retired }
+        Field("retired", "Retired by the registry", .time) { $0.retired }
         Field("document", "Registry’s document", .hash) { $0.document }
     }
 
     static let moved = Event<ProtoCertificatesMoved>(
-        .certificatesMoved, "Certificates", .certificate
+        .certificatesMoved, Phrase("Certificates"), .certificate
     ) {
         Field("range", "D-RECs", .drecs) {
             ProtoRange(eacs: $0.project, $0.vintage, $0.first, $0.last)
@@ -53,55 +54,68 @@ package enum RegistryActions {
 
 /// Offers, purchases and units of account.
 package enum MarketActions {
-    package static let offer = Action(AnyAction.offer, "Offer", past: "offered certificates") {
+    package static let offer = Action(
+        AnyAction.offer, Phrase("Offer for sale"), sentence: Phrase("{who} offered certificates")
+    ) {
         Field(
             "range", "D-RECs", .drecs, at: \.range,
-            help: "One range, such as EAC104-2026-1..2 or DREC104-2026-5001..6000.")
+            hint: Phrase("One range, such as EAC104-2026-1..2 or DREC104-2026-5001..6000."))
         Field(
             "price", "Price of a unit", .units, at: \.price,
-            help: "EDM for 1 MWh where a registry has issued them, else for 1 kWh.")
+            hint: Phrase("EDM for 1 MWh where a registry has issued them, else for 1 kWh."))
         Field(
             "least", "Minimum units", .number, at: \.least, or: 1,
-            help: "Minimum units per purchase; 1 if left out.")
-        Field("until", "Until", .time, at: \.until, help: "When the offer ends.")
-        Field("quote", "Elsewhere", .optional(.record(quote)), about: "For display.") {
+            hint: Phrase("Minimum units per purchase; 1 if left out."))
+        Field("until", "Until", .time, at: \.until, hint: Phrase("When the offer ends."))
+        Field(
+            "quote", "Price in another currency", .optional(.record(quote)), about: "For display."
+        ) {
             $0.hasQuote ? $0.quote : nil
         }
     }
 
     package static let withdraw = Action(
-        AnyAction.withdrawOffer, "Withdraw an offer", past: "ended an offer"
+        AnyAction.withdrawOffer, Phrase("Withdraw an offer"),
+        sentence: Phrase("{who} ended an offer")
     ) {
-        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
+        Field("offer", "Offer", .offer, at: \.offer, hint: Phrase("The offer's number."))
     }
 
     package static let extend = Action(
-        AnyAction.extendOffer, "Extend an offer", past: "extended an offer"
+        AnyAction.extendOffer, Phrase("Extend an offer"),
+        sentence: Phrase("{who} extended an offer")
     ) {
-        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
-        Field("until", "Until", .time, at: \.until, help: "Its new end, within a year from now.")
+        Field("offer", "Offer", .offer, at: \.offer, hint: Phrase("The offer's number."))
+        Field(
+            "until", "Until", .time, at: \.until,
+            hint: Phrase("Its new end, within a year from now."))
     }
 
     package static let reduce = Action(
-        AnyAction.reduceOffer, "Reduce an offer", past: "took part of an offer back"
+        AnyAction.reduceOffer, Phrase("Reduce an offer"),
+        sentence: Phrase("{who} withdrew part of an offer")
     ) {
-        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
-        Field("units", "Units", .number, at: \.units, help: "How many to take back.")
+        Field("offer", "Offer", .offer, at: \.offer, hint: Phrase("The offer's number."))
+        Field("units", "Units", .number, at: \.units, hint: Phrase("How many to withdraw."))
     }
 
-    package static let buy = Action(AnyAction.buy, "Buy", past: "bought certificates") {
-        Field("offer", "Offer", .offer, at: \.offer, help: "The offer's number.")
-        Field("units", "Units", .number, at: \.units, help: "How many.")
+    package static let buy = Action(
+        AnyAction.buy, Phrase("Buy"), sentence: Phrase("{who} bought certificates")
+    ) {
+        Field("offer", "Offer", .offer, at: \.offer, hint: Phrase("The offer's number."))
+        Field("units", "Units", .number, at: \.units, hint: Phrase("How many."))
         Field(
             "atMost", "Maximum payment", .units, at: \.atMost,
-            help: "The most you will pay in EDM, including the fee.")
+            hint: Phrase("The most you will pay in EDM, including the fee."))
     }
 
     package static let transfer = Action(
-        AnyAction.transferUnits, "Transfer units of account", past: "transferred units of account"
+        AnyAction.transferUnits, Phrase("Transfer units of account"),
+        sentence: Phrase("{who} transferred units of account")
     ) {
-        Field("to", "To", .account, at: \.to, help: "The account that receives them.")
-        Field("amount", "Amount", .units, at: \.micro, help: "EDM, such as 173.4.")
+        Field(
+            "to", "Recipient", .account, at: \.to, hint: Phrase("The account that receives them."))
+        Field("amount", "Amount", .units, at: \.micro, hint: Phrase("EDM, such as 173.4."))
     }
 
     private static let quote = Fields<ProtoQuote>("Quote") {
@@ -109,7 +123,7 @@ package enum MarketActions {
         Field("micro", "Price", .number, scale: .millionths) { $0.micro }
     }
 
-    static let sold = Event<ProtoSold>(.sold, "Sold", .sale) {
+    static let sold = Event<ProtoSold>(.sold, Phrase("Sold"), .sale) {
         Field("offer", "Offer", .offer) { $0.offer }
         Field("seller", "Seller", .account) { $0.seller }
         Field("buyer", "Buyer", .account) { $0.buyer }
@@ -121,11 +135,13 @@ package enum MarketActions {
         Field("treasury", "To the treasury", .units) { $0.treasury }
     }.inHistories { [$0.seller] }
 
-    static let unitsMoved = Event<ProtoUnitsMoved>(.unitsMoved, "Units of account moved", .sale) {
-        Field("from", "From", .accountOrNone, about: "Null for newly created units.") {
+    static let unitsMoved = Event<ProtoUnitsMoved>(
+        .unitsMoved, Phrase("Units of account moved"), .sale
+    ) {
+        Field("from", "Sender", .accountOrNone, about: "Null for newly created units.") {
             $0.from
         }
-        Field("to", "To", .account) { $0.to }
+        Field("to", "Recipient", .account) { $0.to }
         Field("amount", "Amount", .units) { $0.micro }
     }.inHistories { [$0.to] }
 }

@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -31,8 +32,10 @@ extension OfferRecord: NumberedItem {
     }
 
     package static let list = ListDescription<OfferRecord>(
-        "offers", "Market", one: "offer", many: "offers", verb: "market list",
-        note: "EDM is the market’s own currency, issued by the initiative.",
+        "offers", Phrase("Market"), verb: "market list",
+        count: { Phrase("{count} offer", plural: "{count} offers", count: $0) },
+        note: Phrase(
+            "EDM is the market’s own currency, issued by the initiative."),
         filters: [
             Filter(
                 .offerSeller, "seller", "Seller", .account, about: "Only what this account sells."

@@ -1,16 +1,20 @@
 package import Ledger
+package import Localization
 import Primitives
 package import Wire
 
 /// Energy that is promised before it is generated.
 package enum ReservationActions {
-    static let reserve = Action(AnyAction.reserve, "Reserve energy", past: "reserved energy") {
+    static let reserve = Action(
+        AnyAction.reserve, Phrase("Reserve energy"), sentence: Phrase("{who} reserved energy")
+    ) {
         terms.of { $0 }
         localDays.of { $0 }
     }
 
     static let answer = Action(
-        AnyAction.answerReservation, "Answer a reservation", past: "answered a reservation"
+        AnyAction.answerReservation, Phrase("Answer a reservation"),
+        sentence: Phrase("{who} answered a reservation")
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
         Field("devices", "Devices", .list(.deviceRange)) { $0.devices }
@@ -20,7 +24,8 @@ package enum ReservationActions {
     }
 
     static let change = Action(
-        AnyAction.changeReservation, "Change a reservation", past: "changed a reservation"
+        AnyAction.changeReservation, Phrase("Change a reservation"),
+        sentence: Phrase("{who} changed a reservation")
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
         Field("add", "Also requested", .list(.deviceRange)) { $0.add }
@@ -55,7 +60,7 @@ package enum ReservationActions {
 /// What became of reservations.
 package enum ReservationEvents {
     static let changed = Event<ProtoReservationChanged>(
-        .reservationChanged, "Reservation changed", .reservation
+        .reservationChanged, Phrase("Reservation changed"), .reservation
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
         Field("buyer", "Buyer", .account) { $0.buyer }
@@ -82,15 +87,15 @@ extension DeviceRanges {
 }
 
 extension ProtoFrequency: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .hourly: "Hourly"
-        case .daily: "Daily"
-        case .weekly: "Weekly"
-        case .monthly: "Monthly"
-        case .quarterly: "Quarterly"
-        case .unspecified: "Any"
-        case .UNRECOGNIZED: "Unknown"
+        case .hourly: Phrase("Hourly")
+        case .daily: Phrase("Daily")
+        case .weekly: Phrase("Weekly")
+        case .monthly: Phrase("Monthly")
+        case .quarterly: Phrase("Quarterly")
+        case .unspecified: Phrase("Any")
+        case .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }

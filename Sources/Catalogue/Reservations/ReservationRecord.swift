@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -32,7 +33,8 @@ extension ReservationRecord: NumberedItem {
     }
 
     package static let list = ListDescription<ReservationRecord>(
-        "reservations", "Reservations", one: "reservation", many: "reservations",
+        "reservations", Phrase("Reservations"), verb: "reservation list",
+        count: { Phrase("{count} reservation", plural: "{count} reservations", count: $0) },
         filters: [
             Filter(
                 .reservationBuyer, "buyer", "Buyer", .account,
@@ -124,7 +126,7 @@ package struct ReservedDevice: Described {
         Field("owner", "Owner", .account) { $0.device.value.owner }
         Field("country", "Country", .country) { $0.device.value.details.country }
         Field("kind", "Kind", .choice) { $0.device.value.details.kind }
-        Field("offTaker", "Used by", .choice) { $0.device.value.details.offTaker }
+        Field("offTaker", "Off-taker", .choice) { $0.device.value.details.offTaker }
         Field("capacityWatts", "Capacity", .watts) { $0.device.value.details.capacityWatts }
         Field("given", "Given", .flag) { $0.isGiven }
         Field(

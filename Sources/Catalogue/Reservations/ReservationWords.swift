@@ -1,4 +1,5 @@
 import Ledger
+package import Localization
 package import Primitives
 package import Wire
 
@@ -9,38 +10,58 @@ extension ProtoReservationValue {
     }
 
     /// Whether energy can come, and why not.
-    package func state(at time: Timestamp) -> String {
-        if isMet { return "The target is met." }
-        if hasLapsed(at: time) { return "It has lapsed: not every device was given in time." }
-        if isOver(at: time) { return "It has ended." }
-        if terms.allOrNone, !isWhole { return "It waits until every device is given." }
-        if given == 0 { return "Delivery starts once an owner gives a device." }
-        if time.rawValue >= terms.end { return "Its period has ended; late readings still count." }
-        return time.rawValue < terms.start ? "Its period has not begun yet." : "It is running."
+    package func state(at time: Timestamp) -> Phrase {
+        if isMet { return Phrase("The target is met.") }
+        if hasLapsed(at: time) {
+            return Phrase("It has lapsed: not every device was given in time.")
+        }
+        if isOver(at: time) { return Phrase("It has ended.") }
+        if terms.allOrNone, !isWhole { return Phrase("It waits until every device is given.") }
+        if given == 0 { return Phrase("Delivery starts once an owner gives a device.") }
+        if time.rawValue >= terms.end {
+            return Phrase("Its period has ended; late readings still count.")
+        }
+        return time.rawValue < terms.start
+            ? Phrase("Its period has not begun yet.") : Phrase("It is running.")
     }
 }
 
 extension ProtoReserve {
     package static let certifiedEnergyStays =
-        "Energy that was certified before a device is given stays with the owner."
+        Phrase("Energy that was certified before a device is given stays with the owner.")
 
     /// A sentence for each term that decides whose a reading's energy is.
-    package var conditions: [String] {
-        func lastDay(_ end: UInt64) -> Substring {
-            Timestamp(max(1, end) - 1).description.prefix(10)
-        }
-        let deadline = lastDay(end &+ lateSeconds)
-        let sentences: [String?] = [
-            frequency == .unspecified
-                ? "Readings count if they are sent by \(deadline). Other energy stays with the "
-                    + "owner."
-                : "Readings count if they are \(frequency.label.lowercased()) or finer, and sent "
-                    + "by \(deadline). Other energy stays with the owner.",
+    package var conditions: [Phrase] {
+        func lastDay(_ end: UInt64) -> CivilDay { CivilDay(Timestamp(max(1, end) - 1)) }
+        let sentences: [Phrase?] = [
+            Phrase(sentences: [
+                countedReadings(sentBy: lastDay(end &+ lateSeconds)),
+                Phrase("Other energy stays with the owner."),
+            ]),
             ProtoReserve.certifiedEnergyStays,
-            localDays ? "Its first and last day are those at each device’s location." : nil,
-            answerBy > 0 ? "Owners can answer through \(lastDay(answerBy))." : nil,
-            allOrNone ? "Nothing is delivered unless every device is given." : nil,
+            localDays ? Phrase("Its first and last day are those at each device’s location.") : nil,
+            answerBy > 0
+                ? Phrase("Owners can answer through {day}.", ["day": lastDay(answerBy)]) : nil,
+            allOrNone ? Phrase("Nothing is delivered unless every device is given.") : nil,
         ]
         return sentences.compactMap(\.self)
+    }
+
+    private func countedReadings(sentBy day: CivilDay) -> Phrase {
+        switch frequency {
+        case .hourly:
+            Phrase("Readings count if they are hourly or finer, and sent by {day}.", ["day": day])
+        case .daily:
+            Phrase("Readings count if they are daily or finer, and sent by {day}.", ["day": day])
+        case .weekly:
+            Phrase("Readings count if they are weekly or finer, and sent by {day}.", ["day": day])
+        case .monthly:
+            Phrase("Readings count if they are monthly or finer, and sent by {day}.", ["day": day])
+        case .quarterly:
+            Phrase(
+                "Readings count if they are quarterly or finer, and sent by {day}.", ["day": day])
+        case .unspecified, .UNRECOGNIZED:
+            Phrase("Readings count if they are sent by {day}.", ["day": day])
+        }
     }
 }

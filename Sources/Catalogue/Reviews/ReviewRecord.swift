@@ -1,4 +1,5 @@
 import Ledger
+package import Localization
 package import Primitives
 package import Wire
 
@@ -22,14 +23,15 @@ extension ReviewRecord: NumberedItem {
         Field("account", "Account", .account) { $0.value.account }
         Field("status", "Review", .choice) { $0.value.review }
         Field("submitted", "Submitted", .time) { $0.value.time }
-        Field("readsRoot", "Root of the reads", .hash) { $0.value.readsRoot }
-        Field("readsCount", "Reads", .small) { $0.value.count }
+        Field("readsRoot", "Root of the readings", .hash) { $0.value.readsRoot }
+        Field("readsCount", "Readings", .small) { $0.value.count }
         Field("reviewer", "Reviewer", .accountOrNone) { $0.value.reviewer }
-        Field("mintedByEntry", "Minted by", .entryPlusOne) { $0.value.mintedAt }
+        Field("mintedByEntry", "Issued by", .entryPlusOne) { $0.value.mintedAt }
     }
 
     package static let list = ListDescription<ReviewRecord>(
-        "reviews", "Reviews", one: "review", many: "reviews",
+        "reviews", Phrase("Reviews"), verb: "review list",
+        count: { Phrase("{count} review", plural: "{count} reviews", count: $0) },
         filters: [
             Filter(.reviewStatus, "status", "Review", .choice(ProtoReviewStatus.self)) {
                 [.choice($0.value.review)]
@@ -54,14 +56,15 @@ extension ReviewRecord: NumberedItem {
 /// Letting readings pass that the sun does not explain, or not.
 package enum ReviewActions {
     static let review = Action(
-        AnyAction.reviewEvidence, "Review readings", past: "reviewed readings"
+        AnyAction.reviewEvidence, Phrase("Review readings"),
+        sentence: Phrase("{who} reviewed readings")
     ) {
         Field("evidence", "Readings", .entry) { $0.evidence }
         Field("verdict", "Verdict", .choice) { $0.verdict }
     }
 
     static let reviewed = Event<ProtoEvidenceReviewed>(
-        .evidenceReviewed, "Readings reviewed", .reads
+        .evidenceReviewed, Phrase("Readings reviewed"), .reads
     ) {
         Field("evidence", "Readings", .entry) { $0.evidence }
         Field("owner", "Account", .account) { $0.owner }
@@ -70,22 +73,22 @@ package enum ReviewActions {
 }
 
 extension ProtoReviewStatus: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .held: "Waits"
-        case .released: "Released"
-        case .freed: "Taken back"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .held: Phrase("Pending")
+        case .released: Phrase("Released")
+        case .freed: Phrase("Rejected")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoVerdict: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .release: "Release"
-        case .free: "Take back"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .release: Phrase("Release")
+        case .free: Phrase("Reject")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }

@@ -1,4 +1,5 @@
 import Ledger
+package import Localization
 package import Primitives
 import Wire
 
@@ -9,7 +10,7 @@ package struct FreezeRecord: Sendable {
         case revoked
         case corrected
 
-        /// Completes "Frozen because …".
+        /// Completes "Frozen because …" on the command line.
         package var reason: String {
             switch self {
             case .revoked: "an attestation of its readings was revoked"
@@ -18,13 +19,16 @@ package struct FreezeRecord: Sendable {
         }
 
         /// How the freeze ends, as a sentence.
-        package func outlook(isAwaited: Bool) -> String {
+        package func outlook(isAwaited: Bool) -> Phrase {
             switch (self, isAwaited) {
             case (_, false):
-                "It counts again when the project’s next attested energy takes its place."
+                Phrase("It counts again when the project’s next attested energy takes its place.")
             case (.revoked, true):
-                "It counts again when these readings, or a correction, are attested and issued."
-            case (.corrected, true): "It counts again when the correction is attested and issued."
+                Phrase(
+                    "It counts again when these readings, or a correction, are attested and issued."
+                )
+            case (.corrected, true):
+                Phrase("It counts again when the correction is attested and issued.")
             }
         }
     }
@@ -56,7 +60,7 @@ package struct FreezeRecord: Sendable {
         self.isAwaited = isAwaited
     }
 
-    package var outlook: String { cause.outlook(isAwaited: isAwaited) }
+    package var outlook: Phrase { cause.outlook(isAwaited: isAwaited) }
 }
 
 extension FreezeRecord: Described {

@@ -1,19 +1,21 @@
 import Ledger
+import Localization
 import Primitives
 package import Wire
 
 /// What the initiative decides about verified energy.
 package enum RouteActions {
     static let setPolicy = Action(
-        AnyAction.setRoutePolicy, "Set quorum and fees", past: "set the quorum and the fees"
+        AnyAction.setRoutePolicy, Phrase("Set quorum and fees"),
+        sentence: Phrase("{who} set the quorum and the fees")
     ) {
         Field("effective", "In force from", .timeOrNone) { $0.effective }
         Field("policy", "Quorum and fees", .record(policy)) { $0.policy }
-        Field("units", "Founded units", .list(.record(share))) { $0.units }
+        Field("units", "Units created", .list(.record(share))) { $0.units }
     }
 
     static let setProgramme = Action(
-        AnyAction.setProgramme, "Set a programme", past: "set a programme"
+        AnyAction.setProgramme, Phrase("Set a programme"), sentence: Phrase("{who} set a programme")
     ) {
         Field("number", "Programme", .number) { $0.number }
         Field("effective", "In force from", .timeOrNone) { $0.effective }
@@ -21,7 +23,8 @@ package enum RouteActions {
     }
 
     static let setAttestor = Action(
-        AnyAction.setAttestor, "List or ban an attestor", past: "listed or banned an attestor"
+        AnyAction.setAttestor, Phrase("List or ban an attestor"),
+        sentence: Phrase("{who} listed or banned an attestor")
     ) {
         Field("account", "Account", .account) { $0.account }
         Field("until", "Listed until", .timeOrNone) { $0.until }
@@ -35,7 +38,7 @@ package enum RouteActions {
         Field("buyerFeePPM", "Buyer’s fee", .number, scale: .partsPerMillion) { $0.buyerFeePpm }
         Field("sellerFeePPM", "Seller’s fee", .number, scale: .partsPerMillion) { $0.sellerFeePpm }
         Field("burnPPM", "Burnt share of fees", .number, scale: .partsPerMillion) { $0.burnPpm }
-        Field("floor", "Burning leaves", .units) { $0.floor }
+        Field("floor", "Minimum supply after burning", .units) { $0.floor }
         Field("treasury", "The rest goes to", .account) { $0.treasury }
         Field("attestorBond", "Attestor’s bond", Kind.units.later) { $0.attestorBond }
     }
@@ -69,7 +72,7 @@ package enum RouteActions {
     }
 
     static let changed = Event<ProtoRouteChanged>(
-        .routeChanged, "Rules of verification set", .governance
+        .routeChanged, Phrase("Rules of verification set"), .governance
     ) {
         Field("programme", "Programme", .numberOrNone) { $0.programme }
         Field("attestor", "Attestor", .accountOrNone) { $0.attestor }
@@ -80,25 +83,27 @@ package enum RouteActions {
 /// Readings that attestors vouch for.
 package enum VerificationActions {
     package static let openProject = Action(
-        AnyAction.openProject, "Open an attested project",
-        past: "opened a project of verified energy"
+        AnyAction.openProject, Phrase("Open an attested project"),
+        sentence: Phrase("{who} opened a project of verified energy")
     ) {
         Field(
             "programme", "Programme", .number, at: \.programme,
-            help: "Its number in drec programme list.")
+            hint: Phrase("Its number in drec programme list."))
         Field(
             "region", "Region", .textOrNone, at: \.region, or: "",
-            help: "ISO 3166-2, such as US-NJ.")
+            hint: Phrase("ISO 3166-2, such as US-NJ."))
         Field(
             "facility", "Facility at the registry", .text, at: \.facility,
-            help: "What the registry calls the facility.")
+            hint: Phrase("What the registry calls the facility."))
         Field(
             "successor", "Device taken over", .laterDevice, at: \.successor, or: 0,
-            help: "Your device from drec device take-over, to reopen its predecessor's facility.")
+            hint: Phrase(
+                "Your device from drec device take-over, to reopen its predecessor's facility."))
     }
 
     static let assignDevices = Action(
-        AnyAction.assignDevices, "Assign devices", past: "assigned devices to a project"
+        AnyAction.assignDevices, Phrase("Assign devices"),
+        sentence: Phrase("{who} assigned devices to a project")
     ) {
         Field("project", "Project", .optional(.project), about: "Null for none.") {
             $0.project == 0 ? nil : $0.project
@@ -108,20 +113,22 @@ package enum VerificationActions {
     }
 
     static let replaceMeter = Action(
-        AnyAction.replaceMeter, "Replace a meter", past: "replaced a meter"
+        AnyAction.replaceMeter, Phrase("Replace a meter"),
+        sentence: Phrase("{who} replaced a meter")
     ) {
         Field("device", "Device", .device) { $0.device }
-        Field("at", "At", .time) { $0.at }
+        Field("at", "Time", .time) { $0.at }
         Field("meterHash", "Meter’s hash", .hash) { $0.meterHash }
         Field("meterKey", "Meter’s key", .hashOrNone) { $0.meterKey }
         Field("firstCounter", "New meter began at", .wattHours) { $0.firstCounter }
     }
 
     static let submitEvidence = Action(
-        AnyAction.submitEvidence, "Submit evidence", past: "sent readings to be verified"
+        AnyAction.submitEvidence, Phrase("Submit evidence"),
+        sentence: Phrase("{who} sent readings to be verified")
     ) {
         Field("corrects", "In place of", .entryOrNone) { $0.corrects }
-        Field("correctedReads", "Rows taken back", .small) { action in
+        Field("correctedReads", "Rows withdrawn", .small) { action in
             action.rows.isEmpty
                 ? action.corrected.device.count : action.rows.reduce(0) { $0 + Int($1.count) }
         }
@@ -129,18 +136,20 @@ package enum VerificationActions {
         Field("counters", "Corrected counters", CertificateActions.counters) { $0.counters }
     }
 
-    static let attest = Action(AnyAction.attest, "Attest readings", past: "vouched for readings") {
+    static let attest = Action(
+        AnyAction.attest, Phrase("Attest readings"), sentence: Phrase("{who} attested readings")
+    ) {
         Field("items", "Readings", .list(.record(attested))) { $0.items }
     }
 
     private static let attested = Fields<ProtoAttestedReads>("AttestedReads") {
         Field("verification", "Readings", .verification) { $0.verification }
-        Field("readsRoot", "Root of the reads", .hash) { $0.readsRoot }
+        Field("readsRoot", "Root of the readings", .hash) { $0.readsRoot }
     }
 
     static let revoke = Action(
-        AnyAction.revokeAttestation, "Revoke an attestation",
-        past: "revoked an attestation"
+        AnyAction.revokeAttestation, Phrase("Revoke an attestation"),
+        sentence: Phrase("{who} revoked an attestation")
     ) {
         Field("attestor", "Attestor", .account) { $0.attestor }
         Field("verifications", "Readings", .list(.verification)) { $0.verifications }
@@ -148,7 +157,8 @@ package enum VerificationActions {
     }
 
     static let issue = Action(
-        AnyAction.issue, "Issue verified energy", past: "had verified energy certified"
+        AnyAction.issue, Phrase("Issue verified energy"),
+        sentence: Phrase("{who} had certificates issued for verified energy")
     ) {
         Field("verification", "Readings", .verification) { $0.verification }
     }
@@ -156,7 +166,8 @@ package enum VerificationActions {
 
 /// What became of readings that are attested.
 package enum VerificationEvents {
-    static let moved = Event<ProtoEvidenceMoved>(.evidenceMoved, "Evidence", .verification) {
+    static let moved = Event<ProtoEvidenceMoved>(.evidenceMoved, Phrase("Evidence"), .verification)
+    {
         Field("verification", "Readings", .verification) { $0.verification }
         Field("owner", "Account", .account) { $0.owner }
         Field("step", "What happened", .choice) { $0.step }
@@ -165,7 +176,9 @@ package enum VerificationEvents {
         Field("wattHours", "Energy", .wattHours) { $0.wattHours }
     }.inHistories { $0.attestor > 0 ? [$0.owner, $0.attestor] : [$0.owner] }
 
-    static let issued = Event<ProtoEnergyIssued>(.energyIssued, "Verified energy issued", .mint) {
+    static let issued = Event<ProtoEnergyIssued>(
+        .energyIssued, Phrase("Verified energy issued"), .mint
+    ) {
         Field("verification", "Readings", .verification) { $0.verification }
         Field("placementsRoot", "Root of the placements", .hash) { $0.placementsRoot }
         Field("placementsCount", "Placements", .small) { $0.placementsCount }
@@ -179,13 +192,13 @@ package enum VerificationEvents {
 
     private static let laterIntervals = Kind.list(.record(interval)).later { $0.isEmpty }
 
-    static let frozen = Event<ProtoEnergyFrozen>(.energyFrozen, "Energy frozen", .freeze) {
+    static let frozen = Event<ProtoEnergyFrozen>(.energyFrozen, Phrase("Energy frozen"), .freeze) {
         Field("verification", "Readings", .verification) { $0.verification }
         Field("intervals", "Lacks evidence", .list(.record(interval))) { $0.intervals }
     }
 
     static let assigned = Event<ProtoDevicesAssigned>(
-        .devicesAssigned, "Devices assigned", .verification
+        .devicesAssigned, Phrase("Devices assigned"), .verification
     ) {
         Field("project", "Project", .optional(.project)) { $0.project == 0 ? nil : $0.project }
         Field("from", "From", .time) { $0.from }

@@ -1,61 +1,62 @@
+package import Localization
 package import Wire
 
 extension ProtoPriceMode: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .spot: "Spot"
-        case .fixed: "Fixed"
-        case .tariff: "Tariff"
-        case .deemed: "Paid at installation"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .spot: Phrase("Spot")
+        case .fixed: Phrase("Fixed")
+        case .tariff: Phrase("Tariff")
+        case .deemed: Phrase("Paid at installation")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoCadence: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .monthly: "Monthly"
-        case .quarterly: "Quarterly"
-        case .atInstallation: "At installation"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .monthly: Phrase("Monthly")
+        case .quarterly: Phrase("Quarterly")
+        case .atInstallation: Phrase("At installation")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoRevocationReason: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .fraud: "Fraud"
-        case .dataMismatch: "The data differ"
-        case .clerical: "Clerical error"
-        case .keyCompromised: "The key was compromised"
-        case .unspecified, .UNRECOGNIZED: "None"
+        case .fraud: Phrase("Fraud")
+        case .dataMismatch: Phrase("The data differ")
+        case .clerical: Phrase("Clerical error")
+        case .keyCompromised: Phrase("The key was compromised")
+        case .unspecified, .UNRECOGNIZED: Phrase("None")
         }
     }
 }
 
 extension ProtoEvidenceStep: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .submitted: "Submitted"
-        case .corrected: "Corrected"
-        case .attested: "Attested"
-        case .revoked: "Attestation revoked"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .submitted: Phrase("Submitted")
+        case .corrected: Phrase("Corrected")
+        case .attested: Phrase("Attested")
+        case .revoked: Phrase("Attestation revoked")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 }
 
 extension ProtoCertificateStatus: Labelled {
-    package var label: String {
+    package var phrase: Phrase {
         switch self {
-        case .requested: "Requested"
-        case .issued: "Issued"
-        case .refused: "Refused"
-        case .cancelled: "Cancelled by the registry"
-        case .retired: "Retired by the registry"
-        case .unspecified, .UNRECOGNIZED: "Unknown"
+        case .requested: Phrase("Requested")
+        case .issued: Phrase("Issued")
+        case .refused: Phrase("Refused")
+        case .cancelled: Phrase("Cancelled by the registry")
+        case .retired: Phrase("Retired by the registry")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }
     }
 

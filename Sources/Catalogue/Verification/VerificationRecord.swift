@@ -1,5 +1,5 @@
-import Foundation
 import Ledger
+package import Localization
 package import Primitives
 package import Wire
 
@@ -22,7 +22,7 @@ package struct VerificationRecord: Sendable {
 }
 
 /// How far readings have come.
-package enum VerificationStatus: String, CaseIterable, Sendable {
+package enum VerificationStatus: String, CaseIterable, Phrased, Sendable {
     /// Attestors are missing, or nobody has issued its energy.
     case open
     case issued
@@ -41,6 +41,15 @@ package enum VerificationStatus: String, CaseIterable, Sendable {
         }
     }
 
+    package var phrase: Phrase {
+        switch self {
+        case .open: Phrase("Not issued yet")
+        case .issued: Phrase("Issued")
+        case .frozen: Phrase("Frozen")
+        case .corrected: Phrase("Corrected")
+        }
+    }
+
     static var choices: [Choice] { allCases.map { Choice($0) } }
 }
 
@@ -48,7 +57,7 @@ extension Choice {
     fileprivate init(_ status: VerificationStatus) {
         number = Int(status.number)
         name = status.rawValue
-        label = status.rawValue.capitalized
+        phrase = status.phrase
         tone = .plain
     }
 }
@@ -63,8 +72,8 @@ extension VerificationRecord: NumberedItem {
         }
         Field("wattHours", "Energy", .wattHours) { $0.value.wattHours }
         Field("submitted", "Submitted", .time) { $0.value.time }
-        Field("readsRoot", "Root of the reads", .hash) { $0.value.readsRoot }
-        Field("readsCount", "Reads", .small) { $0.value.count }
+        Field("readsRoot", "Root of the readings", .hash) { $0.value.readsRoot }
+        Field("readsCount", "Readings", .small) { $0.value.count }
         Field("attestations", "Attested by", .list(.record(attestation))) {
             $0.value.attestations
         }
@@ -84,9 +93,8 @@ extension VerificationRecord: NumberedItem {
     }
 
     package static let list = ListDescription<VerificationRecord>(
-        "verifications", "Readings for official certificates", one: "submission",
-        many: "submissions",
-        verb: "verification list",
+        "verifications", Phrase("Readings for registry certificates"), verb: "verification list",
+        count: { Phrase("{count} submission", plural: "{count} submissions", count: $0) },
         filters: [
             Filter(.verificationOwner, "account", "Account", .account) {
                 [.number($0.value.account)]
@@ -137,7 +145,8 @@ extension AttestorRecord: NumberedItem {
     }
 
     package static let list = ListDescription<AttestorRecord>(
-        "attestors", "Attestors", one: "attestor", many: "attestors", filters: []
+        "attestors", Phrase("Attestors"), verb: "attestor list",
+        count: { Phrase("{count} attestor", plural: "{count} attestors", count: $0) }, filters: []
     )
 
     package static let numbers = ItemNumbers.leaves(.attestor)

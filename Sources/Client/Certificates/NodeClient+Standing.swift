@@ -1,4 +1,5 @@
 import Catalogue
+import Localization
 import NIOHTTP1
 package import Primitives
 
@@ -67,7 +68,7 @@ extension NodeClient {
         throw ClientFailure.refused(
             "\(first.range) \(first.range.count == 1 ? "is" : "are") \(first.verdict.rawValue)"
                 + (more > 0 ? ", and \(more) kWh more cannot be used" : "")
-                + ". \(first.verdict.explanation ?? "")")
+                + ". \(first.verdict.explanation?.description ?? "")")
     }
 
     /// The same for the D-RECs of an offer. One that has ended is left for the ledger to refuse.

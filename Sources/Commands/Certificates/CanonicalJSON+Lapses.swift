@@ -1,5 +1,6 @@
 import Catalogue
 import Client
+import Localization
 import Primitives
 
 /// Lines about the member `verified` of a provenance or an EAC.
@@ -26,7 +27,7 @@ extension CanonicalJSON {
             lines.append(
                 "\(freeze.text("range")): frozen on \(freeze.text("time").prefix(10)) by entry "
                     + "#\(freeze.text("entry")), because \(cause.reason). "
-                    + cause.outlook(isAwaited: freeze["awaited"] == .boolean(true)))
+                    + cause.outlook(isAwaited: freeze["awaited"] == .boolean(true)).description)
         }
         lines += (self["cancellations"]?.array ?? []).map(\.cancellationSentence)
         if self["truncated"] == .boolean(true) {

@@ -1,5 +1,6 @@
 import Catalogue
 import Client
+import Localization
 import Primitives
 
 extension CanonicalJSON {
@@ -8,7 +9,7 @@ extension CanonicalJSON {
     var standingRemark: String {
         let parts = standingParts
         let notes = parts.noted.map(\.note).filter { $0 != .registryNumber }.map(\.label)
-        let words = [parts.faultSummary()].compactMap(\.self) + notes
+        let words = [parts.faultSummary()?.description].compactMap(\.self) + notes
         return words.isEmpty ? "" : "  [\(words.joined(separator: "; "))]"
     }
 
@@ -20,6 +21,6 @@ extension CanonicalJSON {
             let words = [part.verdict.rawValue] + use + part.notes.map(\.label)
             return "  \(part.range)  \(words.joined(separator: ", "))"
         }
-        return [parts.warning()].compactMap(\.self) + lines
+        return [parts.warning()?.description].compactMap(\.self) + lines
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
+import Localization
 import Primitives
 import Wire
 
@@ -25,8 +26,8 @@ extension ReservationCommand {
                         + (late > 0 ? "  (\(late) Wh after the period)" : ""))
             }
             let value = ProtoReservationValue(item)
-            Output.note(value.state(at: SystemClock.now))
-            value.terms.conditions.forEach(Output.note)
+            Output.note(value.state(at: SystemClock.now).description)
+            value.terms.conditions.map(\.description).forEach(Output.note)
         }
     }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import Catalogue
 import Client
 import Ledger
+import Localization
 import Markup
 import Primitives
 import SwiftProtobuf
@@ -76,7 +77,9 @@ struct ReservationCommand: AsyncParsableCommand {
             let words =
                 "\(amount) of \(Digits.count(asked.count, "device", "devices")), "
                 + ClaimedPeriod.words(period) + estimate
-            if period.start < SystemClock.now { Output.note(ProtoReserve.certifiedEnergyStays) }
+            if period.start < SystemClock.now {
+                Output.note(ProtoReserve.certifiedEnergyStays.description)
+            }
             try question.ask("You ask for \(words).", mustBeAnswered: false)
             let receipt = try await signing.submit(.reserve(action))
             signing.report(receipt, "reservation \(receipt.index.rawValue): asked for \(words)")
@@ -130,7 +133,7 @@ struct ReservationCommand: AsyncParsableCommand {
             let chosen = try devices.map { try DeviceRanges.argument($0, "--devices") }
             let count = try await ReservationAnswers(try signing.signer(), channel: .cli)
                 .answer(LogIndex(reservation), chosen, declined: declined)
-            if !declined { Output.note(ProtoReserve.certifiedEnergyStays) }
+            if !declined { Output.note(ProtoReserve.certifiedEnergyStays.description) }
             let what = declined ? "declined" : "given"
             signing.node.answer(
                 ["reservation": .unsigned(reservation), what: .unsigned(count)],

@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Merkle
 import Primitives
@@ -121,14 +122,14 @@ struct RedemptionPage: Sendable {
         let years = Words.list(scope.years.map { String($0) })
         let origin = places.isEmpty ? "" : " in \(places)"
         let sentence: HTML =
-            scope.remark == nil && record.parts.faults.isEmpty
+            scope.mismatch == nil && record.parts.faults.isEmpty
             ? """
             has used \(amount)\(places.isEmpty ? "" : " from \(places)") for its electricity \
             \(record.during)
             """
             : """
             has redeemed \(amount) generated\(origin) in \(years)\
-            \(scope.remark.map { ", " + $0 } ?? "")
+            \(scope.mismatch.map { ". " + $0.localized.dropLast() } ?? "")
             """
         return """
             <p class="whom">\(user: record.value.beneficiary)</p>

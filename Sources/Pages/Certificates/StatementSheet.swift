@@ -94,7 +94,8 @@ struct StatementSheet: Sendable {
         var origins: [HTML] = []
         for (record, generation) in zip(records, generations) {
             let countries = try await gateway.countries(of: record.ranges)
-            let remark = record.scope(of: generation, in: countries).remark.map { ", " + $0 } ?? ""
+            let remark =
+                record.scope(of: generation, in: countries).mismatch.map { ". \($0)" } ?? ""
             origins.append(HTML(Words.list(countries.map { CountryNames.label(of: $0) }) + remark))
         }
         return HTML.table(

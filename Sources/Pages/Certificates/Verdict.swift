@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -22,7 +23,7 @@ struct Verdict {
                 \(grouped: count) of \(grouped: record.range.count) kWh \
                 \(count == 1 ? "is" : "are") \(worst.label.lowercased()).
                 """
-            let reasons = parts.amounts.compactMap(\.verdict.explanation)
+            let reasons = parts.amounts.compactMap(\.verdict.explanation?.localized)
             let all = "In all: \(Words.amounts(of: parts))."
             more = HTML((reasons + Verdict.outlooks(record) + [all]).joined(separator: " "))
             return
@@ -35,7 +36,7 @@ struct Verdict {
             answer = "\(worst.label)."
             let used = parts.filter { $0.use == .redeemed }.kilowattHours
             let before: HTML = used == 0 ? .empty : " \(grouped: used) kWh of it had been redeemed."
-            let sentences = [worst.explanation ?? ""] + Verdict.outlooks(record)
+            let sentences = [worst.explanation?.localized ?? ""] + Verdict.outlooks(record)
             more = "\(sentences.joined(separator: " "))\(before)"
         case .redeemed:
             answer = "Used. \(it) cannot be sold or claimed again."
@@ -61,7 +62,7 @@ struct Verdict {
 
     /// How the freeze ends, if that is the same for all frozen energy; the history has each part.
     private static func outlooks(_ record: ProvenanceRecord) -> [String] {
-        let outlooks = Set(record.freezes.map(\.outlook))
+        let outlooks = Set(record.freezes.map(\.outlook.localized))
         return outlooks.count == 1 ? Array(outlooks) : []
     }
 

@@ -1,4 +1,5 @@
 import Catalogue
+import Localization
 import Markup
 
 /// Lists that somebody on one of them may look for: they share an entry of the menu.
@@ -26,6 +27,6 @@ enum ListNeighbours {
     private static func address<Item: Listed>(
         _ type: Item.Type
     ) -> (name: String, title: String) {
-        (Item.list.name, Item.list.title)
+        (Item.list.name, Item.list.title.localized)
     }
 }

@@ -2,6 +2,7 @@ import Catalogue
 import Foundation
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -19,10 +20,9 @@ struct ListPages: Sendable {
         let description = Item.list
         let asked = try await withNumbers(asked, of: Item.self)
         var list = ListView(
-            asked, "/" + description.name, description.title, one: description.one,
-            many: description.many)
+            asked, "/" + description.name, description.title.localized, one: "item", many: "items")
         list.verb = "drec \(description.verb)"
-        list.note = HTML(description.note)
+        list.note = description.note.map { HTML($0) } ?? .empty
         list.neighbours = ListNeighbours.links(of: description.name)
         let query = list.query(Item.self)
         let place = Item.isDescending ? "before" : "after"

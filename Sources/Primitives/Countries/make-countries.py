@@ -26,6 +26,10 @@ SHORT = dict(pair.split(":") for pair in (
 # Names that came into use since, and one that the dataset has for its parts alone.
 RENAMED = {"NZL": "New Zealand", "SWZ": "Eswatini", "MKD": "North Macedonia",
            "CPV": "Cabo Verde", "CZE": "Czechia", "TUR": "Türkiye", "VNM": "Viet Nam"}
+# The usual names, where the dataset starts with a formal or an outdated one.
+USUAL = {"ALA": "Åland Islands", "BHS": "Bahamas", "CIV": "Côte d’Ivoire", "FSM": "Micronesia",
+         "GNB": "Guinea-Bissau", "HKG": "Hong Kong", "MAC": "Macao", "SRB": "Serbia",
+         "TLS": "Timor-Leste", "TZA": "Tanzania"}
 # What people call them besides.
 ALSO = {"ATF": "French Southern Territories", "CCK": "Cocos (Keeling) Islands", "COD": "DR Congo|DRC",
         "PCN": "Pitcairn", "SGS": "South Georgia and the South Sandwich Islands",
@@ -87,6 +91,8 @@ def main(path):
             names.append(ALSO[code])
         if code in RENAMED and RENAMED[code] not in names:
             names.insert(0, RENAMED[code])
+        if code in USUAL:
+            names = [USUAL[code], *(name for name in names if name != USUAL[code])]
         print(code, SHORT.get(code, short), *box, "|".join(names))
 
 

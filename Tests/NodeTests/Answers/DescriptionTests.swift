@@ -25,7 +25,7 @@ struct DescriptionTests {
             #expect(ActionName(action).described.type === action.described.type)
         }
         #expect(Set(found) == Set(ActionName.allCases))
-        #expect(Set(found.map(\.described.past)).count == found.count)
+        #expect(Set(found.map(\.described.sentence)).count == found.count)
     }
 
     @Test("Each event of the format is described under its own name")
