@@ -139,6 +139,14 @@ package protocol LedgerGateway: Sendable {
     func named(_ text: String, limit: Int) async throws -> NameMatches
     /// The network's numbers by kind, country, month and day.
     func statistics() async throws -> NetworkStatistics
+    /// The exact totals of an account, optionally with those of its clients.
+    func totals(_ query: TotalsQuery) async throws -> AccountTotals
+    /// The accounts that one has registered or may act for, ascending.
+    func clients(
+        _ query: TotalsQuery, after last: AccountID?
+    ) async throws -> ListPage<ClientRecord, AccountID>
+    /// A sorted page of an account's devices, optionally with those of its clients.
+    func fleet(_ query: FleetQuery) async throws -> FleetPage
 
     /// The network's parameters by when they take effect, the latest first.
     func parameters(before: Timestamp?, limit: Int) async throws -> [ParametersRecord]

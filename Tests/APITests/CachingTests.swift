@@ -45,6 +45,9 @@ import Verifier
         table["/v1/reservations/{id}"] = ("/v1/reservations/7", forAMoment)
         table["/v1/selection"] = ("/v1/selection?country=KEN", forAMoment)
         table["/v1/accounts/{id}/matching"] = ("/v1/accounts/A2/matching", forAMoment)
+        for part in ["totals", "clients", "fleet"] {
+            table["/v1/accounts/{id}/\(part)"] = ("/v1/accounts/A2/\(part)", forAMoment)
+        }
         table["/v1/verifications/{id}"] = ("/v1/verifications/9", forAMoment)
         table["/v1/offers/{id}"] = ("/v1/offers/11", forAMoment)
         table["/v1/offers/{id}/quote"] = ("/v1/offers/11/quote?units=2", forAMoment)

@@ -66,6 +66,7 @@ extension OpenAPI {
         CertificateRecord.fields.type, ProgrammeRecord.fields.type, GranuleRecord.fields.type,
         PolicyRecord.fields.type, BalanceRecord.fields.type, QuoteRecord.fields.type,
         VerifiedEnergy.fields.type, DoubleClaimRecord.fields.type,
+        AccountTotals.fields.type, ClientRecord.pageFields.type, FleetPage.fields.type,
     ])
 
     private static let holdingSchemas: [String: Shape] = [

@@ -46,6 +46,16 @@ extension OpenAPI {
         "freeUntil": "The end of that time.",
         "kilowattHours": "The maximum number.",
         "units": "How many are wanted; 1 if omitted.",
+        "withClients": "Whether to include the accounts that it may act for.",
+        "silentDays": "Days without a reading after which a device is silent; 40 if omitted.",
+        "activity": "Only devices that currently are in this state.",
+        "device": "Only this device.",
+        "externalIdHashes": "Up to 50 hashes of ids assigned by owners, separated by commas.",
+        "sort": "The order; `id` if omitted.",
+        "descending": "Whether the largest or latest comes first.",
+        "offset": "The number of items to skip.",
+        "count": "Items per page; 50 if omitted.",
+        "/v1/accounts/{id}/totals year": totalsYear, "/v1/accounts/{id}/clients year": totalsYear,
         "/v1/names q": "The start of a name or of its words; case-insensitive.",
         "/v1/selection buyer": "The requesting account: its own devices are left out.",
         "/v1/selection after": "`next` from the previous response, with the same criteria.",
@@ -56,6 +66,8 @@ extension OpenAPI {
         "/v1/events device": "Only what concerns this device.",
         "/v1/events kind": "Kinds of events separated by commas.",
     ]
+
+    private static let totalsYear = "The year of `months`; the latest with readings if omitted."
 
     private static let format = """
         `csv` for the whole list, whatever `Accept` says; `spreadsheet` for the same with a byte \

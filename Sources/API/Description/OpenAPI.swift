@@ -1,3 +1,4 @@
+import Catalogue
 import HTTPTypes
 import Primitives
 import Verifier
@@ -216,6 +217,12 @@ enum OpenAPI {
         "format": .words(ListForm.allCases.map(\.rawValue).sorted()),
         "depth": .words(ProofDepth.allCases.map(\.rawValue).sorted()),
         "withCountry": .words(["false", "true"]),
+        "withClients": .words(["false", "true"]), "descending": .words(["false", "true"]),
+        "year": .whole(1_970...9_999), "silentDays": .whole(1...366), "device": .device,
+        "offset": .whole(0...Int64(Int32.max)),
+        "count": .whole(1...Int64(FleetQuery.counts.upperBound)),
+        "activity": .words(DeviceActivity.allCases.map(\.rawValue)),
+        "sort": .words(FleetQuery.Order.allCases.map(\.rawValue)),
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
         "meterHash": .hash, "likeness": .hash, "facilityHash": .hash,
         "registry": .text("A name."), "block": .text("A name."),

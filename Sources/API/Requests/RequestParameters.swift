@@ -110,13 +110,7 @@ struct RequestParameters: Sendable {
 
     /// How many items a list may have.
     func limit() throws -> Int {
-        let range = RequestParameters.limits
-        let wanted = "a number from \(range.lowerBound) to \(range.upperBound)"
-        return try value("limit", wanted) { text in
-            UInt64(decimal: text).flatMap { Int(exactly: $0) }.flatMap {
-                range.contains($0) ? $0 : nil
-            }
-        } ?? RequestParameters.defaultLimit
+        try value("limit", .within(RequestParameters.limits)) ?? RequestParameters.defaultLimit
     }
 
     /// The same address with another cursor, for the `Link` header.

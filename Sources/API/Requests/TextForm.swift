@@ -74,3 +74,25 @@ extension TextForm where Value: Labelled {
         }
     }
 }
+
+extension TextForm<Bool> {
+    static let flag = Self(wanted: "true or false") { Bool($0) }
+}
+
+extension TextForm<Int> {
+    static func within(_ range: ClosedRange<Int>) -> Self {
+        Self(wanted: "a number from \(range.lowerBound) to \(range.upperBound)") { text in
+            UInt64(decimal: text).flatMap { Int(exactly: $0) }.flatMap {
+                range.contains($0) ? $0 : nil
+            }
+        }
+    }
+}
+
+extension TextForm where Value: RawRepresentable<String> & CaseIterable & SendableMetatype {
+    static var word: Self {
+        Self(wanted: "one of " + Value.allCases.map(\.rawValue).joined(separator: ", ")) {
+            Value(rawValue: $0)
+        }
+    }
+}

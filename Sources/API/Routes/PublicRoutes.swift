@@ -19,6 +19,7 @@ struct PublicRoutes: Sendable {
         addEvents(to: &table)
         table.tag = .ledger
         addAccounts(to: &table)
+        addTotals(to: &table)
         addDevices(to: &table)
         addDRECs(to: &table)
         addReservations(to: &table)

@@ -7,7 +7,7 @@ import Wire
 
 extension ChainAccess {
     /// Brings the read models forward by one block.
-    func updateReadModels(_ block: FinalBlock) throws {
+    func updateReadModels(_ block: FinalBlock, _ accountTotals: inout TotalsIndex) throws {
         var totals = TotalChanges()
         for applied in block.transactions {
             // A correction brings reads of the very time that it gives back.
@@ -25,8 +25,8 @@ extension ChainAccess {
             }
         }
         try indexLapses(of: block)
-        try indexLots(of: block)
-        try updateLists(block)
+        try indexLots(of: block, &accountTotals)
+        try updateLists(block, &accountTotals)
         for (key, value) in block.changes {
             switch key.kind {
             case .device: try indexDevice(key, value)

@@ -35,8 +35,11 @@ extension ChainAccess {
         try appendLog(block)
         try writeTransition(block)
         // Before the state itself: totals compare a series with what it was.
-        try updateReadModels(block)
+        var accountTotals = TotalsIndex(self)
+        try accountTotals.begin(block)
+        try updateReadModels(block, &accountTotals)
         try write(block.changes)
+        try accountTotals.finish(block)
         try indexRetirements(in: block.changes)
         try indexDoubles(of: block)
         try write(block.tree.changedBuckets)

@@ -93,6 +93,10 @@ enum ChainSchema {
             try countDeliveries($0)
         }
         migrator.registerMigration("freezes and cancellations") { try addLapses($0) }
+        migrator.registerMigration("totals by account") { db in
+            try db.execute(sql: TotalsIndex.tables)
+            try TotalsIndex.build(ChainAccess(db))
+        }
     }
 
     private static func addLapses(_ db: Database) throws {
@@ -199,7 +203,7 @@ enum ChainSchema {
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
         "name", "standing", "registry_retirement", "suspect", "serial", "double_claim",
-        "freeze", "cancellation", "footprint",
+        "freeze", "cancellation", "footprint", "account_sum", "device_summary",
     ]
 
     private static let tables = [

@@ -64,6 +64,7 @@ enum DirectSQL: Int, CaseIterable {
     case insertBlock, tile, setTile, lineageEntry
     case insertAccountEntry, addDeviceTotal, addTotal
     case addOwned, takeOwned, forgetOwned, addInStatus, takeInStatus, forgetInStatus
+    case addAccountSum, forgetAccountSum, accountSums, deviceSummary, setDeviceSummary
 
     var text: String {
         switch self {
@@ -120,6 +121,28 @@ enum DirectSQL: Int, CaseIterable {
             """
         case .takeInStatus: "UPDATE lot_status SET lots = lots + ?5 WHERE \(DirectSQL.stretch)"
         case .forgetInStatus: "DELETE FROM lot_status WHERE \(DirectSQL.stretch) AND lots = 0"
+        default: totalsText
+        }
+    }
+
+    private var totalsText: String {
+        switch self {
+        case .addAccountSum:
+            """
+            INSERT INTO account_sum VALUES (?1, ?2, ?3, ?4)
+            ON CONFLICT DO UPDATE SET value = value + ?4
+            """
+        case .forgetAccountSum:
+            "DELETE FROM account_sum WHERE account = ?1 AND topic = ?2 AND key = ?3 AND value = 0"
+        case .accountSums:
+            """
+            SELECT key, value FROM account_sum
+            WHERE account = ?1 AND topic = ?2 AND key >= ?3 AND key < ?4 ORDER BY key
+            """
+        case .deviceSummary: "SELECT * FROM device_summary WHERE device = ?1"
+        case .setDeviceSummary:
+            "INSERT OR REPLACE INTO device_summary VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+        default: ""
         }
     }
 

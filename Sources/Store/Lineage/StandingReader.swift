@@ -137,16 +137,22 @@ final class StandingReader {
         guard let value = try access.message(ProtoProjectValue.self, for: .project(project)),
             value.kind == .attested
         else { return [] }
+        return try doubtedByBans(of: value.owner).filter { $0.series.project == project }
+    }
+
+    /// The D-RECs whose quorum needs a banned attestor, of one producer or of all.
+    func doubtedByBans(of producer: UInt64? = nil) throws -> [DRECRange] {
         let policy = try access.routePolicy(at: time)
         var ranges: [DRECRange] = []
         for attestor in try bannedAttestors() {
-            let query = ListQuery<VerificationRecord>([
-                .verificationOwner: .number(value.owner), .verificationAttestor: .number(attestor),
+            var query = ListQuery<VerificationRecord>([
+                .verificationAttestor: .number(attestor),
                 .verificationStatus: .number(VerificationStatus.issued.number),
             ])
+            query[.verificationOwner] = producer.map { .number($0) }
             let found = try access.list(query, limit: .max, at: time, steps: ListSteps(.max)).items
-            for verification in found.map(\.value)
-            where verification.project == project.rawValue {
+            for verification in found.map(\.value) {
+                let project = ProjectID(verification.project)
                 guard try needsBannedAttestor(verification, policy) else { continue }
                 ranges += verification.standing.compactMap {
                     DRECRange(

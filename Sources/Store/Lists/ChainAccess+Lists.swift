@@ -9,7 +9,7 @@ import Wire
 /// Keeping what lists and statistics are made of.
 extension ChainAccess {
     /// Brings the index of lists forward by one block, before the state itself is.
-    func updateLists(_ block: FinalBlock) throws {
+    func updateLists(_ block: FinalBlock, _ totals: inout TotalsIndex) throws {
         var index = FacetIndex(self)
         for applied in block.transactions {
             if let action = applied.transaction.body.action {
@@ -23,7 +23,10 @@ extension ChainAccess {
         for (key, value) in block.changes {
             try index.take(key, value)
             if key.kind == .deviceMonth {
-                try countDays(key, value, isFirst: false, in: &index.tallies)
+                let old = try message(ProtoDeviceMonthValue.self, for: key)
+                let new = try value.map { try decode(ProtoDeviceMonthValue.self, $0, key) }
+                countDays(key, old?.dayWattHours, new?.dayWattHours, in: &index.tallies)
+                try totals.devices.replaceMonth(key, old, by: new)
             }
         }
         try index.finish()
@@ -37,6 +40,7 @@ extension ChainAccess {
         try indexAllNames()
         try countAllDays()
         try indexAllRetirements()
+        try TotalsIndex.build(self)
     }
 
     /// Makes the index of lists anew from the state and the entries that are here.

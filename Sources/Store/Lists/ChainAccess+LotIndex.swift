@@ -90,20 +90,27 @@ extension Stretch {
 extension ChainAccess {
     /// Counts the lots that a block took and made. Its receipts tell them, so the state need not be
     /// asked.
-    func indexLots(of block: FinalBlock) throws {
+    func indexLots(of block: FinalBlock, _ totals: inout TotalsIndex) throws {
         var changes = LotChanges()
+        func count(_ lot: ProtoLotRecord, sign: Int64) {
+            changes.add(sign, lot)
+            let amount = lot.range.last + 1 - lot.range.first
+            totals.hold(amount, lot.status, lot.range.vintage, of: lot.owner, sign: sign)
+        }
         for applied in block.transactions {
             for event in applied.receipt.events {
                 switch event.event {
                 case .lotsMoved(let moved):
-                    for lot in moved.consumed { changes.add(-1, lot) }
-                    for lot in moved.created { changes.add(1, lot) }
+                    for lot in moved.consumed { count(lot, sign: -1) }
+                    for lot in moved.created { count(lot, sign: 1) }
                 default:
                     // A withdrawal completes a lot before it consumes it.
                     for issue in event.issues + event.readsWithdrawn.filled where issue.first > 0 {
                         let series = SeriesID(
                             project: ProjectID(issue.project), vintage: issue.vintage)
                         changes.add(1, issue.owner, .active, series, first: issue.first)
+                        let amount = issue.last + 1 - issue.first
+                        totals.hold(amount, .active, issue.vintage, of: issue.owner, sign: 1)
                     }
                 }
             }

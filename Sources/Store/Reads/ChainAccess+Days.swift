@@ -6,15 +6,10 @@ import Wire
 
 /// What was generated on each day.
 extension ChainAccess {
-    /// Takes a device's month that a block changed, before the state has it.
-    ///
-    /// - Parameter isFirst: whether no energy of it is counted yet.
+    /// Counts the change of a device's month, given as Wh by day.
     func countDays(
-        _ key: StateKey, _ value: Data?, isFirst: Bool, in tallies: inout TallyChanges
-    ) throws {
-        let new = try value.map { try decode(ProtoDeviceMonthValue.self, $0, key).dayWattHours }
-        let old =
-            isFirst ? nil : try message(ProtoDeviceMonthValue.self, for: key)?.dayWattHours
+        _ key: StateKey, _ old: [UInt64]?, _ new: [UInt64]?, in tallies: inout TallyChanges
+    ) {
         let first = CivilMonth(ordinal: UInt32(key.word1)).start.rawValue / Timestamp.secondsPerDay
         for day in 0..<max(new?.count ?? 0, old?.count ?? 0) {
             let energy = new.flatMap { day < $0.count ? $0[day] : nil } ?? 0
@@ -28,7 +23,8 @@ extension ChainAccess {
     func countAllDays() throws {
         var tallies = TallyChanges()
         try forEachLeaf(of: .deviceMonth) {
-            try countDays($0, $1, isFirst: true, in: &tallies)
+            let month = try decode(ProtoDeviceMonthValue.self, $1, $0)
+            countDays($0, nil, month.dayWattHours, in: &tallies)
         }
         try tallies.write(to: self)
     }

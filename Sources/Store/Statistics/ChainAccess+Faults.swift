@@ -27,14 +27,21 @@ extension ChainAccess {
         for (country, count) in try sums(.withdrawnByCountry) {
             totals[country, default: FaultTotals()].withdrawn = count
         }
-        var from = StateKey(.frozen)
-        while let leaf = try first(atOrAfter: from, upTo: StateKey(.frozen, .max, .max, .max)) {
-            let id = leaf.key.series
+        for id in try seriesWithHoles() {
             let frozen = try frozenTotals(of: id, try series(id) ?? ProtoSeriesValue())
             totals[try countryKey(of: id.project), default: FaultTotals()].add(frozen)
-            from = .frozen(id, offset: .max)
         }
         return totals
+    }
+
+    func seriesWithHoles() throws -> [SeriesID] {
+        var found: [SeriesID] = []
+        var from = StateKey(.frozen)
+        while let leaf = try first(atOrAfter: from, upTo: StateKey(.frozen, .max, .max, .max)) {
+            found.append(leaf.key.series)
+            from = .frozen(leaf.key.series, offset: .max)
+        }
+        return found
     }
 
     func countryKey(of project: ProjectID) throws -> UInt64 {

@@ -17,6 +17,8 @@ enum RecordedAddresses {
         "/v1/drecs/{id}/provenance": ["DREC101-2021-1..20", "DREC101-2021-5"],
         "/v1/drecs/{id}/proof": ["DREC101-2021-5"],
         "/v1/redemptions/{id}": ["18"], "/v1/redemptions/{id}/proof": ["18"],
+        "/v1/accounts/{id}/totals": ["A2", "A3"], "/v1/accounts/{id}/clients": ["A4"],
+        "/v1/accounts/{id}/fleet": ["A2"],
         "/v1/reviews/{id}": ["41"], "/v1/accounts/{id}/matching": ["A2"],
         "/v1/reservations/{id}": ["35", "38"], "/v1/reservations/{id}/months": ["35"],
         "/v1/reservations/{id}/devices": ["35", "38"], "/v1/devices/{id}/reservations": ["D1"],
@@ -45,6 +47,9 @@ enum RecordedAddresses {
         "likeness": String(repeating: "0", count: 64),
         "facilityHash": String(repeating: "0", count: 64), "depth": "holdings",
         "withCountry": "true", "registry": "pjm gats", "block": "NJ 2023", "numbers": "502..600",
+        "withClients": "true", "silentDays": "7", "activity": "silent", "device": "D2",
+        "externalIdHashes": String(repeating: "0", count: 64), "sort": "energy",
+        "descending": "true", "offset": "3", "count": "1",
     ]
 
     /// Not about the ledger, or asked in another way.

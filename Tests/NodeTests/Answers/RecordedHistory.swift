@@ -14,6 +14,7 @@ import Wire
 struct RecordedHistory {
     private var sample: SampleNetwork
     private(set) var chain: StoredReplica
+    private let afterBlock: () throws -> Void
     /// One minute from block to block.
     private var clock = SampleNetwork.beginning
 
@@ -32,7 +33,10 @@ struct RecordedHistory {
         return parameters
     }()
 
-    init(_ sample: SampleNetwork, in store: ChainStore) throws {
+    init(
+        _ sample: SampleNetwork, in store: ChainStore, afterBlock: @escaping () throws -> Void = {}
+    ) throws {
+        self.afterBlock = afterBlock
         self.sample = sample
         chain = try StoredReplica(store, network: sample.network)
         try registerPeople()
@@ -343,6 +347,7 @@ struct RecordedHistory {
             Issue.record("\(action): \(refusal)")
             throw refusal
         }
+        try afterBlock()
         return try #require(result.block?.transactions.first).index.rawValue
     }
 }

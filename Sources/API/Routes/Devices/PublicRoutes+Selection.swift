@@ -47,7 +47,7 @@ extension PublicRoutes {
         }
     }
 
-    private func country(_ asked: RequestParameters) throws -> CountryCode? {
+    func country(_ asked: RequestParameters) throws -> CountryCode? {
         try asked.value("country", "a country’s code, such as KEN") { CountryCode($0) }
     }
 
