@@ -32,6 +32,11 @@ package struct Phrase: Hashable, Sendable, Codable, CustomStringConvertible {
     /// Text without a translation: a name, an id, or a message of another program.
     package init(verbatim text: String) { self.init(value: .text(text)) }
 
+    /// A message that another program wrote in English. Other languages show the substitute.
+    package init(english text: String, or substitute: Phrase?) {
+        self.init(value: .english(text, otherwise: substitute))
+    }
+
     /// A single value, such as a day or a list.
     package init(value: PhraseValue) {
         pattern = "{value}"

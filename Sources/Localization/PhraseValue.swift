@@ -19,6 +19,8 @@ package enum PhraseValue: Hashable, Sendable, Codable {
     /// `a, b and c`
     case list([PhraseValue])
     case sentences([Phrase])
+    /// English text of another program, and its substitute in other languages.
+    case english(String, otherwise: Phrase?)
 
     package func text(in language: Language) -> String {
         switch self {
@@ -30,7 +32,10 @@ package enum PhraseValue: Hashable, Sendable, Codable {
         case .country(let code): language.country(code)
         case .phrase(let phrase): phrase.text(in: language)
         case .list(let items): language.list(items.map { $0.text(in: language) })
-        case .sentences(let phrases): phrases.map { $0.text(in: language) }.joined(separator: " ")
+        case .sentences(let phrases):
+            phrases.map { $0.text(in: language) }.filter { !$0.isEmpty }.joined(separator: " ")
+        case .english(let text, let other):
+            [.english, .plain].contains(language) ? text : other?.text(in: language) ?? ""
         }
     }
 }

@@ -49,6 +49,7 @@ extension HTML: SentenceArgument {
     package init(value: PhraseValue) {
         switch value {
         case .user(let text): self.init(user: text)
+        case .english: self.init(user: value.text(in: .current))
         case .phrase(let phrase): self.init(phrase)
         case .sentences(let phrases): self = phrases.map { HTML($0) }.joined(by: " ")
         case .list(let items): self = .enumeration(items.map { HTML(value: $0) })

@@ -93,7 +93,7 @@ extension PortalRoutes {
         if let notice { return notice }
         if let answer, answer != "done" {
             // Version 0.6.0 stored the id of a pending transaction.
-            throw ClientFailure.unsettled(transaction: answer, "it waits to become final")
+            throw ClientFailure.unsettled(transaction: answer)
         }
         return answer == nil
             ? """

@@ -10,11 +10,13 @@ struct FoundDevicesTests {
         try await FoundDevices { after in
             let index = Int(after ?? 0)
             let isCut = index + 1 < parts.count
-            return [
+            let page: CanonicalJSON = [
                 "devices": .string(parts[index]), "isCut": .boolean(isCut),
                 "next": isCut ? .integer(Int64(index + 1)) : .null, "ownerAccounts": ["A4"],
-                "expectedWattHours": 1_500, "promised": 1,
+                "expectedWattHours": 1_500, "promised": 1, "capacityWatts": 1, "count": 1,
+                "nearest": [], "owners": 1,
             ]
+            return try page.decoded()
         }
     }
 

@@ -25,6 +25,7 @@ extension OpenAPI {
         "month": "Reads that start in this month (UTC).",
         "offTaker": "Who takes the energy of the device.",
         "externalIdHash": "The hash of the id assigned by its owner.",
+        "ids": "Only these: up to 200 ids, separated by commas. Unknown ids are left out.",
         "meterHash": "Devices that have or had this meter.",
         "likeness": """
         Plants that have or had this position, size and first day: SHA-256 of \

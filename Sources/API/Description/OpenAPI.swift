@@ -225,6 +225,7 @@ enum OpenAPI {
         "sort": .words(FleetQuery.Order.allCases.map(\.rawValue)),
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
         "meterHash": .hash, "likeness": .hash, "facilityHash": .hash,
+        "ids": .text("Ids of the list's items."),
         "registry": .text("A name."), "block": .text("A name."),
         "numbers": .form("^(0|[1-9][0-9]{0,19})\\.\\.(0|[1-9][0-9]{0,19})$", example: "501..504"),
         "buyer": .account, "after": .natural, "q": .text("An id of any kind, or a name."),

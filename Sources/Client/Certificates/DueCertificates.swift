@@ -1,4 +1,5 @@
 import Ledger
+import Localization
 package import Primitives
 import Wire
 
@@ -12,7 +13,7 @@ package struct DueCertificates {
         package let series: SeriesID
         package fileprivate(set) var eacs: ClosedRange<UInt64>
         package let owner: AccountID
-        package let programme: CanonicalJSON
+        package let programme: V1.Programme
         /// From the beginning of the first reading to the end of the last one.
         package fileprivate(set) var energy: Range<Timestamp>
     }
@@ -30,8 +31,8 @@ package struct DueCertificates {
 
     private let client: NodeClient
     private let time: Timestamp
-    private let programmes: [CanonicalJSON]
-    private var projects: [ProjectID: CanonicalJSON] = [:]
+    private let programmes: [V1.Programme]
+    private var projects: [ProjectID: V1.Project] = [:]
     package private(set) var runs: [Run] = []
 
     /// - Parameters:
@@ -43,14 +44,18 @@ package struct DueCertificates {
     ) async throws {
         self.client = client
         self.time = time
-        programmes = try await client.all("/v1/programmes").filter {
-            number == nil || $0.number("number") == number
+        programmes = try await client.all(.programmes).filter {
+            number == nil || $0.number == number
         }
         guard !programmes.isEmpty else {
             throw ClientFailure.refused(
-                "there is no such programme; see drec programme list")
+                Phrase("There is no such programme."), advice: "See drec programme list.")
         }
-        for (range, owner) in try await DueCertificates.held(by: owner, client) {
+        let held = try await DueCertificates.held(by: owner, client).filter {
+            $0.range.count >= WattHours.drecsPerEAC
+        }
+        projects = try await client.projects(held.map(\.range.series.project))
+        for (range, owner) in held {
             let size = WattHours.drecsPerEAC
             let first = (range.first.rawValue + size - 2) / size + 1
             let last = range.last.rawValue / size
@@ -64,10 +69,9 @@ package struct DueCertificates {
         by owner: AccountID?, _ client: NodeClient
     ) async throws -> [(range: DRECRange, owner: AccountID)] {
         var held: [(range: DRECRange, owner: AccountID)] = []
-        let path = "/v1/lots?status=active" + (owner.map { "&owner=\($0)" } ?? "")
-        try await client.forEach(path) { lot in
-            guard let owner = AccountID(argument: lot.text("owner")) else { return true }
-            for part in lot.standingParts where part.verdict == .available {
+        try await client.forEach(.lots(owner: owner, status: .active)) { lot in
+            let owner = lot.owner
+            for part in lot.parts where part.verdict == .available {
                 let range = part.range
                 if let before = held.last, before.owner == owner,
                     before.range.series == range.series,
@@ -88,7 +92,7 @@ package struct DueCertificates {
     private mutating func look(
         at eacs: ClosedRange<UInt64>, of series: SeriesID, _ owner: AccountID
     ) async throws {
-        let fitting = try await programmes(for: series.project)
+        let fitting = programmes(for: series.project)
         guard !fitting.isEmpty else { return }
         var periods: [Period] = []
         for first in stride(
@@ -100,7 +104,7 @@ package struct DueCertificates {
         for (programme, closed) in fitting {
             for period in periods where period.latest < closed {
                 if let run = runs.last, run.series == series, run.owner == owner,
-                    run.programme == programme, run.eacs.upperBound + 1 == period.eac
+                    run.programme.number == programme.number, run.eacs.upperBound + 1 == period.eac
                 {
                     runs[runs.count - 1].eacs = run.eacs.lowerBound...period.eac
                     runs[runs.count - 1].energy = run.energy.joined(period.energy)
@@ -115,20 +119,15 @@ package struct DueCertificates {
     }
 
     /// Programmes that take a project's energy, each with the end of what its cadence has closed.
-    private mutating func programmes(
-        for id: ProjectID
-    ) async throws -> [(programme: CanonicalJSON, closed: Timestamp)] {
-        if projects[id] == nil { projects[id] = try await client.json("/v1/projects/\(id)") }
-        let project = projects[id] ?? .null
+    private func programmes(for id: ProjectID) -> [(programme: V1.Programme, closed: Timestamp)] {
+        guard let project = projects[id] else { return [] }
         return programmes.compactMap { programme in
-            let country = programme.text("country")
             let fits =
-                project.text("kind") == "attested"
-                ? project.number("programme") == programme.number("number")
-                : programme["attested"] == .boolean(false)
-                    && (country.isEmpty || country == project.text("country"))
+                project.kind == .attested
+                ? project.programme == programme.number
+                : !programme.attested && [nil, project.country].contains(programme.country)
             guard fits, DueCertificates.issuesByPeriod(programme),
-                let months = DueCertificates.months[programme.text("cadence")]
+                let months = DueCertificates.months[programme.cadence]
             else { return nil }
             let month = CivilMonth(time).ordinal
             return (programme, CivilMonth(ordinal: month - month % months).start)
@@ -136,12 +135,12 @@ package struct DueCertificates {
     }
 
     /// Whether a programme's certificates are requested for measured energy, by month or quarter.
-    package static func issuesByPeriod(_ programme: CanonicalJSON) -> Bool {
-        programme.text("priceMode") != "deemed" && months[programme.text("cadence")] != nil
+    package static func issuesByPeriod(_ programme: V1.Programme) -> Bool {
+        programme.priceMode != .deemed && months[programme.cadence] != nil
     }
 
     /// How many months a period has.
-    private static let months: [String: UInt32] = ["monthly": 1, "quarterly": 3]
+    private static let months: [ProtoCadence: UInt32] = [.monthly: 1, .quarterly: 3]
 
     /// Periods of the EACs that have all of their evidence.
     private func periods(

@@ -1,4 +1,4 @@
-import NIOHTTP1
+import Localization
 package import Primitives
 
 /// The readings that some D-RECs are made of, each with its share.
@@ -42,35 +42,26 @@ package struct EnergyShares {
     }
 
     private mutating func add(_ range: DRECRange, _ client: NodeClient) async throws {
-        let path = "/v1/drecs/\(range)/provenance"
-        let answer = try await client.send(.GET, client.publicURL + path)
-        let value = answer.status == 200 ? try NodeClient.json(answer.bytes, path) : .null
-        let truncated = (value["truncated"]?.array ?? []).compactMap(\.string)
-        // A range in too many lots is refused, one of too many readings is cut.
-        if answer.status == 400 || truncated.contains("sources"), range.count > 1 {
+        // A range in too many lots is refused, and a range of too many readings is truncated.
+        let canSplit = range.count > 1
+        let provenance = try await client.nilIfRefused(with: canSplit ? [400] : []) {
+            try await client.get(.provenance(of: range))
+        }
+        guard let provenance, !(canSplit && provenance.truncated.contains("sources")) else {
             for half in range.halves { try await add(half, client) }
             return
         }
-        guard value != .null else { throw client.failure(answer, path) }
-        let found = (value["sources"]?.array ?? []).compactMap(Share.init)
-        let known = found.reduce(value["verified"]?.number("frozenWattHours") ?? 0) {
-            $0 + $1.wattHours
+        let found = provenance.sources.map {
+            Share(device: $0.device, start: $0.start, end: $0.end, wattHours: $0.shareWattHours)
         }
-        guard !truncated.contains("history") || known >= UInt64(range.energy.count) else {
+        let known = found.reduce(provenance.verified?.frozenWattHours ?? 0) { $0 + $1.wattHours }
+        guard !provenance.truncated.contains("history") || known >= UInt64(range.energy.count)
+        else {
             throw ClientFailure.failed(
-                "this node does not hold the history of \(range): ask one that does, with --public")
+                Phrase("This node does not hold the history of {range}.", ["range": "\(range)"]),
+                advice: "Ask one that does, with --public.")
         }
         shares += found
-    }
-}
-
-extension EnergyShares.Share {
-    fileprivate init?(_ json: CanonicalJSON) {
-        guard let device = DeviceID(argument: json.text("device")),
-            let start = json.time("start"), let end = json.time("end"),
-            let wattHours = json.number("shareWattHours")
-        else { return nil }
-        self.init(device: device, start: start, end: end, wattHours: wattHours)
     }
 }
 

@@ -1,9 +1,10 @@
 package import Catalogue
 import Ledger
+import Localization
 package import Primitives
 import Wire
 
-/// What an account holds and can pass on or use.
+/// The D-RECs that an account can transfer or redeem.
 package struct Holdings {
     /// Available runs of D-RECs, the oldest vintage first, and of a vintage the largest first.
     package let ranges: [DRECRange]
@@ -37,12 +38,16 @@ package struct Holdings {
         let held = runs.reduce(0) { $0 + $1.count }
         guard held == count else {
             throw ClientFailure.refused(
-                "the account holds \(held) kWh that are wholly of that origin, not \(count)")
+                Phrase(
+                    "The account holds {held} kWh that are wholly of that origin, not {wanted}.",
+                    ["held": held, "wanted": count]))
         }
         guard runs.count <= LedgerLimits.rangesPerAction else {
             let most = runs.prefix(LedgerLimits.rangesPerAction).reduce(0) { $0 + $1.count }
             throw ClientFailure.refused(
-                "\(most) kWh of that origin can be moved at once: request no more than that")
+                Phrase(
+                    "Only {energy} kWh of that origin can be moved at once. Request less.",
+                    ["energy": most]))
         }
         return runs.sorted()
     }
@@ -107,19 +112,14 @@ package struct Holdings {
         var missing = count
         var cursor: String?
         repeat {
-            let page = try await client.json(
-                NodeClient.address(
-                    "/v1/accounts/\(account)/matching",
-                    [
-                        ("country", origin.country.map(\.description)),
-                        ("vintage", origin.vintage.map(String.init)),
-                        ("kind", origin.kind.map { "\($0)" }),
-                        ("offTaker", origin.offTaker.map { "\($0)" }),
-                        ("kilowattHours", count == .max ? nil : "\(missing)"), ("cursor", cursor),
-                    ]))
-            runs += (page["ranges"]?.array ?? []).compactMap { DRECRange($0.plainText) }
-            missing -= min(missing, page.number("kilowattHours") ?? 0)
-            cursor = page["next"]?.string
+            let page = try await client.get(
+                .matching(
+                    of: account, kilowattHours: count == .max ? nil : missing,
+                    country: origin.country, vintage: origin.vintage, kind: origin.kind,
+                    offTaker: origin.offTaker, cursor: cursor))
+            runs += page.ranges
+            missing -= min(missing, page.kilowattHours)
+            cursor = page.next
         } while cursor != nil && missing > 0
         return runs
     }
@@ -131,17 +131,20 @@ package struct Holdings {
         return sums.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
-    /// So many D-RECs, in few ranges.
+    /// Exactly `count` D-RECs, in few ranges.
     ///
-    /// - Throws: where the account holds less, or in too many pieces for one transaction.
+    /// - Throws: if the account holds less, or in too many pieces for one transaction.
     package func take(_ count: UInt64) throws -> [DRECRange] {
         let held = ranges.reduce(0) { $0 + $1.count }
         guard held >= count else {
-            let place = country.flatMap { Country.named("\($0)") }.map { " from \($0.name)" } ?? ""
-            let year = vintage.map { " generated in \($0)" } ?? ""
-            let faults = withheld.amounts.map { "; \($1) kWh more are \($0.rawValue)" }
-            throw ClientFailure.refused(
-                "the account holds \(held) kWh\(place)\(year), not \(count)" + faults.joined())
+            let faults = withheld.amounts.map { verdict, energy in
+                switch verdict {
+                case .frozen: Phrase("{energy} kWh more are frozen.", ["energy": energy])
+                case .doubted: Phrase("{energy} kWh more are doubted.", ["energy": energy])
+                default: Phrase("{energy} kWh more cannot be used.", ["energy": energy])
+                }
+            }
+            throw ClientFailure.refused(Phrase(sentences: [shortage(held, of: count)] + faults))
         }
         // The largest lots consume the fewest lots; the longest runs of neighbours need the fewest
         // ranges. A transaction limits both.
@@ -151,12 +154,34 @@ package struct Holdings {
         }
         guard taken.count <= LedgerLimits.rangesPerAction else {
             throw ClientFailure.refused(
-                "these \(count) kWh are in \(taken.count) pieces, "
-                    + """
-                    \(LedgerLimits.rangesPerAction) at most can be moved at once: request fewer
-                    """)
+                Phrase(
+                    """
+                    These {energy} kWh are in {pieces} pieces, and {limit} at most can be \
+                    moved at once. Request less.
+                    """,
+                    ["energy": count, "pieces": taken.count, "limit": LedgerLimits.rangesPerAction])
+            )
         }
         return taken
+    }
+
+    private func shortage(_ held: UInt64, of wanted: UInt64) -> Phrase {
+        switch (country, vintage) {
+        case (nil, nil):
+            Phrase("The account holds {held} kWh, not {wanted}.", ["held": held, "wanted": wanted])
+        case (nil, let year?):
+            Phrase(
+                "The account holds {held} kWh generated in {year}, not {wanted}.",
+                ["held": held, "year": "\(year)", "wanted": wanted])
+        case (let country?, nil):
+            Phrase(
+                "The account holds {held} kWh ({country}), not {wanted}.",
+                ["held": held, "country": country, "wanted": wanted])
+        case (let country?, let year?):
+            Phrase(
+                "The account holds {held} kWh ({country}) generated in {year}, not {wanted}.",
+                ["held": held, "country": country, "year": "\(year)", "wanted": wanted])
+        }
     }
 
     private static func take(_ count: UInt64, from ranges: [DRECRange]) -> [DRECRange] {

@@ -1,17 +1,17 @@
 import Catalogue
 package import Primitives
+import Wire
 
 extension NodeClient {
     /// The years after their vintages in which some of the energy of D-RECs was generated, for
     /// ``Catalogue/ClaimScope``. Only attested projects have such energy (L35).
     package func laterYears(of ranges: [DRECRange]) async throws -> Set<UInt32> {
         var years: Set<UInt32> = []
-        for (id, ranges) in Dictionary(grouping: ranges.merged, by: \.series.project) {
-            guard let project = try await jsonIfPresent("/v1/projects/\(id)"),
-                project.text("kind") == "attested"
-            else { continue }
+        let byProject = Dictionary(grouping: ranges.merged, by: \.series.project)
+        let projects = try await projects(byProject.keys)
+        for (id, ranges) in byProject where projects[id]?.kind == .attested {
             for range in ranges {
-                // The ledger refuses what was never minted, and a node may lack old history.
+                // The ledger refuses what was never issued, and a node may lack old history.
                 for share in (try? await EnergyShares(of: range, self))?.shares ?? [] {
                     let year = ClaimScope.earliestYear(from: share.start, to: share.end)
                     if year > range.series.vintage { years.insert(year) }

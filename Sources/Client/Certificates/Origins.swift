@@ -1,7 +1,7 @@
 package import Primitives
 import Synchronization
 
-/// In which countries D-RECs were generated: a project has one for ever, so it is asked for once.
+/// The countries in which D-RECs were generated. They never change, so they are cached.
 package final class Origins: Sendable {
     private let client: NodeClient
     private let known = Mutex<[ProjectID: Country]>([:])
@@ -9,25 +9,23 @@ package final class Origins: Sendable {
     package init(_ client: NodeClient) { self.client = client }
 
     package func country(of project: ProjectID) async throws -> Country? {
-        if let country = known.withLock({ $0[project] }) { return country }
-        let path = "/v1/projects/\(project)"
-        guard let bytes = try await client.find(path),
-            let country = Country.named(try NodeClient.json(bytes, path).text("country"))
-        else { return nil }
-        known.withLock { $0[project] = country }
-        return country
+        try await countries(of: [project]).first
     }
 
-    /// Of some D-RECs, each once, by their names.
+    /// Each country once, sorted by name.
     package func countries(of ranges: [DRECRange]) async throws -> [Country] {
-        var countries: [Country] = []
-        for project in Set(ranges.map(\.series.project)) {
-            if let country = try await country(of: project),
-                !countries.contains(where: { $0.code == country.code })
-            {
-                countries.append(country)
-            }
+        let all = try await countries(of: Set(ranges.map(\.series.project)))
+        return Dictionary(grouping: all, by: \.code).values.compactMap(\.first).sorted {
+            $0.name < $1.name
         }
-        return countries.sorted { $0.name < $1.name }
+    }
+
+    private func countries(of projects: Set<ProjectID>) async throws -> [Country] {
+        let missing = known.withLock { known in projects.filter { known[$0] == nil } }
+        let found = try await client.countries(of: missing)
+        return known.withLock { known in
+            for (project, code) in found { known[project] = Country.named("\(code)") }
+            return projects.compactMap { known[$0] }
+        }
     }
 }

@@ -1,7 +1,9 @@
+import Ledger
 package import Primitives
+import Wire
 
-/// What waits for a registrar: certificates that were asked for, and those that were used here and
-/// not yet retired at the registry.
+/// A registrar's tasks: requested certificates, and certificates that are spent here but not yet
+/// retired at the registry.
 package struct RegistryWork {
     /// EACs whose owner waits for the registry.
     package struct Asked {
@@ -18,9 +20,6 @@ package struct RegistryWork {
         package let numbers: String
     }
 
-    /// Of each list, the oldest.
-    private static let limit = 50
-
     /// As ``programmes(of:_:)`` has them.
     package let programmes: [UInt64: String]
     package private(set) var asked: [Asked] = []
@@ -30,50 +29,65 @@ package struct RegistryWork {
     package static func programmes(
         of registrar: AccountID, _ client: NodeClient
     ) async throws -> [UInt64: String] {
-        let own = try await client.all("/v1/programmes").filter { programme in
-            (programme["registrars"]?.array ?? []).contains { $0.string == "\(registrar)" }
-        }
-        return Dictionary(
-            own.map { ($0.number("number") ?? 0, $0.text("title")) }, uniquingKeysWith: { $1 })
+        let own = try await client.all(.programmes).filter { $0.registrars.contains(registrar) }
+        return Dictionary(own.map { ($0.number, $0.title) }, uniquingKeysWith: { $1 })
     }
 
     package init(of registrar: AccountID, _ client: NodeClient) async throws {
         programmes = try await RegistryWork.programmes(of: registrar, client)
         guard !programmes.isEmpty else { return }
         var issued: [SeriesID: [(eacs: ClosedRange<UInt64>, number: UInt64)]] = [:]
-        var asked: [Asked] = []
-        try await client.forEach("/v1/eacs") { item in
-            guard let range = DRECRange(item.text("range")), let eacs = range.eacs,
-                let programme = programmes[item.number("programme") ?? 0]
-            else { return true }
-            if item["issued"] != .null {
-                issued[range.series, default: []].append((eacs, item.number("number") ?? 0))
-            } else if asked.count < RegistryWork.limit {
-                asked.append(Asked(range: range, programme: programme, parts: item.standingParts))
+        for item in try await client.all(.certificates()) {
+            guard let eacs = item.range.eacs, let programme = programmes[item.programme] else {
+                continue
             }
-            return true
+            if item.issued == nil {
+                asked.append(Asked(range: item.range, programme: programme, parts: item.parts))
+            } else {
+                issued[item.range.series, default: []].append((eacs, item.number ?? 0))
+            }
         }
-        self.asked = asked
+        guard !issued.isEmpty else { return }
         let retired = try await RegistryWork.retired(client)
-        for (series, runs) in issued.sorted(by: { $0.key < $1.key }) {
-            for status in ["redeemed", "retired"] {
-                for lot in try await client.all("/v1/lots?series=\(series)&status=\(status)") {
-                    guard let eacs = DRECRange(lot.text("range"))?.eacs else { continue }
-                    for run in runs {
-                        add(series, eacs, run, without: retired[series] ?? [])
-                        if used.count >= RegistryWork.limit { return }
-                    }
+        for lot in try await RegistryWork.spentLots(of: issued.keys.sorted(), client) {
+            guard let eacs = lot.eacs else { continue }
+            for run in issued[lot.series] ?? [] {
+                add(lot.series, eacs, run, without: retired[lot.series] ?? [])
+            }
+        }
+    }
+
+    /// The redeemed and retired lots of some series, and possibly of others. Reads the network's
+    /// list as long as that takes fewer requests than one for each series.
+    private static func spentLots(of series: [SeriesID], _ client: NodeClient) async throws
+        -> [DRECRange]
+    {
+        var spent: [V1.Lot] = []
+        for status in [ProtoLotStatus.redeemed, .retired] {
+            var (lots, cursor) = ([V1.Lot](), String?.none)
+            for _ in series {
+                let page = try await client.page(.lots(status: status), after: cursor)
+                lots += page.items
+                cursor = page.next
+                if cursor == nil { break }
+            }
+            if cursor == nil {
+                spent += lots
+            } else {
+                for id in series {
+                    spent += try await client.all(.lots(status: status, series: id))
                 }
             }
         }
+        return spent.map(\.range).sorted()
     }
 
     /// EACs that registries have retired.
     private static func retired(_ client: NodeClient) async throws -> [SeriesID: Set<UInt64>] {
         var retired: [SeriesID: Set<UInt64>] = [:]
-        try await client.forEach("/v1/transactions?action=anchorRetirement") { entry in
-            if let range = DRECRange(entry["action"]?.text("range") ?? ""), let eacs = range.eacs {
-                retired[range.series, default: []].formUnion(eacs)
+        try await client.forEach(.transactions(action: .anchorRetirement)) { entry in
+            if case .anchorRetirement(let action) = entry.action, let eacs = action.range.eacs {
+                retired[action.range.series, default: []].formUnion(eacs)
             }
             return true
         }

@@ -1,5 +1,5 @@
 package import Foundation
-import NIOHTTP1
+import Localization
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -16,10 +16,10 @@ package struct TransactionBatch: Sendable {
         prefer = isMinimal ? "wait=30, return=minimal" : "wait=30"
         count = transactions.count
         if count == 1 {
-            path = "/v1/transactions"
+            path = MemberResource.transactions.path
             body = Array(transactions[0])
         } else {
-            path = "/v1/submissions"
+            path = MemberResource.submissions.path
             let batch = ProtoTransactions.with { $0.transactions = transactions }
             body = try batch.serializedBytes()
         }
@@ -28,16 +28,11 @@ package struct TransactionBatch: Sendable {
     /// For each transaction, in order, what it would have been answered alone.
     package func answers(in whole: NodeClient.Answer) throws -> [NodeClient.Answer] {
         guard count > 1, whole.status == 200 else { return Array(repeating: whole, count: count) }
-        let results = try NodeClient.json(whole.bytes, path)["results"]?.array ?? []
+        let results = try MemberResource.submissions.decode(whole.bytes).results
         guard results.count == count else {
-            throw ClientFailure.failed("the node's answer is not one for each transaction")
+            throw ClientFailure.failed(Phrase("The node's response is incomplete."))
         }
-        return try results.map { result in
-            guard let status = result["status"]?.integer.flatMap({ UInt(exactly: $0) }),
-                let body = result["body"]
-            else { throw ClientFailure.failed("the node's answer has no status in it") }
-            return NodeClient.Answer(status: status, bytes: body.canonicalBytes)
-        }
+        return results.map { NodeClient.Answer(status: $0.status, bytes: $0.body.canonicalBytes) }
     }
 }
 
@@ -45,7 +40,7 @@ extension NodeClient {
     /// Submits several transactions, and waits until they are final; an answer for each, in order.
     package func submit(_ batch: TransactionBatch) async throws -> [Answer] {
         let answer = try await send(
-            .POST, memberURL + batch.path, body: batch.body, type: "application/protobuf",
+            .post, memberURL + batch.path, body: batch.body, type: "application/protobuf",
             prefer: batch.prefer)
         return try batch.answers(in: answer)
     }

@@ -1,4 +1,3 @@
-import NIOHTTP1
 package import Primitives
 
 /// Lists of the public endpoint.
@@ -16,7 +15,7 @@ extension NodeClient {
     /// All items of a list; nil if the node is too old for its route or one of its parameters.
     func allIfSupported(_ path: String) async throws -> [CanonicalJSON]? {
         let mark = path.contains("?") ? "&" : "?"
-        let answer = try await send(.GET, "\(publicURL)\(path)\(mark)limit=200")
+        let answer = try await send(.get, "\(publicURL)\(path)\(mark)limit=200")
         if [400, 404].contains(answer.status) { return nil }
         guard answer.status == 200 else { throw failure(answer, path) }
         let page = try NodeClient.json(answer.bytes, path)

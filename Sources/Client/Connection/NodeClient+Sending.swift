@@ -1,26 +1,18 @@
-import AsyncHTTPClient
 import Foundation
-import NIOCore
-import NIOHTTP1
-import Primitives
 
-/// Requests on their way, and answers on theirs.
 extension NodeClient {
-    /// Sends a request, and again for a minute where the node says that it has had enough of them
-    /// from this address for now.
+    /// Sends a request, and repeats it for up to a minute while the node rate-limits this address.
     func send(
-        _ method: HTTPMethod, _ url: String, body: [UInt8]? = nil, type: String? = nil,
+        _ method: NodeRequest.Method, _ url: String, body: [UInt8]? = nil, type: String? = nil,
         prefer: String? = nil, authorization: String? = nil
     ) async throws -> Answer {
-        var request = HTTPClientRequest(url: url)
-        request.method = method
-        if let type { request.headers.add(name: "Content-Type", value: type) }
-        if let prefer { request.headers.add(name: "Prefer", value: prefer) }
-        if let authorization { request.headers.add(name: "Authorization", value: authorization) }
-        if let body { request.body = .bytes(ByteBuffer(bytes: body)) }
+        let headers = ["Content-Type": type, "Prefer": prefer, "Authorization": authorization]
+        let request = NodeRequest(
+            method: method, url: try checked(url), headers: headers.compactMapValues(\.self),
+            body: body)
         var waited: UInt64 = 0
         while true {
-            let answer = try await sendOnce(request)
+            let answer = try await perform(request, by: transport.send)
             let pause = NodeClient.pause(after: answer)
             guard answer.status == 429, waited + pause <= NodeClient.waitSeconds else {
                 return answer
@@ -32,77 +24,34 @@ extension NodeClient {
         }
     }
 
-    private func sendOnce(_ request: HTTPClientRequest) async throws -> Answer {
-        let address = try checked(request.url)
-        // A question may be asked elsewhere. What was signed is not handed to somebody else by
-        // itself (RFC 9110, section 15.4): the client would even make a question of it.
-        let client = NodeConnections.client(
-            for: address, followsRedirections: request.method == .GET)
-        do {
-            let response = try await client.execute(request, timeout: patience)
-            let bytes = try await whole(response.body)
-            if (300..<400).contains(response.status.code),
-                let location = response.headers.first(name: "Location")
-            {
-                throw redirected(address, to: location)
-            }
-            return Answer(
-                status: response.status.code, bytes: bytes,
-                retryAfter: response.headers.first(name: "Retry-After").flatMap {
-                    UInt64(decimal: $0)
-                })
-        } catch let failure as ClientFailure {
-            throw failure
-        } catch {
-            // What arrived may have been taken, although nobody said so.
-            let mayBeTaken = request.method == .POST && NodeClient.isHangUp(error)
-            guard !mayBeTaken else { throw cutOff(address) }
-            throw await unreachable(address, error)
-        }
-    }
-
-    /// Hands on a public resource as it arrives; an answer other than 200 is one whole failure.
-    package func download(
-        _ path: String, _ take: @escaping @Sendable ([UInt8]) -> Void
+    /// Passes a resource to `receive` as it arrives.
+    package func download<Value>(
+        _ resource: Resource<Value>, _ receive: @escaping @Sendable ([UInt8]) -> Void
     ) async throws {
-        let address = try checked(publicURL + path)
-        let client = NodeConnections.client(for: address, followsRedirections: true)
-        let response: HTTPClientResponse
+        let request = NodeRequest(method: .get, url: try checked(publicURL + resource.path))
+        let answer = try await perform(request) { try await transport.stream($0, to: receive) }
+        guard answer.status == 200 else { throw failure(answer, resource.path) }
+    }
+
+    private func perform(_ request: NodeRequest, by send: (NodeRequest) async throws -> Answer)
+        async throws -> Answer
+    {
         do {
-            response = try await client.execute(
-                HTTPClientRequest(url: publicURL + path), timeout: patience)
-            guard response.status == .ok else {
-                let answer = Answer(
-                    status: response.status.code, bytes: try await whole(response.body))
-                throw failure(answer, path)
+            let answer = try await send(request)
+            if (300..<400).contains(answer.status), let location = answer.location {
+                throw redirected(request.url, to: location)
             }
+            return answer
         } catch let failure as ClientFailure {
             throw failure
         } catch {
-            throw await unreachable(address, error)
-        }
-        do {
-            try await IdleLimit.read(response.body, waitingAtMost: pause, into: ()) { _, part in
-                take(Array(part.readableBytesView))
-            }
-        } catch {
-            throw ClientFailure.failed("the connection was cut: incomplete response for \(path)")
+            // The node may have accepted the request before the connection closed.
+            if request.method == .post, NodeClient.isHangUp(error) { throw cutOff(request.url) }
+            throw await unreachable(request.url, error)
         }
     }
 
-    private var pause: Duration { .nanoseconds(patience.nanoseconds) }
-
-    private func whole(_ body: HTTPClientResponse.Body) async throws -> [UInt8] {
-        try await IdleLimit.read(body, waitingAtMost: pause, into: []) { bytes, part in
-            guard bytes.count + part.readableBytes <= NodeClient.answerLimit else {
-                throw ClientFailure.failed(
-                    "the answer is longer than \(NodeClient.answerLimit) bytes")
-            }
-            bytes += part.readableBytesView
-        }
-    }
-
-    /// An address that a request can go to; it may be anything that was typed.
+    /// Validates a URL whose start the user typed.
     private func checked(_ url: String) throws -> URL {
         guard let address = URL(string: url), address.host?.isEmpty == false,
             ["http", "https"].contains(address.scheme ?? ""),

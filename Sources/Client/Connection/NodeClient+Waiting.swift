@@ -1,4 +1,4 @@
-import NIOHTTP1
+import Localization
 import Primitives
 import Synchronization
 
@@ -9,17 +9,17 @@ extension NodeClient {
     /// Seconds until a node that said that it can answer later is asked again.
     static func pause(after answer: Answer) -> UInt64 { min(max(answer.retryAfter ?? 1, 1), 5) }
 
-    /// The answer at a public path; asked again for a minute where the node says that it can answer
-    /// later.
+    /// Requests a resource, and retries for up to a minute while the node is unavailable.
     ///
     /// - Parameter expected: statuses besides 200 that the caller knows what to do with.
     /// - Throws: ``ClientFailure`` for any other one.
-    package func awaited(
-        _ path: String, expecting expected: Set<UInt> = []
+    package func awaited<Value>(
+        _ resource: Resource<Value>, expecting expected: Set<UInt> = []
     ) async throws -> Answer {
+        let path = resource.path
         var waited: UInt64 = 0
         while true {
-            let answer = try await send(.GET, publicURL + path)
+            let answer = try await send(.get, publicURL + path)
             if answer.status == 200 || expected.contains(answer.status) { return answer }
             let pause = NodeClient.pause(after: answer)
             guard answer.status == 503, waited + pause <= NodeClient.waitSeconds
@@ -47,24 +47,24 @@ extension NodeClient {
     }
 
     private func awaitEnd(of transaction: Digest) async throws -> TransactionEnd {
-        let path = "/v1/transactions/\(transaction)"
         for _ in 0..<(10 * NodeClient.waitSeconds) {
-            guard let bytes = try await find(path) else { return .unknown }
-            switch try NodeClient.json(bytes, path).text("status") {
-            case "pending": try await Task.sleep(for: .milliseconds(100))
-            case "refused": return .refused
-            default: return .final
+            switch try await find(.transaction(transaction)) {
+            case .pending: try await Task.sleep(for: .milliseconds(100))
+            case .refused: return .refused
+            case .final: return .final
+            case nil: return .unknown
             }
         }
-        throw ClientFailure.failed("an earlier submission is not final yet: \(transaction)")
+        throw ClientFailure.failed(
+            Phrase("An earlier submission is not final yet: {id}.", ["id": transaction.hex]))
     }
 }
 
-/// Who waits at a terminal is told what for, on standard error.
+/// Progress messages during a long wait.
 extension NodeClient {
-    /// When that was said last; of many that wait at once one says it.
+    /// The time of the last message, so that concurrent requests report only once.
     private static let toldAt = Mutex<ContinuousClock.Instant?>(nil)
-    /// Nobody asks what for before so many seconds.
+    /// Shorter waits are not reported.
     private static let silentSeconds: UInt64 = 5
 
     /// Waits for a transaction to become final, and after some seconds says what the node waits
@@ -82,7 +82,7 @@ extension NodeClient {
         for seconds in stride(from: UInt64(6), through: 18, by: 3) {
             let pause: UInt64 = seconds == 6 ? 6 : 3
             guard (try? await Task.sleep(for: .seconds(pause))) != nil else { return }
-            let reason = try? await operation()?["stalledBecause"]?.string
+            let reason = try? await operationReport()?.stalledBecause
             guard !Task.isCancelled else { return }
             if let reason {
                 return tell(

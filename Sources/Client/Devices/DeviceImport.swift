@@ -219,7 +219,7 @@ package struct DeviceImport {
             return []
         } catch let refused as ItemRefused where candidates.indices.contains(refused.index) {
             // Leave it out and go on with the others (L9).
-            refuse(candidates[refused.index].row, refused.reason)
+            refuse(candidates[refused.index].row, refused.reason.description)
             var others = candidates
             others.remove(at: refused.index)
             return others

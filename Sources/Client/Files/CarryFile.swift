@@ -47,20 +47,18 @@ struct CarryFile {
         guard
             let value = try? CanonicalJSON(
                 parsing: try KeyFile.readFile(path), limit: CarryFile.byteLimit),
-            value["format"]?.string == CarryFile.format,
-            let networks = value["networks"]?.object
+            let file = try? value.decoded(as: CarryContent.self), file.format == CarryFile.format
         else { throw ClientFailure.failed("\(path) is not a carry file") }
-        self.networks = networks
+        networks = file.networks
         carries = try carries(in: networks[network.hex])
-        others = value["pending"]?.object ?? [:]
-        for item in others[network.hex]?.array ?? [] {
-            guard let transaction = item["transaction"]?.string.flatMap({ Digest(hex: $0) }),
-                let until = item.number("until")
+        others = file.pending ?? [:]
+        for json in others[network.hex]?.array ?? [] {
+            guard let item = try? json.decoded(as: CarryContent.Submission.self)
             else { throw ClientFailure.failed("\(path) is not a carry file: pending") }
             pending.append(
                 Pending(
-                    transaction: transaction, until: until,
-                    carries: try carries(in: item["carries"])))
+                    transaction: item.transaction, until: item.until,
+                    carries: try carries(in: item.carries)))
         }
     }
 
@@ -156,4 +154,17 @@ struct CarryFile {
         }
         return .object(members)
     }
+}
+
+/// The file's members. Entries are by network, and those of other networks stay undecoded.
+private struct CarryContent: Decodable {
+    struct Submission: Decodable {
+        let transaction: Digest
+        let until: UInt64
+        let carries: CanonicalJSON?
+    }
+
+    let format: String
+    let networks: [String: CanonicalJSON]
+    let pending: [String: CanonicalJSON]?
 }

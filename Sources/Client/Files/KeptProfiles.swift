@@ -1,5 +1,6 @@
 import Foundation
 package import Ledger
+import Localization
 import Primitives
 import Synchronization
 
@@ -16,6 +17,13 @@ package struct KeptProfiles {
     private static let byteLimit = 1_024 * 1_024 * 1_024
     /// Profiles that are on their way to a node together.
     fileprivate static let atOnce = 64
+
+    private struct Content: Decodable {
+        let format: String
+        let network: String
+        let until: UInt64
+        let profiles: [CanonicalJSON]
+    }
 
     package let path: String
     package let profiles: [Profile]
@@ -40,16 +48,14 @@ package struct KeptProfiles {
 
     /// Reads a file of them; nil for any other file.
     package init?(path: String, bytes: [UInt8]) {
-        guard let file = try? CanonicalJSON(parsing: bytes, limit: KeptProfiles.byteLimit),
-            file["format"]?.string == KeptProfiles.format,
-            let network = file["network"]?.string, let until = file.number("until"),
-            let items = file["profiles"]?.array
+        guard let json = try? CanonicalJSON(parsing: bytes, limit: KeptProfiles.byteLimit),
+            let file = try? json.decoded(as: Content.self), file.format == KeptProfiles.format
         else { return nil }
-        let profiles = items.compactMap { Profile(parsing: $0.canonicalBytes) }
-        guard profiles.count == items.count else { return nil }
+        let profiles = file.profiles.compactMap { Profile(parsing: $0.canonicalBytes) }
+        guard profiles.count == file.profiles.count else { return nil }
         self.path = path
-        self.network = network
-        self.until = until
+        network = file.network
+        until = file.until
         self.profiles = profiles
     }
 
@@ -120,10 +126,10 @@ extension NodeClient {
         do {
             try await forEachAtOnce(profiles, atMost: KeptProfiles.atOnce, putProfile)
         } catch let failure as ClientFailure {
-            let kept = file.map { ". It is in \($0); upload it with: drec account profile upload" }
+            let kept = file.map { " It is in \($0); upload it with: drec account profile upload" }
             throw ClientFailure.failed(
-                "the chain has the profile's root, but the node did not take the profile: "
-                    + "\(failure)\(kept ?? "")")
+                Phrase("The change is recorded, but the node did not take the profile."),
+                advice: "\(failure)\(kept ?? "")")
         }
     }
 }

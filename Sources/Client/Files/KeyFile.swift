@@ -9,6 +9,12 @@ package enum KeyFile {
     /// The largest file of any kind that is read whole, in bytes.
     private static let largestFile = 64 * 1_024 * 1_024
 
+    private struct Content: Decodable {
+        let format: String
+        let publicKey: String
+        let seed: String
+    }
+
     /// A new random key, which is in no file yet.
     package static func random() throws -> SigningKey {
         guard let key = SigningKey(seed: UInt8.randomBytes(SigningKey.seedByteCount)) else {
@@ -44,9 +50,9 @@ package enum KeyFile {
         let bytes = try readFile(path, limit: byteLimit)
         let text = bytes.last == UInt8(ascii: "\n") ? Array(bytes.dropLast()) : bytes
         guard let value = try? CanonicalJSON(parsing: text, limit: byteLimit),
-            let members = value.object, members.count == 3, members["format"]?.string == format,
-            let seedText = members["seed"]?.string, let seed = [UInt8](hex: seedText),
-            let key = SigningKey(seed: seed), members["publicKey"]?.string == key.publicKey.hex
+            value.object?.count == 3, let content = try? value.decoded(as: Content.self),
+            content.format == format, let seed = [UInt8](hex: content.seed),
+            let key = SigningKey(seed: seed), content.publicKey == key.publicKey.hex
         else { throw ClientFailure.failed("\(path) is not a key file") }
         // Of the file itself, where the path is a link to it.
         guard FileStatus(path: path)?.isOpenToOthers == false else {

@@ -6,11 +6,8 @@ struct AxisPart {
     let offset: UInt64
     let length: UInt64
 
-    init?(_ json: CanonicalJSON) {
-        guard let series = SeriesID(json.text("series")),
-            let offset = json.number("offsetWattHours"),
-            let length = json.number("wattHours"), length > 0, length <= .max - offset
-        else { return nil }
+    init?(_ series: SeriesID, offset: UInt64, length: UInt64) {
+        guard length > 0, length <= .max - offset else { return nil }
         (self.series, self.offset, self.length) = (series, offset, length)
     }
 

@@ -1,4 +1,6 @@
+import Catalogue
 import Ledger
+import Localization
 import Primitives
 import Wire
 
@@ -8,31 +10,29 @@ extension ClaimGuard {
     /// The places that an entry's readings held, and when they were frozen.
     private struct Freeze {
         /// The readings that were issued; several corrections may each inherit some of their rows.
-        let entry: UInt64?
+        let entry: LogIndex
         let parts: [AxisPart]
         let time: Timestamp
     }
 
     func checkIssue(_ action: ProtoIssue, _ reads: [ReadRow]) async throws {
-        guard let own = try await client.jsonIfPresent("/v1/verifications/\(action.verification)"),
-            ["open", "frozen"].contains(own.text("status"))
+        guard let own = try await client.find(.verification(LogIndex(action.verification))),
+            [.open, .frozen].contains(own.status)
         else { return }
         let switched = try await client.start(ofRules: 7)
         if switched == nil { try await checkQuorum(own) }
         guard !signer.isConfirmed else { return }
         // A node of 0.6.0 does not report holes, so any series may have one.
-        let series = try await client.json("/v1/projects/\(own.text("project"))")["series"]?.array
-        let withHoles = (series ?? []).filter { $0.number("holeWattHours") != 0 }.map {
-            $0.text("id")
-        }
+        let series = try await client.get(.project(own.project)).series
+        let withHoles = series.filter { $0.holeWattHours != 0 }.map(\.id)
         guard !withHoles.isEmpty else { return }
         let ownFreeze = try await freeze(awaiting: own)
-        for other in try await FrozenSeries.waiting(of: own.text("account"), client)
-        where other["project"] == own["project"] && other["entry"] != own["entry"] {
+        for other in try await FrozenSeries.waiting(of: own.account, client)
+        where other.project == own.project && other.entry != own.entry {
             guard let freeze = try await freeze(awaiting: other),
                 freeze.time < switched ?? .maximum, freeze.entry != ownFreeze?.entry,
                 let hole = freeze.parts.first(where: {
-                    withHoles.contains("\($0.series)")
+                    withHoles.contains($0.series)
                         && ClaimGuard.reaches($0, reads, after: ownFreeze, switched: switched)
                 })
             else { continue }
@@ -40,16 +40,30 @@ extension ClaimGuard {
             let isFirst = ownFreeze.map {
                 $0.time < switched ?? .maximum && $0.parts.contains { $0.precedes(hole) }
             }
-            let remedy =
-                isFirst ?? false
-                ? "That entry cannot be issued first, because this one's places come before its "
-                    + "own. If none of those D-RECs was exported or redeemed,"
-                : "Have that entry attested and issued first. If it will never be,"
-            throw ClientFailure.refused(
-                "this energy would take the place of \(hole.drecs?.description ?? ""), which wait "
-                    + "for entry #\(other.text("entry")), and those readings could then be claimed "
-                    + "twice. \(remedy) issue this one with drec verification issue --fill-frozen")
+            throw ClaimGuard.refusal(filling: hole, of: other.entry, isBlocked: isFirst ?? false)
         }
+    }
+
+    private static func refusal(filling hole: AxisPart, of entry: LogIndex, isBlocked: Bool)
+        -> ClientFailure
+    {
+        let cause = Phrase(
+            """
+            This energy would take the place of {range}, which wait for entry \
+            {entry}, and those readings could then be claimed twice.
+            """, ["range": hole.drecs?.description ?? "", "entry": "\(entry)"])
+        let remedy =
+            isBlocked
+            ? Phrase(
+                """
+                That entry cannot be issued first, because this one's places come before \
+                its own. The network's operator can help.
+                """) : Phrase("Have that entry attested and issued first.")
+        let condition =
+            isBlocked ? "If none of those D-RECs was exported or redeemed" : "If it will never be"
+        return .refused(
+            Phrase(sentences: [cause, remedy]),
+            advice: "\(condition), issue this one with drec verification issue --fill-frozen")
     }
 
     /// Whether energy is left for a hole after the readings' own places before it are filled.
@@ -69,24 +83,23 @@ extension ClaimGuard {
     }
 
     /// The freeze of the readings, or of those that they correct; nil if none was ever issued.
-    private func freeze(awaiting verification: CanonicalJSON) async throws -> Freeze? {
+    private func freeze(awaiting verification: V1.Verification) async throws -> Freeze? {
         var issued = verification
-        while issued.number("issuedByEntry") == nil {
-            guard let earlier = issued.number("corrects") else { return nil }
-            issued = try await client.json("/v1/verifications/\(earlier)")
+        while issued.issuedByEntry == nil {
+            guard let earlier = issued.corrects else { return nil }
+            issued = try await client.get(.verification(earlier))
         }
-        let revocations = (issued["attestations"]?.array ?? []).map { $0.number("revokedByEntry") }
-        for index in (revocations + [issued.number("correctedBy")]).compactMap(\.self).sorted(by: >)
-        {
-            guard let entry = try await client.jsonIfPresent("/v1/entries/\(index)"),
-                let time = entry.time("time"),
-                let event = entry.events("energyFrozen").first(where: {
-                    $0.number("verification") == issued.number("entry")
+        let causes = issued.attestations.map(\.revokedByEntry) + [issued.correctedBy]
+        for index in causes.compactMap(\.self).sorted(by: >) {
+            guard let entry = try await client.find(.entry(index)),
+                let event = entry.events.all(V1.EnergyFrozen.self).first(where: {
+                    $0.verification == issued.entry
                 })
             else { continue }
-            return Freeze(
-                entry: issued.number("entry"),
-                parts: (event["intervals"]?.array ?? []).compactMap(AxisPart.init), time: time)
+            let parts = event.intervals.compactMap {
+                AxisPart($0.series, offset: $0.offsetWattHours, length: $0.wattHours)
+            }
+            return Freeze(entry: issued.entry, parts: parts, time: entry.time)
         }
         return nil
     }

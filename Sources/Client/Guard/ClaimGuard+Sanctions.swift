@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Primitives
 import Wire
 
@@ -7,60 +8,66 @@ import Wire
 extension ClaimGuard {
     func checkSeller(_ action: ProtoBuy) async throws {
         guard try await hasOldRules(),
-            let seller = try await client.jsonIfPresent("/v1/offers/\(action.offer)")?.text(
-                "seller"),
-            try await !account(seller).isActive
+            let seller = try await client.find(.offer(LogIndex(action.offer)))?.seller,
+            try await client.get(.account(seller)).status != .active
         else { return }
-        throw refusal(.accountNotActive, "The seller \(seller) is suspended.")
+        throw refusal(
+            .accountNotActive,
+            Phrase("The seller {account} is suspended.", ["account": "\(seller)"]))
     }
 
     func checkReviewer(_ action: ProtoReviewEvidence) async throws {
-        let id = "\(signer.account)"
+        let id = signer.account
         guard try await hasOldRules(),
-            let owner = try await client.jsonIfPresent("/v1/evidence/\(action.evidence)")?
-                .text("account"), owner != id,
-            let reviewer = try await client.jsonIfPresent("/v1/accounts/\(id)")
+            let owner = try await client.find(.deferredEvidence(LogIndex(action.evidence)))?
+                .account, owner != id,
+            let reviewer = try await client.find(.account(id))
         else { return }
-        let isBanned = try await client.all("/v1/attestors").contains {
-            $0.text("account") == id && $0["bannedByEntry"] != .null
+        let isBanned = try await client.all(.attestors).contains {
+            $0.account == id && $0.bannedByEntry != nil
         }
-        guard !isBanned else { throw refusal(.reviewerNotIndependent, "\(id) is banned.") }
-        guard Party(reviewer).isIndependent(of: try await account(owner)) else {
+        guard !isBanned else {
             throw refusal(
-                .reviewerNotIndependent, "\(id) and \(owner) are sponsor or delegate of each other."
-            )
+                .reviewerNotIndependent, Phrase("{account} is banned.", ["account": "\(id)"]))
+        }
+        guard reviewer.isIndependent(of: try await client.get(.account(owner))) else {
+            throw refusal(
+                .reviewerNotIndependent,
+                Phrase(
+                    "{reviewer} and {owner} are sponsor or delegate of each other.",
+                    ["reviewer": "\(id)", "owner": "\(owner)"]))
         }
         for key in signer.keys {
-            let record = try await client.jsonIfPresent("/v1/keys/\(key.publicKey.hex)")
-            if record?.text("account") == id, record?["roles"]?.array?.contains("attesting") == true
-            {
-                return
-            }
+            guard let record = try await client.find(.key(key.publicKey)) else { continue }
+            if record.account == id, record.roles.contains(.attesting) { return }
         }
-        throw refusal(.notAuthorised, "\(id) needs the signature of its own attesting key.")
+        throw refusal(
+            .notAuthorised,
+            Phrase("{account} needs the signature of its own attesting key.", ["account": "\(id)"]))
     }
 
     /// Counts only attestors who are listed, active, unbanned and independent now.
-    func checkQuorum(_ verification: CanonicalJSON) async throws {
-        let owner = try await account(verification.text("account"))
-        guard owner.isActive else {
-            throw refusal(.accountNotActive, "The owner \(owner.id) is suspended.")
+    func checkQuorum(_ verification: V1.Verification) async throws {
+        let owner = try await client.get(.account(verification.account))
+        guard owner.status == .active else {
+            throw refusal(
+                .accountNotActive,
+                Phrase("The owner {account} is suspended.", ["account": "\(owner.id)"]))
         }
         let now = SystemClock.now
-        let listed = try await client.all("/v1/attestors").filter {
-            $0["bannedByEntry"] == .null && $0.time("until") ?? Timestamp(0) >= now
-        }.map { $0.text("account") }
+        let listed = try await client.all(.attestors).filter {
+            $0.bannedByEntry == nil && $0.until >= now
+        }.map(\.account)
         var counts: [AttestorRole: UInt32] = [:]
         var unfit: [String] = []
         for id in verification.standingAttestors {
-            let attestor = try await account(id)
-            if listed.contains(id), attestor.isActive,
-                attestor.isIndependent(of: owner),
-                let role = attestor.role
+            let attestor = try await client.get(.account(id))
+            if listed.contains(id), attestor.status == .active, attestor.isIndependent(of: owner),
+                let role = attestor.kind.attests
             {
                 counts[role, default: 0] += 1
             } else {
-                unfit.append(id)
+                unfit.append("\(id)")
             }
         }
         guard !unfit.isEmpty else { return }
@@ -69,8 +76,9 @@ extension ClaimGuard {
         else { return }
         throw refusal(
             .quorumMissing,
-            "No longer listed, active and independent of the owner: "
-                + unfit.joined(separator: ", ") + "."
+            Phrase(
+                "No longer listed, active and independent of the owner: {accounts}.",
+                ["accounts": unfit.joined(separator: ", ")])
         )
     }
 
@@ -87,15 +95,21 @@ extension ClaimGuard {
             }
         }
         guard isEvidence || !devices.isEmpty, try await hasOldRules() else { return }
-        if isEvidence { throw estimate("The file") }
-        for device in try await attested(among: devices) {
-            let details = ProtoDeviceDetails(try await client.json("/v1/devices/\(device)"))
-            if details?.source != .paymentEvent { throw estimate("\(device)") }
+        if isEvidence {
+            throw refusal(.notEligible, Phrase("Energy derived from payments cannot be attested."))
+        }
+        for device in try await attested(among: devices)
+        where try await client.get(.device(device)).dataSource != .paymentEvent {
+            throw estimate(of: device)
         }
     }
 
-    func estimate(_ subject: String) -> ClientFailure {
-        refusal(.notEligible, "\(subject): energy derived from payments cannot be attested.")
+    func estimate(of device: DeviceID) -> ClientFailure {
+        refusal(
+            .notEligible,
+            Phrase(
+                "{device}: energy derived from payments cannot be attested.",
+                ["device": "\(device)"]))
     }
 
     /// No route lists a project's devices, but a dry run names those that are attested. Either kind
@@ -110,12 +124,19 @@ extension ClaimGuard {
                     kind: $0)
             }
         }
-        return try await client.dryRun(rows, account: signer.account).filter(ReadImport.isAttested)
-            .compactMap { NodeClient.number($0["row"]) }.filter { $0 < rows.count }
-            .map { rows[Int($0)].device }
+        return try await client.refusedRows(rows, account: signer.account)
+            .filter { $0.refusalCode == .deviceAssigned && rows.indices.contains($0.row) }
+            .map { rows[$0.row].device }
+    }
+}
+
+extension V1.Account {
+    /// Whether neither account is the other, its sponsor or its delegate.
+    package func isIndependent(of other: V1.Account) -> Bool {
+        id != other.id && !isTied(to: other.id) && !other.isTied(to: id)
     }
 
-    private func account(_ id: String) async throws -> Party {
-        Party(try await client.json("/v1/accounts/\(id)"))
+    private func isTied(to other: AccountID) -> Bool {
+        sponsor == other || delegates.contains(other)
     }
 }

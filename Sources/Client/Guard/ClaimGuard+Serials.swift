@@ -1,6 +1,7 @@
 import Catalogue
 import Foundation
 import Ledger
+import Localization
 import Primitives
 import Wire
 
@@ -17,9 +18,11 @@ extension ClaimGuard {
     /// - Parameter reads: all rows of the entry.
     func checkSerials(_ action: ProtoWithdrawReads, _ reads: [ReadRow]) async throws {
         guard try await hasOldRules(),
-            let entry = try await client.jsonIfPresent("/v1/entries/\(action.entry)")
+            let entry = try await client.find(.entry(LogIndex(action.entry)))
         else { return }
-        let placed = entry.events("energyPlaced").flatMap { $0["issues"]?.array ?? [] }
+        let placed = entry.events.all(V1.EnergyPlaced.self).flatMap(\.issues).compactMap {
+            AxisPart($0.series, offset: $0.offsetWattHours, length: $0.wattHours)?.drecs
+        }
         var withdrawn: [DeviceID: [ReadRow]] = [:]
         for row in action.rows.isEmpty ? Array(reads.indices) : action.rows.map({ Int($0) })
         where reads.indices.contains(row) {
@@ -27,7 +30,7 @@ extension ClaimGuard {
         }
         let starts = withdrawn.mapValues { Set($0.map(\.start)) }
         let ends = withdrawn.mapValues { Set($0.map(\.end)) }
-        for part in try await partsUnderSerials(placed.compactMap { AxisPart($0)?.drecs }) {
+        for part in try await partsUnderSerials(placed) {
             // A share may be the first or last piece of a reading that was cut.
             let isTouched = try await EnergyShares(of: part, client).shares.contains {
                 starts[$0.device]?.contains($0.start) == true
@@ -40,8 +43,11 @@ extension ClaimGuard {
     private func underSerial(_ part: DRECRange) -> ClientFailure {
         refusal(
             .underSerial,
-            "It concerns \(part). A registrar must refuse the request first; cancelling issued "
-                + "certificates needs rules 7.")
+            Phrase(
+                """
+                It concerns {range}. A registrar must refuse the request first; \
+                cancelling issued certificates needs rules 7.
+                """, ["range": "\(part)"]))
     }
 
     /// The parts of ranges that were requested from a registry or issued by one.
@@ -50,9 +56,7 @@ extension ClaimGuard {
         for (series, ranges) in Dictionary(grouping: ranges, by: \.series).sorted(by: {
             $0.key < $1.key
         }) {
-            for run in try await client.all("/v1/eacs?series=\(series)").compactMap(
-                RegistryRun.init)
-            {
+            for run in try await client.all(.certificates(series: series)) {
                 parts += ranges.compactMap { $0.intersection(run.range) }
             }
         }
@@ -64,7 +68,8 @@ extension ClaimGuard {
         guard !action.refused, action.number > 0, action.first <= action.last, !overflow else {
             return
         }
-        try await requireASCII(action.block, "block")
+        try await requireASCII(
+            action.block, or: Phrase("The block must be ASCII, with a letter or a digit."))
         let series = SeriesID(project: ProjectID(action.project), vintage: action.vintage)
         guard let request = try await client.run(holding: action.first, of: series),
             request.numbers == nil
@@ -81,52 +86,50 @@ extension ClaimGuard {
         if let other = others.first(where: {
             RegistryName.normalized($0.block).isEmpty != block.isEmpty
         }) {
-            try doubt(
-                other.numbersSentence
-                    + " The same number with and without a block is probably one certificate.")
+            let hint = Phrase(
+                "The same number with and without a block is probably one certificate.")
+            try doubt(Phrase(sentences: [other.numbersSentence, hint]))
         }
     }
 
     func checkFacility(_ action: ProtoOpenProject) async throws {
         // The ledger lets a sold plant's successor reopen its facility.
         guard action.successor == 0 else { return }
-        try await requireASCII(action.facility, "facility")
+        try await requireASCII(
+            action.facility, or: Phrase("The facility must be ASCII, with a letter or a digit."))
         let hash = ProjectRecord.hash(ofFacility: action.facility)
-        var projects = try await client.allIfSupported("/v1/projects?facilityHash=\(hash)")
-        if projects == nil { projects = try await client.all("/v1/projects?kind=attested") }
+        var projects = try await client.allIfSupported(.projects(facilityHash: hash))
+        if projects == nil { projects = try await client.all(.projects(kind: .attested)) }
         let same = (projects ?? []).filter {
-            ProjectRecord.hash(ofFacility: $0.text("facility")) == hash
+            ProjectRecord.hash(ofFacility: $0.facility ?? "") == hash
         }
         guard !same.isEmpty else { return }
         let sameRegistry = try await registry(of: action.programme).programmes
-        if let other = same.first(where: { sameRegistry.contains($0.number("programme") ?? 0) }) {
-            throw refusal(.facilityInUse, "\(other.text("id")) has “\(other.text("facility"))”.")
+        if let other = same.first(where: { sameRegistry.contains($0.programme ?? 0) }) {
+            throw refusal(
+                .facilityInUse,
+                Phrase(
+                    "{project} has “{facility}”.",
+                    ["project": "\(other.id)", "facility": PhraseValue.user(other.facility ?? "")]))
         }
     }
 
-    private func requireASCII(_ name: String, _ field: String) async throws {
+    private func requireASCII(_ name: String, or problem: Phrase) async throws {
         let isValid =
             name.utf8.allSatisfy { $0 < 128 }
             && (name.isEmpty || !RegistryName.normalized(name).isEmpty)
         guard !isValid, try await hasOldRules() else { return }
-        throw refusal(.textInvalid, "The \(field) must be ASCII, with a letter or a digit.")
+        throw refusal(.textInvalid, problem)
     }
 
     /// The normalized name of a programme's registry, and all programmes of that registry.
     private func registry(of programme: UInt64) async throws -> (
         name: String, programmes: Set<UInt64>
     ) {
-        let registries = try await client.all("/v1/programmes").map {
-            (number: $0.number("number") ?? 0, name: RegistryName.normalized($0.text("registry")))
+        let registries = try await client.all(.programmes).map {
+            (number: $0.number, name: RegistryName.normalized($0.registry))
         }
         let name = registries.first { $0.number == programme }?.name
         return (name ?? "", Set(registries.filter { $0.name == name }.map(\.number)))
-    }
-}
-
-extension CanonicalJSON {
-    /// The events of an entry that have a name.
-    func events(_ name: String) -> [CanonicalJSON] {
-        (self["events"]?.array ?? []).filter { $0.text("name") == name }
     }
 }

@@ -1,10 +1,13 @@
 import Ledger
+package import Localization
 import Primitives
 import Wire
 
 /// An action that is probably a mistake. It is signed once ``Signer/isConfirmed`` is set.
 package struct Unconfirmed: Error, CustomStringConvertible {
-    package let description: String
+    package let phrase: Phrase
+
+    package var description: String { phrase.description }
 }
 
 /// Checks every action before it is signed.
@@ -52,12 +55,12 @@ struct ClaimGuard {
     }
 
     /// Asks for confirmation unless it was given.
-    func doubt(_ sentence: String) throws {
-        if !signer.isConfirmed { throw Unconfirmed(description: sentence) }
+    func doubt(_ phrase: Phrase) throws {
+        if !signer.isConfirmed { throw Unconfirmed(phrase: phrase) }
     }
 
     /// A refusal worded like the ledger's, with its code.
-    func refusal(_ code: RefusalCode, _ detail: String) -> ClientFailure {
-        .refused("\(client.namesCodes ? "\(code.rawValue) " : "")\(code.sentence) \(detail)")
+    func refusal(_ code: RefusalCode, _ particulars: Phrase) -> ClientFailure {
+        .refused(FailureReason(code, particulars))
     }
 }

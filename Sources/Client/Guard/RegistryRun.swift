@@ -1,3 +1,4 @@
+import Localization
 import Primitives
 
 /// EACs that were requested from a registry together, as a node reports them.
@@ -8,28 +9,32 @@ struct RegistryRun {
     /// Nil while the registry has not answered.
     let numbers: ClosedRange<UInt64>?
 
-    init?(_ json: CanonicalJSON) {
-        guard let range = DRECRange(json.text("range")), let programme = json.number("programme")
-        else { return nil }
-        (self.range, self.programme, block) = (range, programme, json.text("block"))
+    init(_ run: V1.Certificate) {
+        (range, programme, block) = (run.range, run.programme, run.block ?? "")
         let further = range.touchedEACs.upperBound - range.touchedEACs.lowerBound
-        numbers = json.number("number").flatMap { $0 <= .max - further ? $0...$0 + further : nil }
+        numbers = run.number.flatMap { $0 <= .max - further ? $0...$0 + further : nil }
     }
 
-    var numbersSentence: String {
-        let place = block.isEmpty ? "without a block" : "in block “\(block)”"
-        return "The numbers of \(range.series.name(of: range.touchedEACs)) start at "
-            + "\(numbers?.lowerBound ?? 0), \(place)."
+    var numbersSentence: Phrase {
+        let (name, first) = (range.series.name(of: range.touchedEACs), numbers?.lowerBound ?? 0)
+        return block.isEmpty
+            ? Phrase(
+                "The numbers of {certificates} start at {number}, without a block.",
+                ["certificates": name, "number": "\(first)"])
+            : Phrase(
+                "The numbers of {certificates} start at {number}, in block “{block}”.",
+                ["certificates": name, "number": "\(first)", "block": PhraseValue.user(block)])
     }
 }
 
 extension NodeClient {
     /// The run that an EAC is in; nil if it was never requested.
     func run(holding eac: UInt64, of series: SeriesID) async throws -> RegistryRun? {
-        guard let range = DRECRange(series: series, eacs: eac...eac) else { return nil }
-        let provenance = try await jsonIfPresent(
-            "/v1/drecs/DREC\(series)-\(range.first.rawValue)/provenance")
-        return provenance?["verified"]?["certificates"]?.array?.first.flatMap(RegistryRun.init)
+        guard let serial = DRECRange(series: series, eacs: eac...eac)?.first,
+            let first = DRECRange(series: series, first: serial, last: serial)
+        else { return nil }
+        return try await find(.provenance(of: first))?.verified?.certificates.first.map(
+            RegistryRun.init)
     }
 
     /// A registry's runs with some of these numbers, in the same block or with either lacking one.
@@ -38,18 +43,16 @@ extension NodeClient {
         mayShare numbers: ClosedRange<UInt64>, block: String, registry: String
     ) async throws -> [RegistryRun] {
         // A hyphen stands for an empty name.
-        func value(_ name: String) -> String {
-            name.isEmpty ? "-" : NodeClient.query(name) ?? "-"
-        }
-        let (first, last) = (numbers.lowerBound, numbers.upperBound)
-        let path = "/v1/eacs?registry=\(value(registry))&numbers=\(first)..\(last)"
-        var items: [CanonicalJSON] = []
-        for filter in block.isEmpty ? [""] : ["&block=\(value(block))", "&block=-"] {
-            guard let found = try await allIfSupported(path + filter) else {
-                return try await all("/v1/eacs").compactMap(RegistryRun.init)
+        let registry = registry.isEmpty ? "-" : registry
+        let blocks: [String?] = block.isEmpty ? [nil] : [block, "-"]
+        var items: [V1.Certificate] = []
+        for block in blocks {
+            let list = ListResource.certificates(registry: registry, block: block, numbers: numbers)
+            guard let found = try await allIfSupported(list) else {
+                return try await all(.certificates()).map(RegistryRun.init)
             }
             items += found
         }
-        return items.compactMap(RegistryRun.init)
+        return items.map(RegistryRun.init)
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+package import Localization
 package import Primitives
 package import Wire
 
@@ -10,7 +11,7 @@ package struct OfferPreview {
     /// µEDM for all of it; nil if that exceeds 64 bits.
     package let total: UInt64?
     /// The programme's price band, and a warning if the price is far from it; nil if it has none.
-    package let band: String?
+    package let band: Phrase?
     private let range: DRECRange
     private let price: UInt64
 
@@ -19,19 +20,22 @@ package struct OfferPreview {
     package init(
         _ offer: ProtoOffer, of range: DRECRange, typed: String, _ client: NodeClient
     ) async throws {
-        let runs = try await client.all("/v1/eacs?series=\(range.series)").filter { item in
-            DRECRange(item.text("range")).map { $0.first <= range.last && range.first <= $0.last }
-                ?? false
+        let runs = try await client.all(.certificates(series: range.series)).filter {
+            $0.range.intersection(range) != nil
         }
         // The ledger itself refuses a mixture, and EACs that are only requested.
         isByMegawattHour = !runs.isEmpty
-        let project = try await client.jsonIfPresent("/v1/projects/\(range.series.project)")
+        let project = try await client.find(.project(range.series.project))
         if !isByMegawattHour, typed.uppercased().contains("EAC"),
-            project?.text("kind") == "attested"
+            project?.kind == .attested
         {
             throw ClientFailure.refused(
-                "No registry has issued \(range.shortName), so the price would be charged for each "
-                    + "kWh. Wait until they are issued, or offer \(range) at a price per kWh.")
+                Phrase(
+                    """
+                    No registry has issued {certificates}, so the price would be charged for \
+                    each kWh. Wait until they are issued, or offer {range} at a price per \
+                    kWh.
+                    """, ["certificates": range.shortName, "range": "\(range)"]))
         }
         (self.range, price) = (range, offer.price)
         let units = isByMegawattHour ? range.count / WattHours.drecsPerEAC : range.count
@@ -41,9 +45,19 @@ package struct OfferPreview {
     }
 
     /// `2000 kWh at 85 EDM per MWh, 170 EDM in all`
-    package var terms: String {
-        "\(range.count) kWh at \(price.millionth) EDM per \(isByMegawattHour ? "MWh" : "kWh"), "
-            + (total.map { "\($0.millionth) EDM in all" } ?? "more than exists in all")
+    package var terms: Phrase {
+        let (price, unit) = (PhraseValue.number(price.millionth), isByMegawattHour ? "MWh" : "kWh")
+        guard let total else {
+            return Phrase(
+                "{energy} kWh at {price} EDM per {unit}, more than exists in all",
+                ["energy": range.count, "price": price, "unit": unit])
+        }
+        return Phrase(
+            "{energy} kWh at {price} EDM per {unit}, {total} EDM in all",
+            [
+                "energy": range.count, "price": price, "unit": unit,
+                "total": PhraseValue.number(total.millionth),
+            ])
     }
 }
 
@@ -53,31 +67,39 @@ extension NodeClient {
 
     /// The indicative prices of the programme behind an offer, and a warning if its price is far
     /// from them.
-    package func priceBand(ofOffer offer: CanonicalJSON) async throws -> String? {
-        guard let project = DRECRange(offer.text("range"))?.series.project else { return nil }
-        return try await priceBand(
-            of: try await jsonIfPresent("/v1/projects/\(project)"),
-            UInt64(millionth: offer.text("price")) ?? 0,
-            isByMegawattHour: offer.text("unit") == "EAC")
+    package func priceBand(of offer: V1.Offer) async throws -> Phrase? {
+        try await priceBand(
+            of: find(.project(offer.range.series.project)), offer.price.micro,
+            isByMegawattHour: offer.unit == .eac)
     }
 
-    fileprivate func priceBand(
-        of project: CanonicalJSON?, _ price: UInt64, isByMegawattHour: Bool
-    ) async throws -> String? {
-        guard let number = project?.number("programme"),
-            let programme = try await programme(number),
-            let low = programme.number("lowMicroPerMegawattHour"),
-            let high = programme.number("highMicroPerMegawattHour"), high > 0
+    fileprivate func priceBand(of project: V1.Project?, _ price: UInt64, isByMegawattHour: Bool)
+        async throws -> Phrase?
+    {
+        guard let number = project?.programme, let programme = try await programme(number),
+            programme.highMicroPerMegawattHour > 0
         else { return nil }
-        let prices = low == high ? low.millionth : "\(low.millionth) to \(high.millionth)"
+        let (low, high) = (programme.lowMicroPerMegawattHour, programme.highMicroPerMegawattHour)
+        let prices: KeyValuePairs<String, any PhraseArgument> = [
+            "programme": PhraseValue.user(programme.code), "currency": programme.currency ?? "",
+            "low": PhraseValue.number(low.millionth), "high": PhraseValue.number(high.millionth),
+        ]
         let band =
-            "The indicative price of \(programme.text("code")) is \(prices) "
-            + "\(programme.text("currency")) per MWh."
+            low == high
+            ? Phrase("The indicative price of {programme} is {low} {currency} per MWh.", prices)
+            : Phrase(
+                "The indicative price of {programme} is {low} to {high} {currency} per MWh.", prices
+            )
         let perMWh = UInt128(price) * UInt128(isByMegawattHour ? 1 : WattHours.drecsPerEAC)
         let isAbove = perMWh >= UInt128(high) * NodeClient.implausibleFactor
         guard isAbove || perMWh * NodeClient.implausibleFactor < UInt128(low) else { return band }
-        let unit = isByMegawattHour ? "MWh" : "kWh"
-        return band + " Check the price: \(price.millionth) EDM for each \(unit) is far "
-            + "\(isAbove ? "above" : "below") that."
+        let asked: KeyValuePairs<String, any PhraseArgument> = [
+            "price": PhraseValue.number(price.millionth), "unit": isByMegawattHour ? "MWh" : "kWh",
+        ]
+        let warning =
+            isAbove
+            ? Phrase("Check the price: {price} EDM for each {unit} is far above that.", asked)
+            : Phrase("Check the price: {price} EDM for each {unit} is far below that.", asked)
+        return Phrase(sentences: [band, warning])
     }
 }

@@ -211,7 +211,7 @@ extension ReadImport {
             try carryFile.save(carries)
             return (reads, receipt)
         } catch ClientFailure.refused(let reason) {
-            refuse(part, because: reason)
+            refuse(part, because: reason.description)
             return nil
         }
     }

@@ -175,7 +175,7 @@ package struct ReadReport {
         let own = UInt16(exactly: code).flatMap { RefusalCode(rawValue: $0) }
         let cause = hasRemedy ? nil : similar ?? own
         if cause == .windowsOverlap { hasReplaceable = true }
-        let remedy = cause?.remedy
+        let remedy = cause?.importAdvice
         reasons[line] = reason[(start ?? reason.startIndex)...] + (remedy.map { " \($0)" } ?? "")
         codes[code, default: 0] += 1
         var object = members
@@ -230,7 +230,7 @@ package struct ReadReport {
 
     /// Reports the readings that a transaction withdrew, entry by entry.
     mutating func withdraw(_ receipt: FinalReceipt) {
-        for event in receipt.events where event["name"] as? String == "readsWithdrawn" {
+        for event in receipt.untypedEvents where event["name"] as? String == "readsWithdrawn" {
             hasWithdrawn = true
             let count = NodeClient.number(event["count"]) ?? 0
             let entry = LogIndex(NodeClient.number(event["entry"]) ?? 0)
@@ -307,7 +307,7 @@ package struct ReadReport {
 
 extension RefusalCode {
     /// What a submitter can do about a refused read.
-    fileprivate var remedy: String? {
+    fileprivate var importAdvice: String? {
         switch self {
         case .windowInFuture: "Send it when its period has ended."
         case .windowsOverlap: "Leave it out, or send it with --replace."

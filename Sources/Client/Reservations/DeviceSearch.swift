@@ -1,6 +1,7 @@
 package import Catalogue
 package import Ledger
-package import Primitives
+import Localization
+import Primitives
 import Wire
 
 /// Devices that a buyer can ask for, as the node finds them.
@@ -22,79 +23,62 @@ package struct FoundDevices: Sendable {
     ///   reservation can ask for.
     package init(_ criteria: DeviceCriteria, _ client: NodeClient) async throws {
         try await self.init { after in
-            try await client.json(FoundDevices.address(criteria, after: after))
+            var criteria = criteria
+            criteria.after = after
+            return try await client.get(.selection(criteria))
         }
     }
 
     /// Follows a search from answer to answer.
-    package init(asking answer: (_ after: UInt64?) async throws -> CanonicalJSON) async throws {
+    package init(asking answer: (_ after: UInt64?) async throws -> V1.Selection) async throws {
         var all = DeviceRanges(kept: [])
-        var answers: [CanonicalJSON] = []
-        while answers.isEmpty || answers.last?["isCut"] == true {
-            let after = answers.last?.number("next")
+        var answers: [V1.Selection] = []
+        while answers.isEmpty || answers.last?.isCut == true {
+            let after = answers.last?.next
             guard answers.isEmpty || after != nil, answers.count < FoundDevices.answers else {
                 throw ClientFailure.refused(
-                    "there are too many devices to look at: narrow the search")
+                    Phrase("There are too many devices to look at. Narrow the search."))
             }
             let found = try await answer(after)
             answers.append(found)
-            guard let more = DeviceRanges(found.text("devices")) else { continue }
+            guard let more = DeviceRanges(found.devices) else { continue }
             all = DeviceRanges(Array(all.devices) + Array(more.devices))
             let (most, runs) = (LedgerLimits.devicesPerReservation, LedgerLimits.deviceRuns)
             guard all.count <= most, all.runs.count <= runs else {
                 throw ClientFailure.refused(
-                    "there are more such devices than one reservation can ask for (\(most), in "
-                        + "\(runs) ranges of numbers): narrow the search")
+                    Phrase(
+                        """
+                        There are more such devices than one reservation can ask for ({devices}, \
+                        in {ranges} ranges of numbers). Narrow the search.
+                        """, ["devices": most, "ranges": runs]))
             }
         }
-        guard all.count > 0 else { throw FoundDevices.none(answers.first?["nearest"]?.array ?? []) }
-        func sum(_ name: String) -> UInt64 { answers.reduce(0) { $0 &+ ($1.number(name) ?? 0) } }
-        let accounts = answers.flatMap { $0["ownerAccounts"]?.array ?? [] }.compactMap(\.string)
+        guard all.count > 0 else { throw FoundDevices.none(answers.first?.nearest ?? []) }
+        func sum(_ value: (V1.Selection) -> UInt64) -> UInt64 { answers.map(value).reduce(0, &+) }
+        // A node of 0.6.0 counts the owners without listing them, and has only one page.
+        let accounts = Set(answers.flatMap { $0.ownerAccounts ?? [] })
         devices = all
         count = all.count
-        owners = UInt64(Set(accounts).count)
-        yearKilowattHours = sum("expectedWattHours") / WattHours.perDREC
-        recordedKilowattHours = sum("expectedRecordedWattHours") / WattHours.perDREC
-        promised = sum("promised")
+        owners = accounts.isEmpty ? sum(\.owners) : UInt64(accounts.count)
+        yearKilowattHours = sum(\.expectedWattHours) / WattHours.perDREC
+        recordedKilowattHours = sum { $0.expectedRecordedWattHours ?? 0 } / WattHours.perDREC
+        promised = sum(\.promised)
     }
 
-    private static func address(_ criteria: DeviceCriteria, after: UInt64?) -> String {
-        NodeClient.address(
-            "/v1/selection",
-            [
-                ("country", criteria.country.map(\.description)),
-                ("kind", criteria.kind.map { "\($0)" }),
-                ("offTaker", criteria.offTaker.map { "\($0)" }),
-                ("owner", criteria.owner.map(\.description)),
-                ("leastWatts", criteria.leastWatts.map(String.init)),
-                ("mostWatts", criteria.mostWatts.map(String.init)),
-                ("commissionedFrom", criteria.commissionedFrom.map { String($0.rawValue) }),
-                ("freeFrom", criteria.freeFrom.map { String($0.rawValue) }),
-                ("freeUntil", criteria.freeUntil.map { String($0.rawValue) }),
-                ("buyer", criteria.buyer.map(\.description)),
-                ("after", after.map { String($0) }),
-            ])
-    }
-
-    private static func none(_ nearest: [CanonicalJSON]) -> ClientFailure {
-        let words = nearest.map { item in
-            DeviceSelection.Nearest(
-                without: item.text("without"), count: item.number("count") ?? 0,
-                isCut: item["isCut"] == true
-            ).words
+    private static func none(_ nearest: [V1.Nearest]) -> ClientFailure {
+        guard !nearest.isEmpty else { return .refused(Phrase("There are no such devices.")) }
+        let others = nearest.map {
+            DeviceSelection.Nearest(without: $0.without, count: $0.count, isCut: $0.isCut).phrase
+                .phraseValue
         }
         return .refused(
-            "there are no such devices"
-                + (words.isEmpty ? "" : ", but " + words.joined(separator: ", ")))
+            Phrase(
+                "There are no such devices. Closest matches: {others}.",
+                ["others": PhraseValue.list(others)]))
     }
 }
 
 extension DeviceRanges {
-    /// Those of devices as the node tells them.
-    package init(_ devices: [CanonicalJSON], named name: String = "id") {
-        self.init(devices.compactMap { DeviceID(argument: $0.text(name)) })
-    }
-
     /// `D5..9, D12`; nil for what is none.
     package init?(_ text: String) {
         let parts = text.split(separator: ",")

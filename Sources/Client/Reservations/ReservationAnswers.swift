@@ -1,10 +1,11 @@
 import Catalogue
 package import Ledger
+import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
 
-/// What an owner says to a reservation of its devices.
+/// An owner's answers to a reservation of its devices.
 package struct ReservationAnswers: Sendable {
     private let signer: Signer
     private let channel: ProtoChannel
@@ -15,10 +16,8 @@ package struct ReservationAnswers: Sendable {
     }
 
     /// The account's devices that are asked for.
-    package func asked(by entry: LogIndex) async throws -> [CanonicalJSON] {
-        try await signer.client.all(
-            "/v1/reservations/\(entry.rawValue)/devices?owner=\(signer.account)",
-            limit: Int(LedgerLimits.devicesPerReservation))
+    package func asked(by entry: LogIndex) async throws -> [V1.ReservedDevice] {
+        try await signer.client.all(.reservedDevices(of: entry, owner: signer.account))
     }
 
     /// The devices that an answer is about.
@@ -29,35 +28,50 @@ package struct ReservationAnswers: Sendable {
         -> DeviceRanges
     {
         let all = try await asked(by: entry)
-        let meant = all.filter { item in
-            guard let chosen else { return item["given"] != true }
-            return DeviceID(argument: item.text("device")).map(chosen.contains) ?? false
+        let meant = all.filter { chosen?.contains($0.device) ?? !$0.given }
+        func devices(where test: (V1.ReservedDevice) -> Bool) -> DeviceRanges {
+            DeviceRanges(meant.filter(test).map(\.device))
         }
-        func those(_ flag: String, _ value: Bool = true) -> DeviceRanges {
-            DeviceRanges(meant.filter { ($0[flag] == true) == value }, named: "device")
+        func refusal(_ sentences: Phrase?...) -> ClientFailure {
+            .refused(Phrase(sentences: sentences.compactMap(\.self)))
+        }
+        let release = Phrase("Only the buyer can release them.")
+        guard chosen != nil || !all.isEmpty else {
+            throw refusal(
+                Phrase(
+                    "The reservation asks for no device of {account}.",
+                    ["account": "\(signer.account)"]))
         }
         guard chosen != nil || !meant.isEmpty else {
-            throw ClientFailure.refused(
-                all.isEmpty
-                    ? "it asks for no device of \(signer.account)"
-                    : "all devices of \(signer.account) that it asks for are already given"
-                        + (declined ? ", and only the buyer can release them" : ""))
+            throw refusal(
+                Phrase(
+                    "All requested devices of {account} are already committed.",
+                    ["account": "\(signer.account)"]), declined ? release : nil)
         }
-        if let others = chosen?.removing(DeviceRanges(meant, named: "device")), others.count > 0 {
-            throw ClientFailure.refused("not yours, or not asked for: \(others.text)")
+        let own = DeviceRanges(meant.map(\.device))
+        if let others = chosen?.removing(own), others.count > 0 {
+            throw refusal(
+                Phrase(
+                    "These devices are not yours, or not asked for: {devices}.",
+                    ["devices": others.text]))
         }
-        if declined, those("given").count > 0 {
-            throw ClientFailure.refused(
-                "already given, and only the buyer can release them: \(those("given").text)")
+        let (given, promised) = (devices(where: \.given), devices(where: \.promised))
+        if declined, given.count > 0 {
+            throw refusal(
+                Phrase("These devices are already committed: {devices}.", ["devices": given.text]),
+                release)
         }
-        if !declined, those("promised").count > 0 {
-            let free = those("promised", false).text
-            throw ClientFailure.refused(
-                "promised to another buyer or an attested project in that time: "
-                    + those("promised").text
-                    + (free.isEmpty ? "" : ". You can give \(free)"))
+        if !declined, promised.count > 0 {
+            let free = devices { !$0.promised }
+            throw refusal(
+                Phrase(
+                    """
+                    These devices are promised to another buyer or an attested project in \
+                    that time: {devices}.
+                    """, ["devices": promised.text]),
+                free.count > 0 ? Phrase("You can commit {devices}.", ["devices": free.text]) : nil)
         }
-        return chosen ?? DeviceRanges(meant, named: "device")
+        return chosen ?? own
     }
 
     /// Gives devices, or declines: in several transactions where they are more than go into one.

@@ -14,11 +14,10 @@ package struct ReservationRequests {
     package init(of reservation: UInt64, programme: UInt64, by signer: Signer) async throws {
         self.signer = signer
         self.programme = programme
-        let item = try await signer.client.json("/v1/reservations/\(reservation)")
-        let projects = Set((item["projects"]?.array ?? []).map(\.plainText))
+        let projects = try await signer.client.get(.reservation(LogIndex(reservation))).projects
         runs = try await DueCertificates(
             of: signer.account, programme: programme, at: SystemClock.now, signer.client
-        ).runs.filter { projects.contains("\($0.series.project)") }
+        ).runs.filter { projects.contains($0.series.project) }
     }
 
     /// Each run of EACs, such as `EAC102-2026-1..4`.

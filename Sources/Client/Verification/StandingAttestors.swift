@@ -1,12 +1,11 @@
 package import Primitives
 
-extension CanonicalJSON {
-    /// Of readings as a node tells them: the accounts whose word for them stands.
-    package var standingAttestors: [String] {
-        (self["attestations"]?.array ?? []).filter { $0["revokedByEntry"] == .null }
-            .map { $0.text("account") }
+extension V1.Verification {
+    /// The accounts whose attestations are not revoked.
+    package var standingAttestors: [AccountID] {
+        attestations.filter { $0.revokedByEntry == nil }.map(\.account)
     }
 
-    /// Whether an auditor and an operator may have vouched for them: two others have.
+    /// Whether there are enough attestors for one to be an auditor and one an operator.
     package var hasTwoAttestors: Bool { standingAttestors.count > 1 }
 }

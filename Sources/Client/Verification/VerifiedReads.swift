@@ -1,11 +1,12 @@
 import Foundation
 package import Intake
 package import Ledger
+import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
 
-/// Readings that attestors vouch for.
+/// Readings that were submitted for attestation.
 package struct VerifiedReads {
     package let entry: LogIndex
     package let owner: AccountID
@@ -20,29 +21,28 @@ package struct VerifiedReads {
     /// - Throws: where the node has other rows than the ledger binds.
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
         self.entry = entry
-        let verification = try await client.json("/v1/verifications/\(entry.rawValue)")
-        guard let owner = AccountID(argument: verification.text("account")) else {
-            throw ClientFailure.failed("the node names no owner of \(entry)")
-        }
-        self.owner = owner
+        let verification = try await client.get(.verification(entry))
+        owner = verification.account
         corrected = RowMarks(
-            runs: (verification["correctedRows"]?.array ?? []).map { run in
+            runs: (verification.correctedRows ?? []).map { run in
                 .with {
-                    $0.first = UInt32(clamping: run.number("first") ?? 0)
-                    $0.count = UInt32(clamping: run.number("count") ?? 0)
+                    $0.first = UInt32(clamping: run.first)
+                    $0.count = UInt32(clamping: run.count)
                 }
             })
         awaitsFirstIssueAsCorrection =
-            verification["corrects"] != .null && verification["issuedByEntry"] == .null
+            verification.corrects != nil && verification.issuedByEntry == nil
         recorded = try await ReadWithdrawal(entry, client).recorded
         root = Transaction.readsRoot(of: recorded)
-        guard root.hex == verification.text("readsRoot") else {
+        guard root == verification.readsRoot else {
             throw ClientFailure.refused(
-                "the node has reads of entry \(entry) that do not match its proof")
+                Phrase(
+                    "The node has readings of entry {entry} that do not match its proof.",
+                    ["entry": "\(entry)"]))
         }
     }
 
-    /// The rows that attestors vouch for: those that no correction has replaced.
+    /// The rows that no correction has replaced.
     package var inForce: [ReadRow] {
         recorded.indices.filter { !corrected.contains($0) }.map { recorded[$0] }
     }

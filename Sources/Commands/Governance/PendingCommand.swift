@@ -33,7 +33,7 @@ struct PendingCommand: AsyncParsableCommand {
                 .filter { AuthorityCommand.isOpen($0) }
             let programmes = try await node.client.all("/v1/programmes")
                 .filter { isFuture($0.text("effective")) }
-            let policies = try await node.client.policyChanges()
+            let policies = try await node.client.policyChanges().map(\.json)
                 .filter { isFuture($0.text("effective")) }
             if node.json {
                 return Output.json([

@@ -28,7 +28,7 @@ extension EACCommand {
                 Output.line(
                     "\(run.text)  \(run.owner)  \(run.energy.lowerBound) to "
                         + "\(run.energy.upperBound)  programme "
-                        + "\(run.programme.text("number")), \(run.programme.text("code"))")
+                        + "\(run.programme.number), \(run.programme.code)")
             }
             if due.runs.isEmpty { Output.note("none") }
         }
@@ -41,7 +41,7 @@ extension DueCertificates.Run {
     fileprivate var json: CanonicalJSON {
         [
             "eacs": .string(text), "owner": .string("\(owner)"),
-            "programme": programme["number"] ?? .null, "code": programme["code"] ?? .null,
+            "programme": .unsigned(programme.number), "code": .string(programme.code),
             "start": .string("\(energy.lowerBound)"), "end": .string("\(energy.upperBound)"),
         ]
     }

@@ -54,7 +54,7 @@ struct MarketCommand: AsyncParsableCommand {
             try await signing.client.requireUsable([range])
             let preview = try await OfferPreview(
                 action, of: range, typed: given.texts["range"] ?? "", signing.client)
-            if let band = preview.band { Output.note(band) }
+            if let band = preview.band { Output.note("\(band)") }
             try question.show("You offer \(range): \(preview.terms).")
             try await submit(action, remark: "; \(preview.terms)")
         }

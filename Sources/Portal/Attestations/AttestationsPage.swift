@@ -229,7 +229,7 @@ struct AttestationsPage: VisitorPage {
             }
             return try await page(of: id, notice: notice)
         } catch ClientFailure.refused(let reason) {
-            return try await page(of: id, notice: PortalPage.refusal(reason))
+            return try await page(of: id, notice: PortalPage.refusal(reason.localized))
         }
     }
 }

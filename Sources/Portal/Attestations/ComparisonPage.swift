@@ -155,7 +155,7 @@ struct ComparisonPage: Sendable {
                 return .done("You vouch for these readings now.")
             }
         } catch ClientFailure.refused(let reason) {
-            notice = PortalPage.refusal(reason)
+            notice = PortalPage.refusal(reason.localized)
         } catch let problem as FileProblem {
             notice = PortalPage.refusal(problem.description)
         }

@@ -14,7 +14,7 @@ struct IssuanceChoice {
         programmes =
             isAllowed
             ? try await client.all("/v1/programmes").filter {
-                $0["attested"] == false && DueCertificates.issuesByPeriod($0)
+                try $0["attested"] == false && DueCertificates.issuesByPeriod($0.decoded())
             } : []
     }
 

@@ -78,7 +78,7 @@ struct ReservationWish {
         do {
             found = try await FoundDevices(search, client)
         } catch ClientFailure.refused(let reason) {
-            problems[""] = reason.beginningSentence + "."
+            problems[""] = reason.localized.beginningSentence + "."
             return
         }
         let terms = ProtoReserve.with {

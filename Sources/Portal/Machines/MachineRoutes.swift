@@ -86,7 +86,7 @@ struct MachineRoutes: Sendable {
         } catch let answer as MachineAnswer {
             return answer.response
         } catch ClientFailure.refused(let reason) {
-            return MachineAnswer.problem(.conflict, reason).response
+            return MachineAnswer.problem(.conflict, reason.description).response
         } catch let failure as ClientFailure {
             return MachineAnswer.problem(.serviceUnavailable, "\(failure)").response
         } catch let full as UploadQuota.Exceeded {

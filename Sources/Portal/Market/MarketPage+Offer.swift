@@ -116,7 +116,7 @@ extension MarketPage {
             let notice = try await routes.once(values) { .done(try await body()) }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
-            return try await page(of: id, values, problems: [field: reason])
+            return try await page(of: id, values, problems: [field: reason.localized])
         }
     }
 

@@ -1,6 +1,7 @@
 import Catalogue
 import Client
 import Ledger
+import Localization
 import Markup
 import Primitives
 import SwiftProtobuf
@@ -226,7 +227,7 @@ struct MarketPage: VisitorPage {
             preview = try await OfferPreview(
                 offer, of: range, typed: values["range"], routes.client)
         } catch ClientFailure.refused(let reason) {
-            return try await page(values, problems: ["range": reason])
+            return try await page(values, problems: ["range": reason.localized])
         }
         guard ConfirmationPage.isConfirmed(values) else {
             return ConfirmationPage.page(
@@ -248,7 +249,7 @@ struct MarketPage: VisitorPage {
             You offer <strong>\(grouped: range.count) kWh</strong> (\(range.shortName)) until \
             \(HTML.date(Timestamp(offer.until))) for \
             \(decimal: offer.price.millionth) EDM a \(preview.isByMegawattHour ? "MWh" : "kWh"): \
-            <strong>\(all)</strong> for all of it. \(user: preview.band ?? "")
+            <strong>\(all)</strong> for all of it. \(user: preview.band?.localized ?? "")
             """
     }
 
@@ -260,7 +261,7 @@ struct MarketPage: VisitorPage {
             let notice = try await routes.once(values) { .done(try await body()) }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
-            return try await page(values, notice: PortalPage.refusal(reason))
+            return try await page(values, notice: PortalPage.refusal(reason.localized))
         }
     }
 }

@@ -125,10 +125,10 @@ struct OfficialPage: VisitorPage {
             let name = run.series.name(of: run.eacs)
             return [
                 HTML(name), "\(grouped: UInt64(run.eacs.count))",
-                HTML(user: run.programme.text("title")),
+                HTML(user: run.programme.title),
                 HTML.form(
                     OfficialPage.place, "Request them",
-                    HTML.hidden("programme", run.programme.text("number"))
+                    HTML.hidden("programme", String(run.programme.number))
                         + HTML.fields(
                             [.init("range", "Which, from the first one on", value: name)],
                             of: name)),
@@ -154,7 +154,7 @@ struct OfficialPage: VisitorPage {
                         $0.programme = programme
                     }))
         } catch ClientFailure.refused(let reason) {
-            return try await page(notice: PortalPage.refusal(reason))
+            return try await page(notice: PortalPage.refusal(reason.localized))
         }
         return try await page(notice: .done("Your request is recorded."))
     }

@@ -148,7 +148,7 @@ struct RegistrarPage: VisitorPage {
         } catch let doubt as Unconfirmed {
             return try await page(of: id, values, problems: ["accept": "\(doubt)"])
         } catch ClientFailure.refused(let reason) {
-            return try await page(of: id, values, notice: PortalPage.refusal(reason))
+            return try await page(of: id, values, notice: PortalPage.refusal(reason.localized))
         }
     }
 }

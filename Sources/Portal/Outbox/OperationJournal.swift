@@ -58,7 +58,7 @@ final class OperationJournal: TransactionJournal {
         }
         if let pending {
             throw ClientFailure.unsettled(
-                transaction: pending.hex, "received, but not final yet: \(pending)")
+                transaction: pending.hex)
         }
     }
 

@@ -79,7 +79,7 @@ struct CertificateDeed {
                 do {
                     try await client.requireUsable(ranges)
                 } catch ClientFailure.refused(let reason) {
-                    problems["drecs"] = reason
+                    problems["drecs"] = reason.localized
                 }
             }
         } else if let amount = values.number("amount"), amount > 0 {
@@ -95,7 +95,7 @@ struct CertificateDeed {
                     ).take(amount)
                     : try await Holdings.matching(origin, of: account, amount, client)
             } catch ClientFailure.refused(let reason) {
-                problems["amount"] = reason
+                problems["amount"] = reason.localized
             }
         } else {
             problems["amount"] = "A whole number of kWh, please."

@@ -151,7 +151,7 @@ struct DevicePage: VisitorPage {
             return try await page(
                 text, values, problems: [problem.column ?? field: problem.message])
         } catch ClientFailure.refused(let reason) {
-            return try await page(text, values, problems: [field: reason])
+            return try await page(text, values, problems: [field: reason.localized])
         }
         return try await page(text, notice: .done("It is recorded."))
     }

@@ -108,7 +108,8 @@ struct ReservationPage: VisitorPage {
 
     /// What the account can say to it, for its own devices.
     private func answers(_ entry: UInt64, isOpen: Bool) async throws -> HTML {
-        let devices = try await ReservationAnswers(signer, channel: .web).asked(by: LogIndex(entry))
+        let devices = try await signer.client.all(
+            ListResource.reservedDevices(of: LogIndex(entry), owner: signer.account).path)
         guard !devices.isEmpty else { return .empty }
         let open = devices.filter { $0["given"] != true }
         let declined = try await said(to: entry).filter { $0["action"]?["declined"] == true }
@@ -210,7 +211,7 @@ struct ReservationPage: VisitorPage {
             let done = try await sign(values["do"], entry, devices)
             return try await page(of: id, notice: .done(done))
         } catch ClientFailure.refused(let reason) {
-            return try await page(of: id, notice: PortalPage.refusal(reason))
+            return try await page(of: id, notice: PortalPage.refusal(reason.localized))
         }
     }
 

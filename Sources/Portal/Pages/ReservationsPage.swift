@@ -71,7 +71,7 @@ struct ReservationsPage: VisitorPage {
             .compactMap { DeviceRanges($0["action"]?.text("add") ?? "") }
         guard added.contains(where: { $0.count > 0 }) else { return false }
         let own = try await ReservationAnswers(signer, channel: .web).asked(by: LogIndex(entry))
-        return DeviceRanges(own, named: "device").devices.contains { device in
+        return own.map(\.device).contains { device in
             added.contains { $0.contains(device) }
         }
     }
@@ -176,7 +176,7 @@ struct ReservationsPage: VisitorPage {
             }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
-            return try await page(values, problems: ["from": reason])
+            return try await page(values, problems: ["from": reason.localized])
         }
     }
 

@@ -273,7 +273,7 @@ struct ReviewsPage: VisitorPage {
                 try await values["do"] == "mint"
                 ? review.mint(signer, channel: .web) : review.submit(verdict, signer, channel: .web)
         } catch ClientFailure.refused(let reason) {
-            return try await page(of: id, notice: PortalPage.refusal(reason))
+            return try await page(of: id, notice: PortalPage.refusal(reason.localized))
         }
         return try await page(of: id, notice: .done("It is on the ledger."))
     }

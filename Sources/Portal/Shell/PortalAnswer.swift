@@ -45,12 +45,13 @@ extension PortalAnswer {
     init?(_ error: any Error) {
         switch error {
         case ClientFailure.refused(let reason):
-            self = .problem("Refused by the ledger", "<p>\(user: reason)</p>", .conflict)
+            self = .problem("Refused by the ledger", "<p>\(user: reason.localized)</p>", .conflict)
         case ClientFailure.unsettled(let transaction, _):
             self = .redirect("/my/sent/\(transaction)")
         case ClientFailure.failed(let reason):
             self = .problem(
-                "That did not work", "<p>\(user: reason)</p><p>Try again in a minute.</p>",
+                "That did not work",
+                "<p>\(user: reason.localized)</p><p>Try again in a minute.</p>",
                 .serviceUnavailable)
         case let full as UploadQuota.Exceeded:
             self = .problem("Too many uploads", "<p>\(full.description)</p>", .tooManyRequests)

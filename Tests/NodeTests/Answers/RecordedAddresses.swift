@@ -46,6 +46,7 @@ enum RecordedAddresses {
         "meterHash": String(repeating: "0", count: 64),
         "likeness": String(repeating: "0", count: 64),
         "facilityHash": String(repeating: "0", count: 64), "depth": "holdings",
+        "/v1/accounts ids": "A3,A2,A99", "/v1/devices ids": "D2", "/v1/projects ids": "P101",
         "withCountry": "true", "registry": "pjm gats", "block": "NJ 2023", "numbers": "502..600",
         "withClients": "true", "silentDays": "7", "activity": "silent", "device": "D2",
         "externalIdHashes": String(repeating: "0", count: 64), "sort": "energy",

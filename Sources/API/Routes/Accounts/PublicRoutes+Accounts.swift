@@ -5,7 +5,12 @@ import Primitives
 extension PublicRoutes {
     /// Accounts, what belongs to them, and keys.
     func addAccounts(to table: inout RouteTable) {
-        table.list(AccountRecord.self, "Accounts.")
+        table.list(
+            AccountRecord.list.path, "Accounts.", of: AccountRecord.fields, taking: ["ids"],
+            filters: AccountRecord.list.filters
+        ) { asked in
+            try gateway.source(asked.query(AccountRecord.self), among: asked.ids(.account))
+        }
         table.read("/v1/accounts/{id}", "An account.", as: AccountRecord.fields, id: .account) {
             try await account($0)
         }

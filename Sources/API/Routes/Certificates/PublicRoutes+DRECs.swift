@@ -7,13 +7,13 @@ extension PublicRoutes {
     func addDRECs(to table: inout RouteTable) {
         table.list(
             "/v1/projects", "Projects with their series.", of: ProjectRecord.fields,
-            taking: ["facilityHash"], filters: ProjectRecord.list.filters
+            taking: ["facilityHash", "ids"], filters: ProjectRecord.list.filters
         ) { asked in
             var query = try asked.query(ProjectRecord.self)
             query[.projectFacility] = try asked.value("facilityHash", .hash).map {
                 .number($0.word0)
             }
-            return gateway.source(query)
+            return gateway.source(query, among: try asked.ids(.project))
         }
         table.item(
             "/v1/projects/{id}", "A project.", as: ProjectRecord.fields, called: "project",

@@ -8,14 +8,15 @@ extension PublicRoutes {
     func addDevices(to table: inout RouteTable) {
         table.list(
             "/v1/devices", "Devices.", of: DeviceRecord.fields,
-            taking: ["externalIdHash", "meterHash", "likeness"],
+            taking: ["externalIdHash", "meterHash", "likeness", "ids"],
             filters: DeviceRecord.list.filters
         ) { asked in
             var query = try asked.query(DeviceRecord.self)
             query[.deviceMeter] = try asked.value("meterHash", .hash).map { .number($0.word0) }
             query[.deviceLikeness] = try asked.value("likeness", .hash).map { .number($0.word0) }
             let hash = try asked.value("externalIdHash", .hash)
-            return hash.map { device(query, externalID: $0) } ?? gateway.source(query)
+            let ids = try asked.ids(.device)
+            return hash.map { device(query, externalID: $0) } ?? gateway.source(query, among: ids)
         }
         table.read("/v1/devices/{id}", "A device.", as: DeviceRecord.fields, id: .device) {
             try await device($0)

@@ -194,7 +194,7 @@ struct ClientsPage: VisitorPage {
             }
             return try await page(notice: notice)
         } catch ClientFailure.refused(let reason) {
-            return try await page(values, problems: ["legalName": reason])
+            return try await page(values, problems: ["legalName": reason.localized])
         }
     }
 

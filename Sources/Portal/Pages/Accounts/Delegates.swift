@@ -65,7 +65,7 @@ struct Delegates: VisitorPage {
             try await signed(.changeDelegation(action))
             return [:]
         } catch ClientFailure.refused(let reason) {
-            return ["delegate": reason]
+            return ["delegate": reason.localized]
         }
     }
 }

@@ -181,7 +181,7 @@ struct GovernancePage: VisitorPage {
             _ = try await ownSigner.submit(action, channel: .web)
         } catch ClientFailure.refused(let reason) {
             let field = values["do"] == "yield" ? "effective" : "account"
-            return try await page(values, problems: [field: reason])
+            return try await page(values, problems: [field: reason.localized])
         }
         return try await page(notice: .done("\(done)"))
     }

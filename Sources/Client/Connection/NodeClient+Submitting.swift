@@ -1,0 +1,114 @@
+import Foundation
+import Ledger
+import Localization
+package import Primitives
+import SwiftProtobuf
+import Wire
+
+extension NodeClient {
+    /// Submits a signed transaction and waits until it is final.
+    ///
+    /// - Parameter list: the field whose items are sent, such as `devices`.
+    /// - Throws: ``ItemRefused`` if one of those items is refused, ``NonceTaken``, or
+    ///   ``ClientFailure``.
+    func submit(_ bytes: Data, itemsOf list: String? = nil) async throws -> FinalReceipt {
+        let answer = try await sayingWhatFor {
+            try await send(
+                .post, memberURL + MemberResource.transactions.path, body: Array(bytes),
+                type: "application/protobuf", prefer: "wait=30")
+        }
+        try requireFinal(answer, itemsOf: list)
+        return try FinalReceipt(answer)
+    }
+
+    /// - Throws: the errors of ``submit(_:itemsOf:)``, unless the transaction is final.
+    func requireFinal(_ answer: Answer, itemsOf list: String? = nil) throws {
+        if answer.status == 200 { return }
+        if answer.status == 202, let pending: V1.PendingTransaction = answer.decoded() {
+            throw ClientFailure.unsettled(transaction: pending.id.hex, pending.reason)
+        }
+        let failure = failure(answer, MemberResource.transactions.path)
+        if [.nonceUsed, .nonceTooOld].contains(failure.reason.code) {
+            throw NonceTaken(failure: failure)
+        }
+        if let list, let index = failure.reason.index(in: list), failure.isRefusal {
+            throw ItemRefused(index: index, reason: failure.reason)
+        }
+        throw failure
+    }
+
+    /// The rows that the ledger would refuse now, after withdrawing the replaced readings.
+    func refusedRows(
+        _ reads: [ReadRow], account: AccountID, replacing replaced: [ProtoReplacedReads] = []
+    ) async throws -> [V1.RefusedRow] {
+        let answer = try await tryOut(reads, account: account, replacing: replaced)
+        guard answer.status == 200 else { throw failure(answer, MemberResource.dryRun.path) }
+        return try MemberResource.dryRun.decode(answer.bytes).refused
+    }
+
+    func tryOut(_ reads: [ReadRow], account: AccountID, replacing replaced: [ProtoReplacedReads])
+        async throws -> Answer
+    {
+        var body =
+            "{\"account\":\"\(account)\",\"reads\":\(try ProtoReadColumns(reads).jsonString())"
+        if !replaced.isEmpty {
+            body += ",\"replaces\":\(try ProtoReplacedReads.jsonString(from: replaced))"
+        }
+        return try await send(
+            .post, memberURL + MemberResource.dryRun.path, body: Array((body + "}").utf8),
+            type: "application/json")
+    }
+}
+
+extension V1.PendingTransaction {
+    /// Names no remedy: a second attempt could make the action happen twice.
+    fileprivate var reason: FailureReason {
+        if let problem {
+            return FailureReason(
+                Phrase("Transaction {id} is received, but not final yet.", ["id": id.hex]),
+                advice: "\(problem.title) \(problem.detail)")
+        }
+        return FailureReason(
+            Phrase("Transaction {id} is received, but not final within 30 s.", ["id": id.hex]),
+            advice:
+                """
+                It waits up to an hour, in the nodes' memory: see “drec show” with this \
+                id, and retry only if the ledger does not know it.
+                """)
+    }
+}
+
+/// Another transaction of the key used the nonce meanwhile, so this one can never become final.
+struct NonceTaken: Error {
+    let failure: ClientFailure
+}
+
+/// A transaction that is refused for one of its items; the others may be valid.
+struct ItemRefused: Error {
+    let index: Int
+    let reason: FailureReason
+}
+
+/// A transaction that became final, with the ids that the ledger assigned.
+package struct FinalReceipt: Sendable {
+    package let id: String
+    package let index: LogIndex
+    package let events: V1.Events
+    /// The node's response, untouched.
+    package let bytes: [UInt8]
+
+    /// - Parameter isMinimal: whether the response was requested without its events.
+    init(_ answer: NodeClient.Answer, isMinimal: Bool = false) throws {
+        let receipt = try MemberResource.transactions.decode(answer.bytes)
+        guard receipt.events != nil || isMinimal else {
+            throw ClientFailure.failed(Phrase("The node's response is incomplete."))
+        }
+        id = receipt.id.hex
+        index = receipt.entry
+        events = receipt.events ?? V1.Events()
+        bytes = answer.bytes
+    }
+
+    /// The log index with its mark: `#12`.
+    package var entry: String { index.description }
+}

@@ -1,0 +1,34 @@
+import Primitives
+
+/// The routes of a node's member port.
+enum MemberResource {
+    static let operation = Resource<WithJSON<V1.Operation>>("/v1/operation")
+    static let dryRun = Resource<V1.RefusedRows>("/v1/dry-run")
+    static let transactions = Resource<V1.Receipt>("/v1/transactions")
+    static let submissions = Resource<V1.SubmissionResults>("/v1/submissions")
+    static let profiles = "/v1/profiles"
+
+    static func profile(_ root: Digest) -> String { "\(profiles)/\(root)" }
+    static func erasure(of root: Digest) -> String { profile(root) + "/erase" }
+}
+
+extension V1 {
+    /// The response to a submission. The action is not decoded, since the sender knows it.
+    struct Receipt: Response {
+        let id: Digest
+        let entry: LogIndex
+        /// Nil in a minimal response.
+        let events: Events?
+    }
+
+    /// The response to a batch of transactions.
+    struct SubmissionResults: Response {
+        /// The response that one transaction would have received by itself.
+        struct Result: Response {
+            let status: UInt
+            let body: CanonicalJSON
+        }
+
+        let results: [Result]
+    }
+}

@@ -1,0 +1,60 @@
+package import Primitives
+
+/// Look-ups of many records in one request per 200 ids. Unknown ids are omitted from the results.
+extension NodeClient {
+    package func accounts(_ ids: some Sequence<AccountID>) async throws -> [AccountID: V1.Account] {
+        try await lookUp(ids, in: .accounts(), by: \.id) { .account($0) }
+    }
+
+    package func devices(_ ids: some Sequence<DeviceID>) async throws -> [DeviceID: V1.Device] {
+        try await lookUp(ids, in: .devices(), by: \.id) { .device($0) }
+    }
+
+    package func projects(_ ids: some Sequence<ProjectID>) async throws -> [ProjectID: V1.Project] {
+        try await lookUp(ids, in: .projects(), by: \.id) { .project($0) }
+    }
+
+    package func names(of ids: some Sequence<AccountID>) async throws -> AccountNames {
+        AccountNames(try await accounts(ids).compactMapValues(\.legalName))
+    }
+
+    package func countries(
+        of ids: some Sequence<ProjectID>
+    ) async throws -> [ProjectID: CountryCode] {
+        try await projects(ids).mapValues(\.country)
+    }
+
+    private func lookUp<ID: Numbered & URLValue, Item>(
+        _ ids: some Sequence<ID>, in list: ListResource<Item>, by key: (Item) -> ID,
+        single: (ID) -> Resource<Item>
+    ) async throws -> [ID: Item] {
+        let ids = Set(ids).sorted()
+        var found: [ID: Item] = [:]
+        for start in stride(from: 0, to: ids.count, by: V1.pageLimit) {
+            let batch = ids[start...].prefix(V1.pageLimit)
+            let text = batch.map(\.urlText).joined(separator: ",")
+            if let items = try await allIfSupported(ListResource<Item>(list.path, ["ids": text])) {
+                for item in items { found[key(item)] = item }
+            } else {
+                // Nodes of 0.6.0 do not support `ids`.
+                for id in batch { found[id] = try await find(single(id)) }
+            }
+        }
+        return found
+    }
+}
+
+/// The legal names of some accounts.
+package struct AccountNames: Equatable, Sendable {
+    package let legalNames: [AccountID: String]
+
+    package init(_ legalNames: [AccountID: String] = [:]) { self.legalNames = legalNames }
+
+    /// The account's legal name, or its id if it has none.
+    package subscript(id: AccountID) -> String { legalNames[id] ?? id.description }
+}
+
+extension V1.Account {
+    /// The legal name, or the id if there is none.
+    package var name: String { legalName ?? id.description }
+}
