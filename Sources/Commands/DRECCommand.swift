@@ -1,7 +1,7 @@
 import ArgumentParser
 import CStorage
 
-/// What the executable runs.
+/// The entry point of the executable.
 public enum Program {
     /// Reads the command line and runs the verb that it names.
     public static func main() async {
@@ -27,14 +27,14 @@ struct DRECCommand: AsyncParsableCommand {
         commandName: "drec",
         abstract: "Distributed renewable energy certificates on a shared ledger.",
         discussion: """
-            A D-REC is 1 kWh of verified solar generation. Members run nodes; anybody may ask one \
-            where a D-REC came from, who owned it and whether it is spent.
+            A D-REC is 1 kWh of verified solar generation. Members run nodes; any node shows where \
+            a D-REC came from, who owned it and whether it is redeemed.
 
             Exit codes: 0 done, 1 refused by the ledger or partly refused, 2 a failure (no \
             connection, unreadable file), 64 wrong usage.
 
-            A node's address with https is verified by the system's certificates or those of \
-            SSL_CERT_FILE, and reached through https_proxy unless no_proxy names it.
+            An https node is verified against the system's certificates or SSL_CERT_FILE, and \
+            reached through https_proxy unless no_proxy names it.
 
             Example: drec provenance DREC101-2021-42
             """,

@@ -35,7 +35,7 @@ extension AccountCommand {
     struct End: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "end",
-            abstract: "End a delegation at once.",
+            abstract: "End a delegation immediately.",
             discussion: """
                 Example: drec account delegation end A2 --account A4 --key developer.key
                 """)

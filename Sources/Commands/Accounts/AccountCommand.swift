@@ -152,7 +152,7 @@ struct AccountCommand: AsyncParsableCommand {
         static let action = AccountActions.suspend
         static let configuration = CommandConfiguration(
             commandName: "suspend",
-            abstract: "Suspend an account at once, as the initiative.",
+            abstract: "Suspend an account immediately, as the initiative.",
             discussion: "Example: drec account suspend A7 --key initiative.key --account A1")
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>

@@ -26,7 +26,7 @@ extension AuthorityCommand {
         @Option(help: "An authority gets the keys that it has shown.") var rotate: [String] = []
         @Option(
             help: """
-                Not before this day or moment in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon \
+                Not before this date or time in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon \
                 as the network permits if omitted.
                 """)
         var effective: Moment?

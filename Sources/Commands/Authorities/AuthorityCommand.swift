@@ -47,7 +47,7 @@ struct AuthorityCommand: AsyncParsableCommand {
             abstract: "List changes of authorities, the newest first.",
             discussion: "Example: drec authority list --open")
         @OptionGroup var options: ListOptions
-        @Flag(help: "Only those waiting for approvals, their time or their block.")
+        @Flag(help: "Only changes waiting for approvals, their time or their block.")
         var open = false
 
         func run() async throws {

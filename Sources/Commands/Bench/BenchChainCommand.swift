@@ -15,7 +15,7 @@ struct BenchChainCommand: AsyncParsableCommand {
             """)
     @Argument(help: "The directory to make.") var directory: String
     @Option(help: "Lots of one D-REC.") var lots = 1_000_000
-    @Option(help: "Transactions of one trade each, on top of the lots.") var trades = 0
+    @Option(help: "Transactions of one transfer each, on top of the lots.") var trades = 0
     @Option(help: "Devices to search, of five countries.") var devices = 0
 
     func run() async throws {

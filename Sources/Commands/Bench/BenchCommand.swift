@@ -27,15 +27,15 @@ struct BenchNodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node", abstract: "Measure one node's work in this process.",
         discussion: "Example: drec bench node --parts replay --lots 100000 --trades 20000")
-    @Option(help: "What is measured; all where nothing is named.")
+    @Option(help: "Benchmarks to run (default: all).")
     var parts: [Part] = Part.allCases
-    @Option(help: "Lots in the state before trades are replayed.") var lots = 100_000
-    @Option(help: "Trades that are replayed.") var trades = 20_000
-    @Option(help: "How often each replay is measured, with new trades in the same state.")
+    @Option(help: "Lots in the state before transfers are replayed.") var lots = 100_000
+    @Option(help: "Number of transfers to replay.") var trades = 20_000
+    @Option(help: "Repetitions of each replay, with new transfers in the same state.")
     var rounds = 1
-    @Option(help: "Provenance questions that are asked.") var questions = 20_000
-    @Option(help: "Devices for the reads of one row each.") var devices = 100_000
-    @Option(help: "Submissions of 5 000 reads for the dense reads.") var submissions = 60
+    @Option(help: "Number of provenance queries.") var questions = 20_000
+    @Option(help: "Number of devices that submit one reading each.") var devices = 100_000
+    @Option(help: "Number of submissions of 5 000 readings each.") var submissions = 60
     @Option(help: "Directory for the files; removed afterwards.")
     var directory = NSTemporaryDirectory()
 

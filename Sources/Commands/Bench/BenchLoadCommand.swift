@@ -8,26 +8,26 @@ import Wire
 /// Trades against a running network, from submission to finality.
 struct BenchLoadCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "load", abstract: "Trade on a running network, and measure until final.",
+        commandName: "load", abstract: "Measure transfers on a running network until they are final.",
         discussion: """
             Each transaction passes one D-REC of the account to the recipient. Without --rate \
             every client sends the next one as soon as the last is final; with it, transactions \
             start at fixed times, as long as a client is free. They are signed before the clock \
-            starts. One key can have 1024 transactions on the way, of all clients together.
+            starts. One key can have 1024 pending transactions, across all clients.
 
             Example: drec bench load --clients 64 --seconds 20 --to A3 --key developer.key \
             --account A2
             """)
     @OptionGroup var signing: SigningOptions
-    @Option(help: "Clients at once.") var clients = 64
-    @Option(help: "Trades that a client submits at once, in one request.") var inFlight = 1
+    @Option(help: "Number of concurrent clients.") var clients = 64
+    @Option(help: "Transfers per request.") var inFlight = 1
     @Option(help: "How long, in seconds, at most 600.") var seconds = 20
-    @Option(help: "Transactions a second to start; as many as possible where it is 0.")
+    @Option(help: "Transactions to start per second; 0 for as many as possible.")
     var rate = 0.0
     @Option(help: "The account that receives them.") var to: AccountID
     @Option(help: "Member port of another node that clients use too; may be repeated.")
     var also: [String] = []
-    @Option(help: "Which D-RECs; those of the account's first lots if omitted.")
+    @Option(help: "The D-RECs to transfer; the account's first lots if omitted.")
     var range: String?
 
     /// Transactions that a run may hold in memory.

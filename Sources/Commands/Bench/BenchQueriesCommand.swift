@@ -6,15 +6,15 @@ import Primitives
 /// Provenance questions to a running node's public port.
 struct BenchQueriesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "queries", abstract: "Ask a running node for provenance.",
+        commandName: "queries", abstract: "Measure provenance queries on a running node.",
         discussion: """
             First as fast as the clients can, which gives the capacity, then at half of that.
 
             Example: drec bench queries DREC101-2022-1..1000000 --clients 8 --seconds 10
             """)
     @OptionGroup var node: NodeOptions
-    @Argument(help: "D-RECs, of which each question takes one at random.") var range: String
-    @Option(help: "Clients at once.") var clients = 8
+    @Argument(help: "A range of D-RECs; each query picks one at random.") var range: String
+    @Option(help: "Number of concurrent clients.") var clients = 8
     @Option(help: "How long each of the two runs takes, in seconds, at most 600.")
     var seconds = 10
 

@@ -6,19 +6,19 @@ import Intake
 import Primitives
 import Wire
 
-/// Which D-RECs a verb is about.
+/// The D-RECs that a command acts on.
 struct CertificateArguments: ParsableArguments {
     @Argument(
         help: """
-            D-RECs or ranges, such as DREC101-2025-1..250; or how many of those that the account \
-            holds, such as 120kWh.
+            D-RECs or ranges, such as DREC101-2025-1..250; or an amount of the account's D-RECs, \
+            such as 120kWh.
             """)
     var drecs: [String]
-    @Option(help: "With a number: generated in this country, such as KEN.") var madeIn: String?
+    @Option(name: [.customLong("country"), .long], help: ArgumentHelp("With an amount: country of generation, such as KEN.", valueName: "country")) var madeIn: String?
     @Option(
-        help: "With a number: by devices whose energy goes to this kind of user, such as school.")
+        name: [.customLong("off-taker"), .long], help: ArgumentHelp("With an amount: the off-taker, such as school.", valueName: "type"))
     var madeFor: String?
-    @Option(help: "With a number: by devices of this kind, such as mini-grid.") var madeBy: String?
+    @Option(name: [.customLong("device-kind"), .long], help: ArgumentHelp("With an amount: device type, such as mini-grid.", valueName: "type")) var madeBy: String?
 
     /// - Parameter vintage: the year of generation to take them from, where only a number is given.
     func ranges(_ signing: SigningOptions, vintage: UInt32? = nil) async throws -> [DRECRange] {
@@ -32,7 +32,7 @@ struct CertificateArguments: ParsableArguments {
                 return range
             }.sorted()
         }
-        let country = try madeIn.map { try Country.argument($0, "--made-in") }
+        let country = try madeIn.map { try Country.argument($0, "--country") }
         guard madeFor != nil || madeBy != nil else {
             return try await Holdings(
                 of: signing.account(), vintage: vintage, country: country, signing.client
@@ -40,9 +40,9 @@ struct CertificateArguments: ParsableArguments {
         }
         var origin = EnergyOrigin()
         (origin.country, origin.vintage) = (country, vintage)
-        origin.offTaker = try madeFor.map { try Choice.named($0, "--made-for") }
+        origin.offTaker = try madeFor.map { try Choice.named($0, "--off-taker") }
         origin.kind = try madeBy.map {
-            try ProtoDeviceKind(written: $0) ?? Choice.named($0, "--made-by")
+            try ProtoDeviceKind(written: $0) ?? Choice.named($0, "--device-kind")
         }
         return try await Holdings.matching(
             origin, of: try signing.account(), count, signing.client)

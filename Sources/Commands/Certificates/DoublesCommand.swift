@@ -8,8 +8,8 @@ struct DoublesCommand: AsyncParsableCommand {
         abstract: "List energy that was claimed twice under rules before 7.",
         discussion: """
             The later claim is doubted, and drec refuses to sell, export or redeem it, until one \
-            of the two is cancelled or withdrawn. drec device doubles looks for plants that are \
-            registered twice under different meters.
+            of the two is cancelled or withdrawn. drec device doubles looks for facilities that \
+            are registered twice under different meters.
             Example: drec doubles
             """)
 

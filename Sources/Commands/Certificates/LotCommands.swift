@@ -9,8 +9,8 @@ struct TradeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "trade", abstract: "Transfer D-RECs to another account.",
         discussion: """
-            Example: drec trade DREC101-2021-1..250 --to A3 --key developer.key --account A2
-            """)
+            Example: drec transfer DREC101-2021-1..250 --to A3 --key developer.key --account A2
+            """, aliases: ["transfer"])
     @OptionGroup var signing: SigningOptions
     @OptionGroup var certificates: CertificateArguments
     @Option(help: "The account that receives them.") var to: AccountID
@@ -40,16 +40,16 @@ struct RedeemCommand: AsyncParsableCommand {
         commandName: "redeem", abstract: "Redeem D-RECs, publicly and permanently.",
         discussion: """
             On a terminal it first shows what will be public and asks for confirmation. It warns \
-            if the energy was generated outside the market or the period of its use.
+            if the energy was generated outside the market or the period of consumption.
 
             Example: drec redeem 120kWh --beneficiary "Acme Kenya Ltd" --location KEN \
             --purpose "Scope 2 report 2025" --year 2025 --key buyer.key --account A3
             """)
     @OptionGroup var signing: SigningOptions
     @OptionGroup var certificates: CertificateArguments
-    @Option(help: "On whose behalf.") var beneficiary: String
-    @Option(help: "Where the energy is claimed, such as KEN or Kenya.") var location: String
-    @Option(help: "What for.") var purpose: String
+    @Option(help: "The organisation that claims the energy.") var beneficiary: String
+    @Option(help: "Country of consumption, such as KEN or Kenya.") var location: String
+    @Option(help: "Purpose of the claim, such as Scope 2 report 2025.") var purpose: String
     @OptionGroup var period: ClaimedPeriod
     @OptionGroup var question: Question
 
@@ -89,8 +89,10 @@ struct RedeemCommand: AsyncParsableCommand {
 
 struct RetireCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "retire", abstract: "Retire D-RECs without a claim.",
+        commandName: "retire", abstract: "Withdraw D-RECs from circulation without a claim.",
         discussion: """
+            Nobody can claim their energy afterwards. To claim it, use drec redeem.
+
             Example: drec retire DREC101-2021-251..260 --reason voluntary --key developer.key \
             --account A2
             """)

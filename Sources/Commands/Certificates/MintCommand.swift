@@ -7,18 +7,17 @@ import Wire
 
 struct MintCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "mint", abstract: "Mint reads that were submitted with --defer.",
+        commandName: "mint", abstract: "Issue the D-RECs of readings submitted with --defer.",
         discussion: """
-            The reads are sent again: from the files that they came from, read with the same \
-            options, or without a file from the node, which keeps them. Either way they must be \
-            those that the entry recorded, all of them and no other. Rows of the files that the \
-            entry did not record are left out.
+            The readings are submitted again, from the node's copy or from the files that you \
+            name. Give files the same options as before. They must contain every reading that the \
+            entry recorded; other rows are ignored.
 
-            Example: drec mint '#1234' reads.csv --key developer.key --account A2
-            """)
+            Example: drec issue '#1234' readings.csv --key developer.key --account A2
+            """, aliases: ["issue"])
     @OptionGroup var signing: SigningOptions
-    @Argument(help: "The entry that recorded the reads, #1234 or 1234.") var entry: LogIndex
-    @Argument(help: "Files of the reads.") var files: [String] = []
+    @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
+    @Argument(help: "Files of the readings.") var files: [String] = []
     @OptionGroup var reading: ReadFileOptions
 
     func run() async throws {
@@ -26,16 +25,16 @@ struct MintCommand: AsyncParsableCommand {
         let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles()
         guard evidence.count == UInt64(rows.count) else {
             throw ClientFailure.refused(
-                "entry \(entry) recorded \(evidence.count.counted("read")); "
+                "entry \(entry) recorded \(evidence.count.counted("reading")); "
                     + "\(rows.count) of them are here")
         }
         guard evidence.holds(rows) else {
-            throw ClientFailure.refused("these are not the reads that \(entry) recorded")
+            throw ClientFailure.refused("these are not the readings that \(entry) recorded")
         }
         let receipt = try await evidence.mint(try signing.signer(), rows: rows, channel: .cli)
         if signing.node.json { return Output.raw(receipt.bytes) }
         RowReport(isJSON: false).issues(of: receipt)
-        signing.report(receipt, "\(rows.count.counted("read")) of entry \(entry) minted")
+        signing.report(receipt, "\(rows.count.counted("reading")) of entry \(entry) issued")
     }
 
     /// The rows of the files that the entry recorded, in the entry's order.

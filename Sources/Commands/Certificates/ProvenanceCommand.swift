@@ -6,9 +6,9 @@ import Primitives
 struct ProvenanceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "provenance",
-        abstract: "Show where a D-REC came from, who owned it, and whether it is spent.",
+        abstract: "Show where a D-REC came from, who owned it, and whether it is redeemed.",
         discussion: """
-            With --proof the answer is a file that anybody can check offline: see drec verify.
+            With --proof the result is a file that anybody can check offline: see drec verify.
 
             Example: drec provenance DREC101-2021-42 --proof drec42.proof.json
             """)

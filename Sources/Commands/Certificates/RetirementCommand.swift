@@ -5,7 +5,7 @@ import Primitives
 
 struct RetirementCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "retirement", abstract: "List D-RECs that were retired without a claim.",
+        commandName: "retirement", abstract: "List D-RECs that were withdrawn without a claim.",
         subcommands: [List.self])
 
     struct List: ListVerb {

@@ -3,18 +3,18 @@ import Client
 import Primitives
 import Wire
 
-/// What may change of a device, an option each.
+/// One option for each detail of a device that can change.
 struct DeviceChanges: ParsableArguments {
     @Option(help: "AC nameplate in kW.") var capacityKw: String?
     @Option(help: "TC110 to TC150.") var type: String?
-    @Option(help: "Day or moment in UTC; only while no read was accepted.")
+    @Option(help: "Commissioning date or time in UTC; only before the first reading.")
     var commissioned: Moment?
     // Degrees may be negative, which must not be read as another option.
     @Option(parsing: .unconditional, help: "Degrees, north positive.") var latitude: String?
     @Option(parsing: .unconditional, help: "Degrees, east positive.") var longitude: String?
     @Option(help: "As at registration, such as Rooftop Solar; Other needs the initiative too.")
     var kind: String?
-    @Option(help: "Who uses the energy, such as School or Health Facility.") var offTaker: String?
+    @Option(help: "The off-taker, such as School or Health Facility.") var offTaker: String?
     @Option(help: "off-grid, captive or export-allowed.") var grid: String?
     @Option(
         help: """

@@ -12,8 +12,8 @@ extension DeviceCommand {
             abstract: "Change a device from a given time.",
             discussion: """
                 Fields that you omit are unchanged. The time must be after the device's last \
-                change and not before the end of an accepted read; the commissioning date is fixed \
-                once a read was accepted. Country, owner and meter do not change here.
+                change and not before the end of an accepted reading; the commissioning date is \
+                fixed once a reading was accepted. Country, owner and meter do not change here.
 
                 Example: drec device update D5 --capacity-kw 30 --effective 2026-07-01 \
                 --key developer.key --account A2
@@ -23,7 +23,7 @@ extension DeviceCommand {
         @OptionGroup var changes: DeviceChanges
         @Option(
             help: """
-                Day or moment, 2026-07-01 or 2026-07-01T12:00:00Z; now if omitted.
+                Date or time, 2026-07-01 or 2026-07-01T12:00:00Z; now if omitted.
                 """)
         var effective: LocalMoment?
         @OptionGroup var zone: TimeZoneOption
@@ -53,7 +53,7 @@ extension DeviceCommand {
         static let action = DeviceActions.close
         static let configuration = CommandConfiguration(
             commandName: "close",
-            abstract: "Close a device permanently: reads of windows after that are refused.",
+            abstract: "Close a device permanently: later readings are refused.",
             discussion: """
                 Example: drec device close D5 --effective 2026-06-30 --key developer.key \
                 --account A2
@@ -87,7 +87,7 @@ extension DeviceCommand {
         @Argument(help: "The device.") var id: DeviceID
         @Option(help: "Serial number of the new meter; only its hash goes on the chain.")
         var meter: String?
-        @Option(help: "Public key, or its key file, by which the new meter signs reads.")
+        @Option(help: "Public key, or its key file, by which the new meter signs readings.")
         var meterKey: PublicKeyArgument?
 
         func run() async throws {

@@ -9,12 +9,12 @@ extension DeviceCommand {
     struct Doubles: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "doubles",
-            abstract: "List devices that look like one plant registered more than once.",
+            abstract: "List devices that look like one facility registered more than once.",
             discussion: """
-                They have the same place, size and first day; where their energy is the same too, \
-                it is most likely certified twice. Home systems and lanterns, which are sold by \
-                the thousand, are left out. Closed devices count from 10 kW up; a sold device and \
-                its successor count as one.
+                They have the same location, capacity and commissioning date; if their energy is \
+                the same too, it is most likely certified twice. Home systems and lanterns, which \
+                are sold by the thousand, are left out. Closed devices count from 10 kW up; a sold \
+                device and its successor count as one.
 
                 Example: drec device doubles --country KEN
                 """)

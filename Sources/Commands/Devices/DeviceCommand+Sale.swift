@@ -20,7 +20,7 @@ extension DeviceCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The device.") var id: DeviceID
         @Option(help: "The buyer's account.") var to: AccountID
-        @Option(help: "Day or moment in UTC, not in the future; now if omitted.")
+        @Option(help: "Date or time in UTC, not in the future; now if omitted.")
         var effective: Moment?
         @OptionGroup var question: Question
 
@@ -49,7 +49,7 @@ extension DeviceCommand {
             discussion: """
                 The new device has the same details and meter, and counts from the sale. \
                 Reservations and attested projects do not pass to you; drec project open \
-                --successor reopens the plant's facility.
+                --successor reopens the facility.
                 Example: drec device take-over D5 --external-id ROOF-1 --key buyer.key --account A7
                 """)
 

@@ -33,7 +33,7 @@ extension DeviceCommand {
                 """)
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
-        @Option(help: "Only the device that --owner gave this name.") var externalId: String?
+        @Option(help: "Only the device with this id in --owner's own system.") var externalId: String?
 
         func line(_ item: CanonicalJSON) -> String {
             "\(item.text("id"))  \(item.text("owner"))  \(item.text("status"))  "
@@ -62,11 +62,11 @@ extension DeviceCommand {
     struct Reads: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "reads",
-            abstract: "List a device's accepted reads, newest first.",
-            discussion: "Example: drec device reads D5 --month 2021-11 --limit 24")
+            abstract: "List a device's accepted readings, newest first.",
+            discussion: "Example: drec device readings D5 --month 2021-11 --limit 24", aliases: ["readings"])
         @OptionGroup var options: ListOptions
         @Argument(help: "The device.") var id: DeviceID
-        @Option(help: "Only those that start in this month (UTC), such as 2021-11.")
+        @Option(help: "Only readings that start in this month (UTC), such as 2021-11.")
         var month: MonthArgument?
 
         func run() async throws {

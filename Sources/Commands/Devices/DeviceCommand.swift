@@ -34,14 +34,14 @@ struct DeviceCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Option(help: "The owner's own id of the device.") var externalId: String
         @Option(help: "AC nameplate in kW.") var capacityKw: String
-        @Option(help: "Its code or name, such as KEN or Kenya.") var country: String
+        @Option(help: "Country code or name, such as KEN or Kenya.") var country: String
         @Option(help: "TC110 to TC150.") var type = "TC120"
-        @Option(help: "YYYY-MM-DD.") var commissioned: String
+        @Option(help: "Commissioning date, YYYY-MM-DD.") var commissioned: String
         // Degrees may be negative, which must not be read as another option.
         @Option(parsing: .unconditional, help: "Degrees, north positive.") var latitude: String
         @Option(parsing: .unconditional, help: "Degrees, east positive.") var longitude: String
-        @Option(help: "What it is, such as Rooftop Solar or Solar Home System.") var kind = ""
-        @Option(help: "Who uses the energy.") var offTaker = ""
+        @Option(help: "Device type, such as Rooftop Solar or Solar Home System.") var kind = ""
+        @Option(help: "The off-taker, such as School.") var offTaker = ""
         @Option(
             help: """
                 Source of its readings, such as inverter; payment-event for a device that \
@@ -51,7 +51,7 @@ struct DeviceCommand: AsyncParsableCommand {
         @Flag(help: "Connected to the grid.") var grid = false
         @Option(help: "Serial number of its meter; only its hash goes on the chain.")
         var meter: String?
-        @Option(help: "Day or moment before which its energy was certified elsewhere; permanent.")
+        @Option(help: "Date or time before which its energy was certified elsewhere; permanent.")
         var countsFrom: String?
         @Option(help: "Last year covered by certificates issued at installation, such as STCs.")
         var deemedThrough: String?

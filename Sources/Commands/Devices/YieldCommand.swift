@@ -15,7 +15,7 @@ struct YieldCommand: AsyncParsableCommand {
             commandName: "set",
             abstract: "Set a country's yield from a given time, as the initiative.",
             discussion: """
-                The yield is a year's kWh of a plant of 1 kWp; the ceilings of days and months \
+                The yield is the annual generation in kWh per kWp; the daily and monthly ceilings \
                 follow from it.
 
                 Example: drec yield set IND 1600 --source "Global Solar Atlas 2.0" \

@@ -5,7 +5,7 @@ import Primitives
 
 /// What the nodes of a local network say of themselves, and whether they agree.
 struct NetworkSurvey: Sendable {
-    /// The hash of its founding document.
+    /// The hash of its genesis file.
     let network: Digest
     let nodes: [LocalNode]
     /// How long a node may take to answer; one that is stopped never does.

@@ -58,15 +58,15 @@ struct ParametersCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
         @Option(help: .effective) var effective: Moment?
-        @Flag(help: "With --rules, even if an authority's version does not support them.")
-        var although = false
+        @Flag(name: [.long, .customLong("although")], help: "With --rules, even if an authority's version does not support them.")
+        var force = false
         @OptionGroup var question: Question
 
         func run() async throws {
             guard !given.numbers.isEmpty else {
                 throw ValidationError("name a parameter, such as --day-factor-ppm 1600000")
             }
-            if let rules = given.numbers["rules"], !although {
+            if let rules = given.numbers["rules"], !force {
                 try await ParametersCommand.requireProgram(knowing: rules, signing.client)
             }
             let items = try await signing.client.all("/v1/parameters")
@@ -130,7 +130,7 @@ struct ParametersCommand: AsyncParsableCommand {
         guard behind.isEmpty else {
             throw ClientFailure.refused(
                 "rules \(rules) would stop \(behind.joined(separator: ", ")): install drec "
-                    + "\(ProgramVersion.number) there first, or give --although")
+                    + "\(ProgramVersion.number) there first, or give --force")
         }
     }
 

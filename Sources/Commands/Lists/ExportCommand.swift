@@ -9,19 +9,19 @@ struct ExportCommand: AsyncParsableCommand {
         commandName: "export",
         abstract: "Write the log and all proofs as static files.",
         discussion: """
-            The files have the paths of a node's public addresses, so any web server can serve \
-            them: the genesis document, the log's checkpoint, tiles, entries and what these are \
-            made of, a proof of each account, device, redemption and lot, and the page that checks \
-            proofs. Everything that can be verified is checked before it is written.
+            The files have the paths of a node's public URLs, so any web server can serve them: \
+            the genesis file, the log's checkpoint, tiles, entries and their contents, a proof \
+            of each account, device, redemption and lot, and the page that checks proofs. \
+            Everything that can be verified is checked before it is written.
 
-            Running it again resumes where it stopped, or brings the directory up to date. What is \
-            final is never written a second time.
+            Running it again resumes where it stopped, or brings the directory up to date. Final \
+            data is written only once.
 
             Example: drec export /srv/drec --genesis genesis.json
             """)
     @OptionGroup var node: NodeOptions
     @Argument(help: "The directory; created if missing.") var directory: String
-    @Option(help: "The network's genesis document, which must match the node's.")
+    @Option(help: "The network's genesis file, which must match the node's.")
     var genesis: String?
 
     private static let genesisPath = "/v1/genesis"

@@ -49,7 +49,7 @@ struct ProjectCommand: AsyncParsableCommand {
         typealias Item = ProjectRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List projects: what each year issued, and the Wh still open.",
+            abstract: "List projects with their issued D-RECs and open Wh by year.",
             discussion: "Example: drec project list --owner A4 --country KEN --vintage 2021")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>

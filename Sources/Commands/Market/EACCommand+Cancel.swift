@@ -7,11 +7,11 @@ extension EACCommand {
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel",
-            abstract: "As a registrar: the registry has cancelled certificates that it had issued.",
+            abstract: "Record that the registry has cancelled certificates, as a registrar.",
             discussion: """
-                Name a whole run, as it was anchored. One account must hold it unused, unless it \
-                was withdrawn. Its D-RECs can then be corrected or requested again; the registry's \
-                numbers stay used.
+                Name a whole run, as it was anchored. One account must hold it unredeemed, unless \
+                it was withdrawn. Its D-RECs can then be corrected or requested again; the \
+                registry's numbers stay used.
                 Example: drec eac cancel EAC104-2026-1..4 --document cancellation.pdf \
                 --key registrar.key --account A6
                 """)

@@ -11,23 +11,23 @@ extension EACCommand {
             abstract: "Write the files that a request at the Evident registry requires.",
             discussion: """
                 issue.json has the request, meter-reads.csv the readings with their shares in \
-                these EACs, devices.csv the devices where there are several, and proof.json what \
-                proves it all. Nothing is sent: you submit them to the registry.
+                these EACs, devices.csv the devices where there are several, and proof.json the \
+                proof. Nothing is sent: you submit them to the registry.
 
                 Example: drec eac export EAC102-2026-1..4 request --device-code DEV-77 \
                 --recipient-account ACC-5 --devices devices.csv
                 """)
         @OptionGroup var node: NodeOptions
         @Argument(help: "Whole EACs, such as EAC102-2026-1..4.") var eacs: EACArgument
-        @Argument(help: "The directory for the files; it is made, or it is empty.")
+        @Argument(help: "A new or empty directory for the files.")
         var directory: String
-        @Option(help: "What the registry calls the device or the group.")
+        @Option(help: "The registry's code of the device or group.")
         var deviceCode: RegistryCode
         @Option(help: "The registry's account that gets the certificates.")
         var recipientAccount: RegistryCode
-        @Option(help: "Your table of devices, so that the files have your own names of them.")
+        @Option(help: "Your table of devices, so that the files have your own ids.")
         var devices: String?
-        @Option(help: "The plant's zone, in which the request's period is written.")
+        @Option(help: "The facility's time zone, in which the request's period is written.")
         var timeZone = "UTC"
 
         func run() async throws {

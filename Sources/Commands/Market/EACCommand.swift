@@ -8,7 +8,7 @@ import Wire
 
 struct EACCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "eac", abstract: "Certificates of official registries, 1 MWh each.",
+        commandName: "eac", abstract: "Registry certificates, 1 MWh each.",
         discussion: """
             EAC104-2026-3 is D-RECs 2001 to 3000 of a series. Its owner requests it from a \
             registry, and a registrar of the programme records the registry's answer.
@@ -22,7 +22,7 @@ struct EACCommand: AsyncParsableCommand {
         typealias Item = CertificateRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List what was requested and issued.", discussion: "Example: drec eac list")
+            abstract: "List requested and issued registry certificates.", discussion: "Example: drec eac list")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
@@ -39,7 +39,7 @@ struct EACCommand: AsyncParsableCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "show",
-            abstract: "Show what an EAC is made of.",
+            abstract: "Show the readings behind a registry certificate.",
             discussion: "Example: drec eac show EAC104-2026-3")
         @OptionGroup var node: NodeOptions
         @Argument(help: "The EAC, or several as EAC104-2026-1..4.") var eac: EACArgument
@@ -73,7 +73,7 @@ struct EACCommand: AsyncParsableCommand {
     struct Request: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "request",
-            abstract: "Request certificates of a registry; their D-RECs are locked.",
+            abstract: "Request registry certificates; their D-RECs are locked.",
             discussion: """
                 Example: drec eac request EAC104-2026-1..4 --programme 3 --key developer.key \
                 --account A2
@@ -97,7 +97,7 @@ struct EACCommand: AsyncParsableCommand {
     struct Anchor: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "anchor",
-            abstract: "As a registrar: the registry has issued them.",
+            abstract: "Record that the registry has issued certificates, as a registrar.",
             discussion: """
                 A number that the registry has both with and without a block needs --yes.
 
@@ -131,7 +131,7 @@ struct EACCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "refuse",
             abstract:
-                "As a registrar: the registry refuses to issue them; their D-RECs are free again.",
+                "Record a registry's refusal and unlock the D-RECs, as a registrar.",
             discussion: "Example: drec eac refuse EAC104-2026-1 --key registrar.key --account A6")
         @OptionGroup var signing: SigningOptions
         @Argument(help: "EACs that were requested, from the first on.") var eacs: EACArgument
@@ -146,7 +146,7 @@ struct EACCommand: AsyncParsableCommand {
     struct Retired: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "retired",
-            abstract: "As a registrar: the registry has retired them, too.",
+            abstract: "Record that the registry has retired certificates, as a registrar.",
             discussion: """
                 Example: drec eac retired EAC104-2026-1..2 --id R-77 --on 2026-09-01 \
                 --document retirement.pdf --key registrar.key --account A6
@@ -154,7 +154,7 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "EACs that the registry has issued.") var eacs: EACArgument
         @Option(help: "The registry's id of the retirement.") var id: String
-        @Option(help: "Its day.") var on: Moment
+        @Option(help: "The date of the retirement.") var on: Moment
         @Option(help: "The registry's document, whose hash is recorded.") var document: String
         @OptionGroup var question: Question
 

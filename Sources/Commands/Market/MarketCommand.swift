@@ -19,7 +19,7 @@ struct MarketCommand: AsyncParsableCommand {
         typealias Item = OfferRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List what is for sale.", discussion: "Example: drec market list")
+            abstract: "List offers.", discussion: "Example: drec market list")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
@@ -90,7 +90,7 @@ struct MarketCommand: AsyncParsableCommand {
         static let action = MarketActions.reduce
         static let configuration = CommandConfiguration(
             commandName: "reduce",
-            abstract: "Take units of your offer back; the rest stays for sale.",
+            abstract: "Withdraw part of your offer; the rest stays for sale.",
             discussion: """
                 Example: drec market reduce 123 --units 2 --key developer.key --account A2
                 """)
@@ -208,8 +208,8 @@ struct UnitsCommand: AsyncParsableCommand {
             discussion: """
                 They go to the initiative's account; quorum, fees and bond stay as they are.
 
-                Example: drec units found 500000000 --key initiative.key --account A1
-                """)
+                Example: drec units create 500000000 --key initiative.key --account A1
+                """, aliases: ["create"])
         @OptionGroup var signing: SigningOptions
         @Argument(help: "EDM, at most 500000000; there are never more.") var amount: UnitsArgument
         @OptionGroup var question: Question

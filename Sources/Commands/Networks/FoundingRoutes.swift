@@ -5,7 +5,7 @@ import Wire
 
 /// What a network knows of verified energy from its beginning; the initiative can set it later.
 struct FoundingRoutes: ParsableArguments {
-    @Option(help: "CSV of official registries' programmes, such as Genesis/programmes.csv.")
+    @Option(help: "CSV of registries' programmes, such as Genesis/programmes.csv.")
     var programmes: String?
     @Option(help: "EDM, the units of account, that the initiative has: all that will ever exist.")
     var units: UnitsArgument?

@@ -9,12 +9,12 @@ extension GenesisCommand {
     struct Compose: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "compose",
-            abstract: "Compose a document from the members' join requests.",
+            abstract: "Compose a genesis file from the members' join requests.",
             discussion: """
                 Every request is checked. The initiative's authority comes first, the others by \
                 name; the same requests, yields and --founded give the same document, byte for \
-                byte. Where the members' nodes are reached goes into peers.json beside the \
-                document: it is not part of the document and may change.
+                byte. The nodes' addresses go into peers.json next to it, which is not part of the \
+                document and may change.
 
                 Example: drec genesis compose genesis.json join-initiative.json join-south.json
                 """)
@@ -23,7 +23,7 @@ extension GenesisCommand {
         var requests: [String]
         @Option(help: .yields) var yields: String?
         @OptionGroup var founding: FoundingRoutes
-        @Option(help: "When the network is founded; now if omitted.")
+        @Option(help: "The network's creation time; now if omitted.")
         var founded: Moment?
         @Option(help: "The file of addresses; peers.json beside the document if not given.")
         var peers: String?

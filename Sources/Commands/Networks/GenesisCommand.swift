@@ -13,7 +13,7 @@ struct GenesisCommand: AsyncParsableCommand {
     struct New: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "new",
-            abstract: "Write a document for a network of one authority, run by the initiative.",
+            abstract: "Write a genesis file for a network of one authority, run by the initiative.",
             discussion: """
                 Example: drec genesis new genesis.json --name local --initiative-key a1.key \
                 --vote-key vote.key --tls-key tls.key --log-key log.key
@@ -50,9 +50,9 @@ struct GenesisCommand: AsyncParsableCommand {
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "show",
-            abstract: "Show what a document says.",
+            abstract: "Show the contents of a genesis file.",
             discussion: "Example: drec genesis show genesis.json")
-        @Argument(help: "The document.") var file: String
+        @Argument(help: "The genesis file.") var file: String
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
@@ -80,7 +80,7 @@ struct GenesisCommand: AsyncParsableCommand {
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "verify",
-            abstract: "Check a document, its hash, and that it matches the members' requests.",
+            abstract: "Check a genesis file, its hash, and that it matches the members' requests.",
             discussion: """
                 With --request, which may be given several times, the network's name, the \
                 authority, its keys and its account must be those of the join request. A member \
@@ -88,7 +88,7 @@ struct GenesisCommand: AsyncParsableCommand {
 
                 Example: drec genesis verify genesis.json --request join.json
                 """)
-        @Argument(help: "The document.") var file: String
+        @Argument(help: "The genesis file.") var file: String
         @Option(help: "The expected hash.") var hash: Digest?
         @Option(help: "A join request that it must fulfil.") var request: [String] = []
         @Flag(help: "Print JSON.") var json = false

@@ -55,7 +55,7 @@ package struct LocalNetwork: Equatable, Sendable {
         var hasPeers: Bool { authorities + observers > 1 || peerPort != nil }
     }
 
-    /// Makes keys, founding document, addresses and nodes in a new directory.
+    /// Makes keys, genesis file, addresses and nodes in a new directory.
     ///
     /// The initiative runs the first authority; each other one has an operator of its own, whose
     /// account is A2, A3, … and whose key is `keys/member-1.key`, `keys/member-2.key`, …

@@ -9,14 +9,14 @@ extension NetworkCommand {
             abstract: "Make a member's keys and its signed request to be in a new network.",
             discussion: """
                 The directory gets the member's keys, which never leave it, and join.json, which \
-                the initiative puts into the founding document with drec genesis compose. The \
+                the initiative puts into the genesis file with drec genesis compose. The \
                 initiative makes a request of its own, with --initiative.
 
                 Example: drec network join south --network solar --name south \
                 --legal-name "Southern Grid" --country ZAF --address node.south.example:7600
                 """)
         @Argument(help: "The directory; it must not exist.") var directory: String
-        @Option(help: "Name of the network that is to be founded: a-z, 0-9 and -.")
+        @Option(help: "Name of the new network: a-z, 0-9 and -.")
         var network: String
         @Option(help: "Name of the member's authority, unique in the network.")
         var name: String

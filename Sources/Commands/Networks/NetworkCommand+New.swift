@@ -8,10 +8,10 @@ extension NetworkCommand {
     struct New: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "new",
-            abstract: "Found a network in a new directory.",
+            abstract: "Create a network in a new directory.",
             discussion: """
-                Makes keys, the founding document, addresses and a directory for each node, all on \
-                this machine: for trials and tests. Where members found a network together, each \
+                Creates keys, the genesis file, addresses and a directory for each node, all \
+                on this machine: for trials and tests. If members create a network together, each \
                 makes its own keys: see drec network join.
 
                 Example: drec network new my-network --authorities 4 --observers 1

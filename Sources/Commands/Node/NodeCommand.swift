@@ -19,7 +19,7 @@ struct NodeCommand: AsyncParsableCommand {
             discussion: """
                 An authority gives its vote key, and among several its TLS key and the others' \
                 addresses, a JSON object of host:port by their names. An observer follows the \
-                chain and answers queries without a vote; its TLS key is made where none is given.
+                chain and answers queries without a vote; its TLS key is created if none is given.
 
                 Example: drec node init node --genesis genesis.json --vote-key vote.key \
                 --tls-key tls.key --log-key log.key --peers peers.json
@@ -28,14 +28,14 @@ struct NodeCommand: AsyncParsableCommand {
                 --peers peers.json
                 """)
         @Argument(help: "The directory; created if missing.") var directory: String
-        @Option(help: "The network's founding document.") var genesis: String
+        @Option(help: "The network's genesis file.") var genesis: String
         @Option(help: "Key file that signs votes.") var voteKey: String?
         @Flag(
             help: "The vote key has signed before and its record is lost: see node run --help.")
         var hasVoted = false
         @Flag(
             help: """
-                The keys are of a seat that is not in the founding document: one not yet granted \
+                The keys are of a seat that is not in the genesis file: one not yet granted \
                 or, with --has-voted, one granted since.
                 """)
         var newcomer = false
@@ -84,7 +84,7 @@ struct NodeCommand: AsyncParsableCommand {
                 """)
         @Option(help: "Configuration file, JSON.") var config: String?
         @Option(help: "Data directory.") var data: String?
-        @Option(help: "Founding document.") var genesis: String?
+        @Option(help: "Genesis file.") var genesis: String?
         @Option(help: "Key file that signs votes; an observer has none.") var voteKey: String?
         @Option(help: "Key file of the connections with peers.") var tlsKey: String?
         @Option(help: "Key file that signs the log.") var logKey: String?
@@ -200,7 +200,7 @@ struct NodeCommand: AsyncParsableCommand {
             discussion: """
                 With --replay every block is executed again from genesis into a new file, and \
                 chain, log, state and read models are compared row by row. With --rebuild the \
-                read models are then replaced by the replayed ones. A node that was founded from a \
+                read models are then replaced by the replayed ones. A node that was created from a \
                 snapshot begins with it instead of genesis: base.snapshot in its data directory, \
                 or another file of the same snapshot.
 

@@ -14,7 +14,7 @@ package struct NodeConfiguration: Equatable, Sendable {
 
     /// Directory of `chain.sqlite` and `registry.sqlite`.
     package var data: String
-    /// The network's founding document.
+    /// The network's genesis file.
     package var genesis: String
     /// Key file that signs votes; nil for an observer.
     package var voteKey: String?

@@ -39,7 +39,7 @@ package enum NodeFiles {
     /// Founds the chain of a network in a new directory.
     ///
     /// - Throws: ``ClientFailure/failed(_:)`` before anything is written where a key or an address
-    ///   does not fit the founding document.
+    ///   does not fit the genesis file.
     package static func create(_ wanted: NodeSetup) throws {
         let document = try GenesisFile.load(wanted.genesis)
         try wanted.check(against: document)
@@ -155,7 +155,7 @@ package struct NodeSetup: Equatable, Sendable {
         self.portalPort = portalPort
     }
 
-    /// A newcomer's vote key was never in the founding document, and it will need its links.
+    /// A newcomer's vote key was never in the genesis file, and it will need its links.
     private func checkNewcomer(_ key: PublicKey, against document: GenesisDocument) throws {
         guard !document.authorities.contains(where: { $0.voteKey == key }) else {
             throw ClientFailure.failed("--newcomer: \(genesis) has an authority of this key")
@@ -168,7 +168,7 @@ package struct NodeSetup: Equatable, Sendable {
         }
     }
 
-    /// Looks at the keys and addresses beside the founding document.
+    /// Looks at the keys and addresses beside the genesis file.
     func check(against document: GenesisDocument) throws {
         if let peers {
             let unknown = try PeersFile.load(peers).unknown(

@@ -25,7 +25,7 @@ package struct NodePeers: Sendable {
         }
     }
 
-    /// Whom the founding document names.
+    /// Whom the genesis file names.
     ///
     /// - Returns: Nil for a node that has no peers: the only authority, without a TLS key.
     /// - Throws: As ``load(_:network:authorities:)``.

@@ -99,7 +99,7 @@ extension SourceCommand {
         @OptionGroup var place: Place
         @OptionGroup var signing: SigningOptions
         @OptionGroup var reading: ReadFileOptions
-        @Argument(help: "What to call it.") var name: String
+        @Argument(help: "A name for the source.") var name: String
         @Option(help: "How often, such as 15m, 1h or 1d.") var every = Span.hour
         @Option(help: "How far each run looks back for late readings.")
         var late = Span.week

@@ -23,9 +23,9 @@ struct PortalCommand: AsyncParsableCommand {
                 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "Who it is for.") var name: String
+        @Argument(help: "The name of the invited user.") var name: String
         @Option(help: "The node's configuration file, JSON.") var config: String
-        @Option(help: "What the person may do: admin,devices,metering,trading,attesting.")
+        @Option(help: "The user's roles: admin,devices,metering,trading,attesting.")
         var roles = "admin,devices,metering,trading,attesting"
 
         func run() async throws {

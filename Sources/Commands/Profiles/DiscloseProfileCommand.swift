@@ -8,7 +8,7 @@ import Verifier
 struct DiscloseProfileCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "disclose",
-        abstract: "Write some fields of the profile with their proof, for somebody to check.",
+        abstract: "Write selected fields of the profile to a file, with their proof.",
         discussion: """
             Anyone who receives the file sees these fields and how many others there are, and \
             drec verify FILE --genesis genesis.json says whether they are the registered ones.

@@ -6,12 +6,12 @@ import Verifier
 struct VerifyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Check a proof file with nothing but the genesis document.",
+        abstract: "Check a proof file with nothing but the genesis file.",
         discussion: """
-            Works offline and reports each check, from the \
-            document's hash to the energy of the reads. Exit code 0 only if every mandatory check \
-            passes. A proof can hold for D-RECs that are withdrawn, frozen or doubted: the \
-            report's last line and, with --json, statement.standing say so.
+            Works offline and reports each check, from the document's hash to the energy of the \
+            readings. Exit code 0 only if every mandatory check passes. A proof can hold for \
+            D-RECs that are withdrawn, frozen or doubted: the report's last line and, with --json, \
+            statement.standing say so.
 
             Former authorities' keys could be used to forge a different history. To guard against \
             that, --require-witness requires a number of authorities' cosignatures on the log, and \
@@ -24,7 +24,7 @@ struct VerifyCommand: AsyncParsableCommand {
             Example: drec verify drec.proof.json --genesis genesis.json
             """)
     @Argument(help: "The proof file, or a redemption statement that was saved.") var file: String
-    @Option(help: "The network's genesis document.") var genesis: String
+    @Option(help: "The network's genesis file.") var genesis: String
     @Option(
         name: .customLong("require-witness"),
         help: "How many authorities must have cosigned the log.")

@@ -34,7 +34,7 @@ struct ReservationCommand: AsyncParsableCommand {
         var devices: String?
         @Option(help: "Devices in this country, such as KEN.") var country: String?
         @Option(help: "Devices of this kind, such as mini-grid.") var kind: String?
-        @Option(help: "Devices whose energy goes to this kind of user, such as school.")
+        @Option(help: "Devices with this off-taker, such as school.")
         var offTaker: String?
         @Option(help: "Devices of at least this many kW.") var fromKw: Double?
         @Option(help: "Devices of at most this many kW.") var toKw: Double?
@@ -51,7 +51,7 @@ struct ReservationCommand: AsyncParsableCommand {
         @Option(
             help: "Deadline for owners' answers; by default, as long as energy can be delivered.")
         var answerBy: Moment?
-        @Flag(help: "No energy unless every device is given.") var allOrNone = false
+        @Flag(help: "Take effect only if it is accepted for every device.") var allOrNone = false
         @OptionGroup var question: Question
 
         func run() async throws {
@@ -144,8 +144,8 @@ struct ReservationCommand: AsyncParsableCommand {
     struct Give: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "give",
-            abstract: "Give a buyer the energy of devices that a reservation asks for.",
-            discussion: "Example: drec reservation give 123 --key developer.key --account A2")
+            abstract: "Accept a reservation for your devices.",
+            discussion: "Example: drec reservation accept 123 --key developer.key --account A2", aliases: ["accept"])
         @OptionGroup var answer: Answer
 
         func run() async throws { try await answer.submit(declined: false) }
@@ -172,8 +172,8 @@ struct ReservationCommand: AsyncParsableCommand {
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The reservation's number.") var reservation: UInt64
-        @Option(help: "Devices that are asked for too, such as D5..9,D12.") var add: String?
-        @Option(help: "Devices that are no longer wanted.") var release: String?
+        @Option(help: "Devices to add, such as D5..9,D12.") var add: String?
+        @Option(help: "Devices to release.") var release: String?
         @Option(help: "The first day that no longer counts, YYYY-MM-DD; a past one ends it now.")
         var end: LocalMoment?
         @OptionGroup var zone: TimeZoneOption

@@ -6,10 +6,10 @@ extension NodeCommand {
     struct Snapshot: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "snapshot",
-            abstract: "Write a node's state into a file, and found a node from such a file.",
+            abstract: "Write a node's state into a file, and create a node from such a file.",
             discussion: """
                 A snapshot holds the state after one final block, the log's edge, and the votes \
-                that prove both from the founding document alone. A node that is founded from one \
+                that prove both from the genesis file alone. A node that is created from one \
                 skips the earlier history and does not store it.
                 """,
             subcommands: [Create.self, Restore.self])
@@ -42,9 +42,9 @@ extension NodeCommand.Snapshot {
     struct Restore: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "restore",
-            abstract: "Found a node whose chain begins after a snapshot's block.",
+            abstract: "Create a node whose chain begins after a snapshot's block.",
             discussion: """
-                Everything is proved before it is used: the votes from the founding document on, \
+                Everything is proved before it is used: the votes from the genesis file on, \
                 and the state against the root that they made final. The directory appears whole \
                 or not at all. Without --vote-key the node is an observer. The record of an \
                 authority's votes is not part of a snapshot: it signs again once it was started \
@@ -57,7 +57,7 @@ extension NodeCommand.Snapshot {
         @Argument(help: "The snapshot.") var file: String
         @Argument(help: "The directory to make; it must not exist, or be empty.")
         var directory: String
-        @Option(help: "The network's founding document.") var genesis: String
+        @Option(help: "The network's genesis file.") var genesis: String
         @Option(help: "Key file that signs votes; none for an observer.") var voteKey: String?
         @Flag(help: "The keys are of a seat that has not been granted yet.")
         var newcomer = false

@@ -109,7 +109,7 @@ extension ArgumentHelp {
     /// Of the moment from which something that the initiative sets holds.
     static var effective: ArgumentHelp {
         """
-        Day or moment in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon as the network permits \
+        Date or time in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon as the network permits \
         if omitted.
         """
     }

@@ -28,7 +28,7 @@ struct AttestorCommand: AsyncParsableCommand {
     struct Allow: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "allow",
-            abstract: "List an auditor or an operator for up to a year.",
+            abstract: "Allow an auditor or an operator to attest for up to a year.",
             discussion: """
                 Example: drec attestor allow A9 --until 2027-06-30 --key initiative.key --account A1
                 """)

@@ -6,7 +6,7 @@ import Wire
 
 struct ProgrammeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "programme", abstract: "Certificate programmes of official registries.",
+        commandName: "programme", abstract: "Certificate programmes of registries.",
         subcommands: [List.self, Change.self])
 
     struct List: AsyncParsableCommand {
@@ -15,7 +15,7 @@ struct ProgrammeCommand: AsyncParsableCommand {
             abstract: "List programmes.",
             discussion: "Example: drec programme list --country USA")
         @OptionGroup var options: ListOptions
-        @Option(help: "Only those that take energy of this country, such as USA.")
+        @Option(help: "Only programmes that accept energy from this country, such as USA.")
         var country: CountryCode?
 
         func run() async throws {
@@ -46,7 +46,7 @@ struct ProgrammeCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The table.") var file: String
         @Option(help: "Only this number; may be repeated.") var only: [UInt64] = []
-        @Option(help: "An account that speaks for the registry; may be repeated.")
+        @Option(help: "An account that acts for the registry; may be repeated.")
         var registrar: [AccountID] = []
         @Flag(help: "Remove all registrars.") var noRegistrars = false
 

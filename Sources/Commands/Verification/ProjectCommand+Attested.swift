@@ -12,7 +12,7 @@ extension ProjectCommand {
         static let subject: Int? = nil
         static let configuration = CommandConfiguration(
             commandName: "open",
-            abstract: "Open a project whose energy attestors vouch for.",
+            abstract: "Open a project whose readings need attestation.",
             discussion: """
                 Example: drec project open --programme 3 --region US-NJ --facility NJ-4711 \
                 --key developer.key --account A2
@@ -38,7 +38,7 @@ extension ProjectCommand {
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The project; none for devices that leave their project.") var id:
             ProjectID?
-        @Option(help: "Which, such as D5..9,D12.") var devices: String
+        @Option(help: "The devices, such as D5..9,D12.") var devices: String
         @Option(help: "Start date, YYYY-MM-DD.") var from: LocalMoment
         @OptionGroup var zone: TimeZoneOption
         @OptionGroup var question: Question
@@ -75,7 +75,7 @@ extension DeviceCommand {
         var meter: String
         @Option(help: "When it was changed.") var at: LocalMoment
         @OptionGroup var zone: TimeZoneOption
-        @Option(help: "What the new meter showed then, in Wh.") var firstWh: UInt64 = 0
+        @Option(help: "The new meter's initial reading, in Wh.") var firstWh: UInt64 = 0
 
         func run() async throws {
             let at = try zone.timestamp(at, "--at")

@@ -22,7 +22,7 @@ struct VerificationCommand: AsyncParsableCommand {
         typealias Item = VerificationRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List submissions: who vouches for them, and whether they are issued.",
+            abstract: "List submissions with their attestors and status.",
             discussion: "Example: drec verification list --account A2")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
@@ -40,7 +40,7 @@ struct VerificationCommand: AsyncParsableCommand {
     struct Attest: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "attest",
-            abstract: "Compare readings with your own, and vouch for them where they agree.",
+            abstract: "Compare readings with your own, and attest them if they agree.",
             discussion: """
                 The file has your own readings of the same time, in any form that drec reads \
                 submit accepts; finer or coarser ones are added up. Nothing is signed unless all \

@@ -9,10 +9,10 @@ extension NodeCommand {
     struct Webhook: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "webhook",
-            abstract: "Addresses that receive a node's events: add, list, resume and remove.",
+            abstract: "Manage the URLs that receive a node's events.",
             discussion: """
-                Messages are those of Standard Webhooks, signed with the address's own secret (v1) \
-                and the node's Ed25519 key (v1a). A running node sees changes within seconds.
+                Messages follow Standard Webhooks and are signed with the webhook's own secret \
+                (v1) and the node's Ed25519 key (v1a). A running node sees changes within seconds.
 
                 Example: drec node webhook add https://example.org/drec --kind mint,redemption \
                 --config node-0/node.json
@@ -65,7 +65,7 @@ extension NodeCommand.Webhook {
             commandName: "add",
             abstract: "Send events to a URL.",
             discussion: """
-                The address must be public: what is on the node's machine or in a private network \
+                The URL must be public: a host on the node's machine or in a private network \
                 is refused, now and at each delivery, whatever its name resolves to then.
 
                 Example: drec node webhook add https://example.org/drec --account A17 \
@@ -74,8 +74,8 @@ extension NodeCommand.Webhook {
         @Argument(help: "Where to send, http or https.") var url: String
         @Option(help: "Kinds of events separated by commas, such as mint,trade; all if not given.")
         var kind: String?
-        @Option(help: "Only what concerns this account.") var account: String?
-        @Option(help: "Only what concerns this device.") var device: String?
+        @Option(help: "Only events of this account.") var account: String?
+        @Option(help: "Only events of this device.") var device: String?
         @Option(
             help: "Begin after this position, such as B0 for all; by default with the next event.")
         var after: String?
@@ -168,7 +168,7 @@ extension NodeCommand.Webhook {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "Show which addresses get events, their progress and any failures.",
+            abstract: "List webhooks with their progress and any failures.",
             discussion: "Example: drec node webhook list --config node-0/node.json")
         @OptionGroup var files: Files
 

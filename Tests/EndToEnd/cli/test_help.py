@@ -25,8 +25,9 @@ class HelpTests(unittest.TestCase):
             result = subprocess.run(
                 [DREC, *verb, "--help"], capture_output=True, text=True, timeout=PATIENCE)
             self.assertEqual(result.returncode, 0, verb)
+            # Of "mint, issue" the newer name is followed, which examples must use.
             verbs = re.findall(
-                r"^  ([a-z-]+)(?: \(default\))?(?:  +\S|$)",
+                r"^  (?:[a-z-]+, )?([a-z-]+)(?: \(default\))?(?:  +\S|$)",
                 result.stdout.partition("SUBCOMMANDS:")[2], re.MULTILINE)
             waiting += [verb + [name] for name in verbs if name != "help"]
             if not verbs:

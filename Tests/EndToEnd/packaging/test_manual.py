@@ -90,7 +90,7 @@ class ManualTests(unittest.TestCase):
     def options(self, command, words):
         """Those of the verb that the words begin with: what follows it may be its argument."""
         for one in command.get("subcommands", []):
-            if words and one["commandName"] == words[0]:
+            if words and words[0] in [one["commandName"], *one.get("aliases", [])]:
                 return self.options(one, words[1:])
         if "subcommands" in command:
             self.assertEqual(words, [], "there is no such verb")
