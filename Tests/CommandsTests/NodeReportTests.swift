@@ -1,3 +1,4 @@
+import Client
 import Commands
 import Primitives
 import Testing
@@ -6,33 +7,46 @@ import Testing
 struct NodeReportTests {
     private static func status(
         _ notReadyBecause: CanonicalJSON = .null, warning: CanonicalJSON = .null
-    ) -> CanonicalJSON {
-        [
+    ) throws -> V1.Status {
+        let hash = CanonicalJSON.string(Digest.zero.hex)
+        let json: CanonicalJSON = [
             "ready": .boolean(notReadyBecause == .null), "notReadyBecause": notReadyBecause,
             "advice": "Wait.", "warning": warning, "height": 1_234, "pendingTransactions": 1,
             "headTime": "2026-12-01T00:00:00.000Z", "version": "1.2.3",
-            "network": ["name": "solar", "hash": "00"],
+            "network": ["name": "solar", "hash": hash], "authorities": [], "epoch": 0, "view": 9,
+            "headHash": hash, "logRoot": hash, "stateRoot": hash, "logSize": 5,
         ]
+        return try json.decoded()
     }
 
     private static func operation(
-        _ troubles: [CanonicalJSON] = [], silentBecause: CanonicalJSON = .null,
+        _ troubles: CanonicalJSON = [], silentBecause: CanonicalJSON = .null,
         stalledBecause: CanonicalJSON = .null
-    ) -> CanonicalJSON {
-        let names: [CanonicalJSON] = ["north", "south", "east", "west"]
-        return [
-            "troubles": .array(troubles), "headAgeMilliseconds": 12_000,
+    ) throws -> V1.Operation {
+        let authorities = ["north", "south", "east", "west"].map { name -> CanonicalJSON in
+            [
+                "name": .string(name), "connected": .boolean(name != "west"),
+                "self": .boolean(name == "south"), "silent": false,
+            ]
+        }
+        let json: CanonicalJSON = [
+            "troubles": troubles, "headAgeMilliseconds": 12_000,
             "stalledBecause": stalledBecause, "uptimeMilliseconds": 7_300_000,
-            "agreement": ["own": 1, "silentBecause": silentBecause],
-            "authorities": .array(
-                names.map { ["name": $0, "connected": .boolean($0 != "west")] }),
+            "agreement": [
+                "own": 1, "silentBecause": silentBecause, "behind": false, "busy": false,
+                "epoch": 0, "leader": 0, "view": 9,
+            ],
+            "authorities": .array(authorities),
             "disk": ["chainBytes": 12_345_678, "freeBytes": 98_765_000_000],
+            "evidence": [], "finality": ["count": 0], "lostViews": [], "observers": 0,
+            "webhooks": [],
         ]
+        return try json.decoded()
     }
 
     @Test("Where all is well a few lines say so")
-    func well() {
-        let report = NodeReport(status: Self.status(), operation: Self.operation())
+    func well() throws {
+        let report = try NodeReport(status: Self.status(), operation: Self.operation())
         #expect(report.failure == nil)
         #expect(
             report.lines == [
@@ -46,31 +60,32 @@ struct NodeReportTests {
     }
 
     @Test("The first line says what is wrong and what to do, and the verb fails")
-    func troubles() {
+    func troubles() throws {
         func trouble(_ kind: CanonicalJSON) -> CanonicalJSON {
             ["kind": kind, "reason": "why", "advice": "Do it."]
         }
         for (report, line, failure) in [
             (
-                NodeReport(
+                try NodeReport(
                     status: Self.status("behind"),
                     operation: Self.operation([trouble("notReady")])),
                 "NOT READY: why. Do it.", "the node is not ready: behind"
             ),
             (
-                NodeReport(
+                try NodeReport(
                     status: Self.status(),
                     operation: Self.operation([trouble("stalled")], stalledBecause: "why")),
                 "NO BLOCKS ARE BEING FINALIZED: why. Do it.", "no blocks are being finalized: why"
             ),
             (
-                NodeReport(
+                try NodeReport(
                     status: Self.status(),
                     operation: Self.operation([trouble("signsNothing")], silentBecause: "why")),
                 "THIS AUTHORITY IS NOT SIGNING: why. Do it.", "this authority is not signing: why"
             ),
             (
-                NodeReport(status: Self.status(), operation: Self.operation([trouble("clock")])),
+                try NodeReport(
+                    status: Self.status(), operation: Self.operation([trouble("clock")])),
                 "ATTENTION: why. Do it.", nil
             ),
         ] {
@@ -80,17 +95,17 @@ struct NodeReportTests {
     }
 
     @Test("An older node, and one whose member port is not reached, are told of too")
-    func less() {
-        let alone = NodeReport(status: Self.status("the disk is full"))
+    func less() throws {
+        let alone = try NodeReport(status: Self.status("the disk is full"))
         #expect(alone.lines.first == "NOT READY: the disk is full. Wait.")
         #expect(alone.lines.count == 3)
-        let warned = NodeReport(status: Self.status(warning: "no blocks are being finalized"))
+        let warned = try NodeReport(status: Self.status(warning: "no blocks are being finalized"))
         #expect(
             warned.headlines.first?.hasPrefix("ATTENTION: no blocks are being finalized.") == true)
         #expect(warned.failure == nil)
-        let older = NodeReport(
+        let older = try NodeReport(
             status: Self.status(),
-            operation: ["stalledBecause": "why", "agreement": ["silentBecause": "lost"]])
+            operation: Self.operation(.null, silentBecause: "lost", stalledBecause: "why"))
         #expect(
             older.headlines == [
                 "NO BLOCKS ARE BEING FINALIZED: why.", "THIS AUTHORITY IS NOT SIGNING: lost.",

@@ -55,10 +55,9 @@ extension AccountCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            try await Listing.show("/v1/accounts/\(id)/delegations", options) { item in
-                let end = item.text("validUntilEntry")
-                return "\(item.text("delegate"))  \(item.text("roles"))"
-                    + (end.isEmpty ? "" : "  ended before entry #\(end)")
+            try await Listing.show(.delegations(of: id), options) { item in
+                let end = item.validUntilEntry.map { "  ended before entry \($0)" } ?? ""
+                return "\(item.delegate)  \(item.roles.names.commaSeparated)\(end)"
             }
         }
     }

@@ -21,14 +21,13 @@ extension AccountCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            let account = try await node.client.json("/v1/accounts/\(id)")
-            var keys: [CanonicalJSON] = []
-            for key in account["keys"]?.array ?? [] {
-                keys.append(try await node.client.json("/v1/keys/\(key.plainText)"))
+            var keys: [WithJSON<V1.Key>] = []
+            for key in try await node.client.get(.account(id)).keys {
+                keys.append(try await node.client.getWithJSON(.key(key)))
             }
-            if node.json { return Output.json(["items": .array(keys)]) }
+            if node.json { return Output.json(["items": .array(keys.map(\.json))]) }
             for key in keys {
-                Output.line("\(key.text("publicKey"))  \(key.text("roles"))")
+                Output.line("\(key.publicKey)  \(key.roles.names.commaSeparated)")
             }
         }
     }

@@ -73,16 +73,13 @@ struct AccountCommand: AsyncParsableCommand {
                 if let document {
                     try await signer.client.upload([document], kept?.path)
                 }
-                tell(receipt)
+                signing.report(receipt, receipt.sentence(line))
             }
         }
 
-        private func tell(_ receipt: FinalReceipt) {
-            let event = receipt.event("accountRegistered")
-            let waits = event?.text("status") == "pending" ? "  waits for the initiative" : ""
-            signing.report(
-                receipt,
-                "\(event?.text("account") ?? "")  \(name.isEmpty ? "(individual)" : name)\(waits)")
+        private func line(_ event: V1.AccountRegistered) -> String {
+            let pending = event.status == .pending ? "  waits for the initiative" : ""
+            return "\(event.account)  \(name.isEmpty ? "(individual)" : name)\(pending)"
         }
     }
 
@@ -128,9 +125,8 @@ struct AccountCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            "\(item.text("id"))  \(item.text("status"))  \(item.text("kind"))  "
-                + "\(item.text("country"))  \(item.text("legalName"))"
+        func line(_ item: V1.Account) -> String {
+            "\(item.id)  \(item.status)  \(item.kind)  \(item.country)  \(item.legalName ?? "")"
         }
     }
 

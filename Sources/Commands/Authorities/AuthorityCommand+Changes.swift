@@ -58,8 +58,7 @@ extension AuthorityCommand {
                 let seat = try shown.seat(name)
                 action.changes.append(.with { $0.to = seat })
             }
-            let receipt = try await signing.submit(.proposeAuthorityChange(action))
-            AuthorityCommand.report(receipt, signing)
+            try await signing.submit(.proposeAuthorityChange(action), reporting: progress)
         }
     }
 
@@ -78,35 +77,31 @@ extension AuthorityCommand {
 
         func run() async throws {
             let client = signing.client
-            let found = try await client.json("/v1/authority-changes/\(change.rawValue)")
+            let found = try await client.get(.authorityChange(change.rawValue))
             guard AuthorityCommand.isOpen(found) else {
                 throw ClientFailure.refused(
-                    "the change \(change) is \(found.text("status")): it needs no approval")
+                    "the change \(change) is \(found.status): it needs no approval")
             }
             let shown = try await ShownSeats(client)
-            for seat in (found["changes"]?.array ?? []).compactMap({ $0["to"] })
-            where seat.object != nil {
+            for seat in found.changes.compactMap(\.to) {
                 try await check(seat, shown, client)
             }
-            let receipt = try await signing.submit(
-                .approveAuthorityChange(.with { $0.change = change.rawValue }))
-            AuthorityCommand.report(receipt, signing)
+            try await signing.submit(
+                .approveAuthorityChange(.with { $0.change = change.rawValue }), reporting: progress)
         }
 
         private func check(
-            _ seat: CanonicalJSON, _ shown: ShownSeats, _ client: NodeClient
+            _ seat: V1.Seat, _ shown: ShownSeats, _ client: NodeClient
         ) async throws {
-            let name = seat.text("name")
+            let name = seat.name
             guard let join = shown.join(of: seat) else {
                 throw ClientFailure.failed(
                     "\(name) no longer presents these keys; it has since joined again")
             }
-            let height = join.text("height")
+            let height = join.height
             let hash =
-                join.number("height") == 0
-                ? try await client.network().hex
-                : try await client.json("/v1/blocks/\(height)").text("hash")
-            guard hash == join.text("blockHash") else {
+                try await height.rawValue == 0 ? client.network() : client.get(.block(height)).hash
+            guard hash == join.blockHash else {
                 throw ClientFailure.failed(
                     "\(name) has not caught up: block \(height) that it names is not the one of "
                         + "\(client.publicURL)")
@@ -132,23 +127,18 @@ extension AuthorityCommand {
         }
     }
 
-    private static func report(_ receipt: FinalReceipt, _ signing: SigningOptions) {
-        let event = receipt.event("authorityChangeMoved")
-        let status = event?.text("status") ?? ""
-        let count = "\(event?.text("approvals") ?? "") of \(event?.text("quorum") ?? "")"
-        let noun = event?.text("quorum") == "1" ? "approval" : "approvals"
-        let progress = "  \(count) \(noun), not before \(event?.text("effective") ?? "")"
-        signing.report(receipt, "change #\(event?.text("change") ?? "")  \(status)\(progress)")
+    private static func progress(_ event: V1.AuthorityChangeMoved) -> String {
+        "change #\(event.change)  \(event.status)  \(event.approvals) of "
+            + "\(event.quorum.counted("approval")), not before \(event.effective)"
     }
 }
 
 /// The keys that accounts have shown for seats, as a node tells them.
 struct ShownSeats {
-    private let joins: [CanonicalJSON]
+    private let joins: [V1.Join]
 
     init(_ client: NodeClient) async throws {
-        let accounts = try await client.all("/v1/authority-joins")
-        joins = accounts.flatMap { $0["joins"]?.array ?? [] }
+        joins = try await client.all(.authorityJoins).flatMap(\.joins)
     }
 
     /// `A5/south` or `south`.
@@ -163,42 +153,33 @@ struct ShownSeats {
     /// - Throws: ``ClientFailure/failed(_:)`` unless exactly one account has shown it.
     func seat(_ text: String) throws -> ProtoAuthorityValue {
         let (account, name) = ShownSeats.parts(text)
-        let found = joins.compactMap { $0["seat"] }.filter { seat in
-            seat.text("name") == name
-                && (account.map { seat.text("account") == $0.description } ?? true)
+        let found = joins.map(\.seat).filter {
+            $0.name == name && $0.account == account ?? $0.account
         }
         guard let seat = found.first else {
             throw ClientFailure.failed(
                 "nobody has shown keys for \(text); see drec authority join and joins")
         }
         guard found.count == 1 else {
-            let accounts = found.map { "\($0.text("account"))/\(name)" }.joined(separator: ", ")
+            let accounts = found.map { "\($0.account)/\(name)" }.joined(separator: ", ")
             throw ClientFailure.failed("several have shown keys for \(name): \(accounts)")
         }
-        guard let value = ProtoAuthorityValue(seat) else {
-            throw ClientFailure.failed(
-                "the node's answer about \(text) is not in a format that this program knows")
-        }
-        return value
+        return ProtoAuthorityValue(seat)
     }
 
-    /// What an account named when it showed exactly these keys.
-    func join(of seat: CanonicalJSON) -> CanonicalJSON? { joins.first { $0["seat"] == seat } }
+    /// The request in which an account presented exactly these keys.
+    func join(of seat: V1.Seat) -> V1.Join? {
+        joins.first { ProtoAuthorityValue($0.seat) == ProtoAuthorityValue(seat) }
+    }
 }
 
 extension ProtoAuthorityValue {
-    /// A seat as the public endpoint tells it; nil where a part is missing.
-    init?(_ json: CanonicalJSON) {
+    fileprivate init(_ seat: V1.Seat) {
         self.init()
-        guard let account = AccountID(argument: json.text("account")),
-            let vote = PublicKey(hex: json.text("voteKey")),
-            let tls = PublicKey(hex: json.text("tlsKey")),
-            let log = PublicKey(hex: json.text("logKey"))
-        else { return nil }
-        self.account = account.rawValue
-        name = json.text("name")
-        voteKey = Data(vote.bytes)
-        tlsKey = Data(tls.bytes)
-        logKey = Data(log.bytes)
+        account = seat.account.rawValue
+        name = seat.name
+        voteKey = Data(seat.voteKey.bytes)
+        tlsKey = Data(seat.tlsKey.bytes)
+        logKey = Data(seat.logKey.bytes)
     }
 }

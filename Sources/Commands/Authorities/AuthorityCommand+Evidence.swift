@@ -19,15 +19,16 @@ extension AuthorityCommand {
             @OptionGroup var member: MemberOptions
 
             func run() async throws {
-                let recorded = try await member.client.all("/v1/double-votes")
+                let recorded = try await member.client.all(ListResource.doubleVotes.withJSON)
                 let seen = try await Evidence.seen(member.client)
                 if member.node.json {
                     return Output.json([
-                        "recorded": .array(recorded), "seen": .array(seen ?? []),
+                        "recorded": .array(recorded.map(\.json)),
+                        "seen": .array(seen?.map(\.json) ?? []),
                     ])
                 }
-                for item in recorded { Output.line(Evidence.line(recorded: item)) }
-                for item in seen ?? [] { Output.line(Evidence.line(seen: item)) }
+                for item in recorded { Output.line(Evidence.line(recorded: item.value)) }
+                for item in seen ?? [] { Output.line(Evidence.line(seen: item.value)) }
                 if recorded.isEmpty, seen?.isEmpty == true { Output.note("none") }
                 if seen == nil {
                     Output.note(
@@ -58,53 +59,49 @@ extension AuthorityCommand {
                         "no node reports its observations at \(signing.client.memberURL); see "
                             + "--member (DREC_MEMBER)")
                 }
-                let report = try find(in: seen)
-                let receipt = try await signing.submit(.reportDoubleVote(report))
-                let event = receipt.event("doubleVoteReported")
-                signing.report(
-                    receipt,
-                    "on record: \(event?.text("authority") ?? authority) signed twice in "
-                        + "epoch \(event?.text("epoch") ?? ""), view "
-                        + "\(event?.text("view") ?? "")")
+                let report = try find(in: seen.map(\.value))
+                try await signing.submit(.reportDoubleVote(report)) {
+                    (event: V1.DoubleVoteReported) in
+                    "on record: \(event.authority) signed twice in epoch \(event.epoch), "
+                        + "view \(event.view)"
+                }
             }
 
-            private func find(in seen: [CanonicalJSON]) throws -> ProtoReportDoubleVote {
-                let found = seen.filter { item in
-                    item.text("authority") == authority
-                        && (epoch.map { item.number("epoch") == $0 } ?? true)
+            private func find(in seen: [V1.PeerFault]) throws -> ProtoReportDoubleVote {
+                let found = seen.filter {
+                    $0.authority == authority && $0.epoch == epoch ?? $0.epoch
                 }
-                let latest = found.max { ($0.number("epoch") ?? 0) < ($1.number("epoch") ?? 0) }
-                guard let latest else {
+                guard let latest = found.max(by: { $0.epoch < $1.epoch }) else {
                     throw ClientFailure.failed(
                         "the node has seen no double vote of \(authority); see "
                             + "drec authority evidence list")
                 }
-                guard let bytes = [UInt8](hex: latest.text("votes")),
+                guard let bytes = [UInt8](hex: latest.votes),
                     let report = try? ProtoReportDoubleVote(serializedBytes: bytes)
                 else { throw ClientFailure.failed("the node's answer has no votes") }
                 return report
             }
         }
 
-        /// What the node at the member port has seen itself; nil where none answers there.
-        private static func seen(_ client: NodeClient) async throws -> [CanonicalJSON]? {
-            try await client.operation().map { $0["evidence"]?.array ?? [] }
+        /// The part of the operation report that `--json` passes on unchanged.
+        private struct Observations: Decodable {
+            let evidence: [WithJSON<V1.PeerFault>]
         }
 
-        private static func line(recorded item: CanonicalJSON) -> String {
-            let name = item["authority"]?.text("name") ?? ""
-            return "\(name)  \(item.text("fault"))  \(place(item))  on record: "
-                + "#\(item.text("entry")) by \(item.text("account")), \(item.text("time"))"
+        /// The double votes that the node has seen; nil if its member port does not respond.
+        private static func seen(_ client: NodeClient) async throws -> [WithJSON<V1.PeerFault>]? {
+            try await client.operationReport()?.json.decoded(as: Observations.self).evidence
         }
 
-        private static func line(seen item: CanonicalJSON) -> String {
-            let entry = item.text("reportedByEntry")
-            return "\(item.text("authority"))  \(item.text("fault"))  \(place(item))  seen "
-                + item.text("time") + (entry.isEmpty ? "  not on record" : "  on record: #\(entry)")
+        private static func line(recorded item: V1.DoubleVote) -> String {
+            "\(item.authority?.name ?? "")  \(item.fault ?? "")  epoch \(item.epoch), "
+                + "view \(item.view)  on record: \(item.entry) by \(item.account), \(item.time)"
         }
 
-        private static func place(_ item: CanonicalJSON) -> String {
-            "epoch \(item.text("epoch")), view \(item.text("view"))"
+        private static func line(seen item: V1.PeerFault) -> String {
+            let record = item.reportedByEntry.map { "on record: \($0)" } ?? "not on record"
+            return "\(item.authority)  \(item.fault)  epoch \(item.epoch), view \(item.view)  "
+                + "seen \(item.time)  \(record)"
         }
     }
 }

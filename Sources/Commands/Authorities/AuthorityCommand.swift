@@ -26,16 +26,13 @@ struct AuthorityCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
 
         func run() async throws {
-            let page = try await node.client.json("/v1/authorities?limit=1")
-            guard let set = page["items"]?.array?.first else {
+            guard let set = try await node.client.first(ListResource.authorities.withJSON) else {
                 throw ClientFailure.failed("the node reports no authorities")
             }
-            if node.json { return Output.json(set) }
-            Output.line(
-                "epoch \(set.text("epoch"))  "
-                    + "\((set.number("quorum") ?? 0).counted("vote decides", "votes decide"))  "
-                    + "hash \(set.text("hash"))")
-            for seat in set["authorities"]?.array ?? [] {
+            if node.json { return Output.json(set.json) }
+            let quorum = set.quorum.counted("vote decides", "votes decide")
+            Output.line("epoch \(set.epoch)  \(quorum)  hash \(set.hash)")
+            for seat in set.authorities {
                 Output.line(AuthorityCommand.line(seat: seat))
             }
         }
@@ -51,10 +48,10 @@ struct AuthorityCommand: AsyncParsableCommand {
         var open = false
 
         func run() async throws {
-            let isWanted: ((CanonicalJSON) -> Bool)? =
+            let isWanted: ((V1.AuthorityChange) -> Bool)? =
                 open ? { AuthorityCommand.isOpen($0) } : nil
             try await Listing.show(
-                "/v1/authority-changes", options, where: isWanted,
+                .authorityChanges, options, where: isWanted,
                 line: { AuthorityCommand.line(change: $0) })
         }
     }
@@ -67,10 +64,9 @@ struct AuthorityCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
 
         func run() async throws {
-            try await Listing.show("/v1/authority-joins", options) { item in
-                (item["joins"]?.array ?? []).map { join in
-                    AuthorityCommand.line(seat: join["seat"] ?? .null)
-                        + "  at block \(join.text("height")), \(join.text("time"))"
+            try await Listing.show(.authorityJoins, options) { item in
+                item.joins.map {
+                    AuthorityCommand.line(seat: $0.seat) + "  at block \($0.height), \($0.time)"
                 }.joined(separator: "\n")
             }
         }
@@ -99,51 +95,43 @@ struct AuthorityCommand: AsyncParsableCommand {
                 try KeyFile.load(tlsKey, option: "--tls-key"),
                 try KeyFile.load(logKey, option: "--log-key"),
             ]
-            let status = try await signing.client.json("/v1/status")
-            guard let height = status.number("height"),
-                let hash = [UInt8](hex: status.text("headHash"))
-            else { throw ClientFailure.failed("the node reports no newest block") }
+            let status = try await signing.client.get(.status)
             var action = ProtoJoinAuthorities()
             action.name = name
             action.voteKey = Data(keys[0].publicKey.bytes)
             action.tlsKey = Data(keys[1].publicKey.bytes)
             action.logKey = Data(keys[2].publicKey.bytes)
-            action.height = height
-            action.blockHash = Data(hash)
+            action.height = status.height.rawValue
+            action.blockHash = Data(status.headHash.bytes)
             try await signing.submit(
                 .joinAuthorities(action), extraKeys: keys,
-                saying: "\(name) has shown its keys, at block \(height)")
+                saying: "\(name) has shown its keys, at block \(status.height)")
         }
     }
 
-    // MARK: What the node tells
+    // MARK: Output
 
-    static func isOpen(_ change: CanonicalJSON) -> Bool {
-        ["proposed", "approved", "fixed"].contains(change.text("status"))
+    static func isOpen(_ change: V1.AuthorityChange) -> Bool {
+        [.proposed, .approved, .fixed].contains(change.status)
     }
 
-    static func line(seat: CanonicalJSON) -> String {
-        "\(seat.text("name"))  \(seat.text("account"))  vote key \(seat.text("voteKey"))"
+    static func line(seat: V1.Seat) -> String {
+        "\(seat.name)  \(seat.account)  vote key \(seat.voteKey)"
     }
 
-    static func line(change: CanonicalJSON) -> String {
-        let seats = (change["changes"]?.array ?? []).map { line(seatChange: $0) }
-        var parts = [
-            "#\(change.text("change"))", change.text("status"),
-            seats.joined(separator: ", "), "from \(change.text("effective"))",
-        ]
-        let approvals = change.text("approvals")
-        if !approvals.isEmpty { parts.append("approved by \(approvals)") }
-        if change.number("boundary") != nil {
-            parts.append("the epoch ends with block \(change.text("boundary"))")
+    static func line(change: V1.AuthorityChange) -> String {
+        let seats = change.changes.map { line(seatChange: $0) }.commaSeparated
+        var parts = ["#\(change.change)", "\(change.status)", seats, "from \(change.effective)"]
+        if !change.approvals.isEmpty {
+            parts.append("approved by \(change.approvals.commaSeparated)")
         }
-        let refusal = change.text("refusal")
-        if !refusal.isEmpty { parts.append(refusal) }
+        if let boundary = change.boundary { parts.append("the epoch ends with block \(boundary)") }
+        if let refusal = change.refusal { parts.append(refusal) }
         return parts.joined(separator: "  ")
     }
 
-    private static func line(seatChange: CanonicalJSON) -> String {
-        let (old, new) = (seatChange.text("seat"), seatChange["to"]?.text("name") ?? "")
+    private static func line(seatChange: V1.SeatChange) -> String {
+        let (old, new) = (seatChange.seat ?? "", seatChange.to?.name ?? "")
         if new.isEmpty { return "remove \(old)" }
         if old.isEmpty { return "add \(new)" }
         return old == new ? "new keys for \(old)" : "\(new) for \(old)"

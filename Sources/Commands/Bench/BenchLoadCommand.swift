@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Ledger
@@ -109,7 +110,9 @@ struct BenchLoadCommand: AsyncParsableCommand {
             let failed = answers.first { $0.status != 200 }
             return BenchClients.Outcome(
                 done: answers.count { $0.status == 200 },
-                failure: failed.map { "\(nodes[node].failure($0, "/v1/transactions"))" })
+                failure: failed.map {
+                    nodes[node].failure($0, TransactionRecord.list.path).description
+                })
         }
         return (load, BenchMachine.processorSeconds() - used)
     }

@@ -30,13 +30,15 @@ struct BenchQueriesCommand: AsyncParsableCommand {
         @Sendable func ask(_ number: Int) async throws -> BenchClients.Outcome? {
             // A fixed sequence that looks random: Knuth's multiplicative generator.
             let mixed = UInt64(number) &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-            let serial = range.first.rawValue + (mixed >> 20) % range.count
-            let series = "DREC\(range.series.project.rawValue)-\(range.series.vintage)"
-            let path = "/v1/drecs/\(series)-\(serial)/provenance"
-            if let answer = try await connections?.get(path) {
-                guard answer.status == 200 else { throw client.failure(answer, path) }
+            let serial = DRECSerial(range.first.rawValue + (mixed >> 20) % range.count)
+            guard let drec = DRECRange(series: range.series, first: serial, last: serial) else {
+                return nil
+            }
+            let provenance = Resource.provenance(of: drec)
+            if let answer = try await connections?.get(provenance.path) {
+                guard answer.status == 200 else { throw client.failure(answer, provenance.path) }
             } else {
-                _ = try await client.get(path)
+                _ = try await client.bytes(provenance)
             }
             return BenchClients.Outcome()
         }

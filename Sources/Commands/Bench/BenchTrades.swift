@@ -57,16 +57,11 @@ struct BenchTrades: Sendable {
         of account: AccountID, holding wanted: UInt64, _ client: NodeClient
     ) async throws -> [DRECRange] {
         var lots: [DRECRange] = []
-        var (count, cursor): (UInt64, String?) = (0, "")
-        while let next = cursor, count < wanted {
-            let path = "/v1/lots?owner=\(account)&status=active&limit=200"
-            let page = try await client.json(next.isEmpty ? path : "\(path)&cursor=\(next)")
-            for item in page["items"]?.array ?? [] {
-                guard let range = item["range"]?.string.flatMap({ DRECRange($0) }) else { continue }
-                lots.append(range)
-                count += range.count
-            }
-            cursor = page["next"]?.string
+        var count: UInt64 = 0
+        try await client.forEach(.lots(owner: account, status: .active)) { lot in
+            lots.append(lot.range)
+            count += lot.range.count
+            return count < wanted
         }
         return lots
     }

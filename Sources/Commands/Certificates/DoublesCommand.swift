@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Primitives
 
@@ -16,23 +17,23 @@ struct DoublesCommand: AsyncParsableCommand {
     @OptionGroup var options: ListOptions
 
     func run() async throws {
-        try await Listing.show("/v1/doubles", options) { DoublesCommand.sentence($0) }
+        try await Listing.show(.doubleClaims, options) { DoublesCommand.sentence($0) }
     }
 
     /// The double claim, and what ends it.
-    static func sentence(_ item: CanonicalJSON) -> String {
-        let (earlier, later) = (item.text("earlier"), item.text("later"))
-        return switch item.text("cause") {
-        case "withdrawnSerial":
+    static func sentence(_ item: V1.DoubleClaim) -> String {
+        let (earlier, later) = (item.earlier, item.later)
+        return switch item.cause {
+        case .withdrawnSerial:
             "\(later) has the energy of \(earlier), which was withdrawn but is still certified "
                 + "by a registry. Its registrar ends this with drec eac cancel."
-        case "sharedMeter":
+        case .sharedMeter:
             "\(later) and \(earlier) are readings of one meter for the same time. One owner ends "
                 + "this by withdrawing or correcting its readings."
-        case "respelledNumber":
+        case .respelledNumber:
             "\(later) has the same registry numbers as \(earlier). A registrar ends this with "
                 + "drec eac cancel."
-        default: "\(later) claims the same as \(earlier)."
+        case nil: "\(later) claims the same as \(earlier)."
         }
     }
 }

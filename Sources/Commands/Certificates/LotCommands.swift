@@ -23,7 +23,7 @@ struct TradeCommand: AsyncParsableCommand {
         action.to = to.rawValue
         let count = action.ranges.kilowattHours
         // Whose account it is shows a slip of one digit.
-        let name = try await signing.client.json("/v1/accounts/\(to)").text("legalName")
+        let name = try await signing.client.get(.account(to)).legalName ?? ""
         let receiver = "\(to)" + (name.isEmpty ? "" : ", \(name)")
         let owner = try signing.account()
         try question.ask(

@@ -17,7 +17,7 @@ struct RedemptionCommand: AsyncParsableCommand {
         @Argument(help: "Its log entry, #1234 or 1234.") var entry: LogIndex
 
         func run() async throws {
-            node.display(try await node.client.json("/v1/redemptions/\(entry.rawValue)"))
+            try await node.display(.redemption(entry))
         }
     }
 
@@ -33,10 +33,10 @@ struct RedemptionCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
-                + "\(item.text("kilowattHours")) kWh  \(item.text("ranges"))  "
-                + "for \(item.text("beneficiary"))" + item.standingRemark
+        func line(_ item: V1.Redemption) -> String {
+            "\(item.entry)  \(item.time)  \(item.account)  \(item.kilowattHours) kWh  "
+                + "\(item.ranges.commaSeparated)  for \(item.beneficiary)"
+                + item.parts.standingRemark
         }
     }
 }

@@ -20,12 +20,11 @@ struct RetirementCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            let registry = item.text("registryRetirement")
-            return "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
-                + "\(item.text("kilowattHours")) kWh  \(item.text("ranges"))  "
-                + (registry.isEmpty ? item.text("reason") : "by the registry, as \(registry)")
-                + item.standingRemark
+        func line(_ item: V1.Retirement) -> String {
+            let reason =
+                item.registryRetirement.map { "by the registry, as \($0)" } ?? "\(item.reason)"
+            return "\(item.entry)  \(item.time)  \(item.account)  \(item.kilowattHours) kWh  "
+                + "\(item.ranges.commaSeparated)  \(reason)" + item.parts.standingRemark
         }
     }
 }

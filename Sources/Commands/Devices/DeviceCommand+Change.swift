@@ -32,9 +32,7 @@ extension DeviceCommand {
             guard changes.isGiven else {
                 throw ValidationError("name a change, such as --capacity-kw 30")
             }
-            let path = "/v1/devices/\(id)/revisions?limit=1"
-            let last = try await signing.client.json(path)["items"]?.array?.first
-            guard let last, let details = ProtoDeviceDetails(last) else {
+            guard let details = try await signing.client.first(.revisions(of: id))?.details else {
                 throw ClientFailure.failed(
                     "the node's device is not in a format that this program knows")
             }
@@ -43,9 +41,9 @@ extension DeviceCommand {
             action.effective =
                 try effective.map { try zone.timestamp($0, "--effective").rawValue } ?? 0
             action.details = try changes.applied(to: details)
-            let receipt = try await signing.submit(.updateDevice(action))
-            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
-            signing.report(receipt, "\(id) changes from \(time)")
+            try await signing.submit(.updateDevice(action)) { (event: V1.DeviceChanged) in
+                "\(id) changes from \(event.effective)"
+            }
         }
     }
 
@@ -71,8 +69,9 @@ extension DeviceCommand {
         }
 
         func sentence(_ action: ProtoCloseDevice, _ receipt: FinalReceipt) -> String {
-            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
-            return "\(DeviceID(action.device)) closed from \(time)"
+            receipt.sentence { (event: V1.DeviceChanged) in
+                "\(event.device) closed from \(event.effective)"
+            }
         }
     }
 
@@ -98,9 +97,9 @@ extension DeviceCommand {
             action.device = id.rawValue
             if let meter { action.meterHash = try DeviceArguments.meterHash(meter) }
             if let meterKey { action.meterKey = try meterKey.bytes("--meter-key") }
-            let receipt = try await signing.submit(.handOverMeter(action))
-            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
-            signing.report(receipt, "\(id) has a new meter from \(time)")
+            try await signing.submit(.handOverMeter(action)) { (event: V1.DeviceChanged) in
+                "\(id) has a new meter from \(event.effective)"
+            }
         }
     }
 }

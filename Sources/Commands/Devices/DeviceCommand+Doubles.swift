@@ -22,13 +22,11 @@ extension DeviceCommand {
         @Option(help: "Only this country's, such as KEN.") var country: CountryCode?
 
         func run() async throws {
-            var address = ListAddress("/v1/devices")
-            address.add("country", country)
-            var groups: [PlantLikeness: [CanonicalJSON]] = [:]
-            try await node.client.forEach(address.text) { item in
-                if let details = ProtoDeviceDetails(item), let likeness = PlantLikeness(details),
-                    item.text("status") == "active"
-                        || details.capacityWatts >= PlantLikeness.distinctWatts
+            var groups: [PlantLikeness: [WithJSON<V1.Device>]] = [:]
+            try await node.client.forEach(ListResource.devices(country: country).withJSON) { item in
+                if let likeness = item.details.flatMap({ PlantLikeness($0) }),
+                    item.status == .active
+                        || item.capacityWatts >= PlantLikeness.distinctWatts
                 {
                     groups[likeness, default: []].append(item)
                 }
@@ -36,25 +34,23 @@ extension DeviceCommand {
             }
             // A sold plant and its successor are one registration.
             let doubles = groups.values
-                .filter { group in group.count { $0.text("successor").isEmpty } > 1 }
-                .sorted { ($0[0].text("id")) < ($1[0].text("id")) }
+                .filter { group in group.count { $0.successor == nil } > 1 }
+                .sorted { $0[0].id.description < $1[0].id.description }
             if node.json {
-                return Output.json(["items": .array(doubles.map { .array($0) })])
+                return Output.json(["items": .array(doubles.map { .array($0.map(\.json)) })])
             }
-            for group in doubles { Output.line(Doubles.sentence(group)) }
+            for group in doubles { Output.line(Doubles.sentence(group.map(\.value))) }
             if doubles.isEmpty { Output.line("no two devices look like one plant") }
         }
 
-        private static func sentence(_ group: [CanonicalJSON]) -> String {
+        private static func sentence(_ group: [V1.Device]) -> String {
             let names = group.map {
-                "\($0.text("id")) of \($0.text("owner"))"
-                    + ($0.text("status") == "active" ? "" : " (closed)")
+                "\($0.id) of \($0.owner)" + ($0.status == .active ? "" : " (closed)")
             }
-            let energies = Set(group.map { $0.text("wattHours") }).subtracting(["0"])
-            let isSame = energies.count == 1 && group.allSatisfy { $0.text("wattHours") != "0" }
-            let watts = group[0].number("capacityWatts") ?? 0
-            return names.joined(separator: ", ") + ": \(watts.thousandth) kW in "
-                + "\(group[0].text("country")) since \(group[0].text("commissioned").prefix(10))"
+            let first = group[0]
+            let isSame = first.wattHours > 0 && group.allSatisfy { $0.wattHours == first.wattHours }
+            return "\(names.commaSeparated): \(first.capacityWatts.thousandth) kW in "
+                + "\(first.country) since \(first.commissioned.isoDate)"
                 + (isSame ? ", with the same energy" : "")
         }
     }

@@ -29,16 +29,14 @@ extension DeviceCommand {
             action.device = id.rawValue
             action.buyer = to.rawValue
             action.effective = effective?.timestamp.rawValue ?? 0
-            let buyer = try await signing.client.name(of: "\(to)")
+            let buyer = try await signing.client.get(.account(to)).name
             try question.ask(
                 "\(id) is closed permanently, and its later energy belongs to \(buyer). "
                     + "Reservations do not pass to the buyer.", mustBeAnswered: false)
-            let receipt = try await signing.submit(.closeDevice(action))
-            let time = receipt.event("deviceChanged")?.text("effective") ?? ""
-            signing.report(
-                receipt,
-                "\(id) is sold to \(to) from \(time), without its reservations; the buyer runs "
-                    + "drec device take-over \(id)")
+            try await signing.submit(.closeDevice(action)) { (event: V1.DeviceChanged) in
+                "\(id) is sold to \(to) from \(event.effective), without its reservations; "
+                    + "the buyer runs drec device take-over \(id)"
+            }
         }
     }
 
@@ -62,12 +60,12 @@ extension DeviceCommand {
             guard let name = ExternalID(written: externalId ?? "\(id)") else {
                 throw ValidationError("--external-id: that is not a valid id of a device")
             }
-            let sold = try await signing.client.json("/v1/devices/\(id)")
+            let sold = try await signing.client.get(.device(id))
             // The ledger would first object to the id and the meter, which the successor has.
-            if let successor = sold["successor"]?.string {
+            if let successor = sold.successor {
                 throw ClientFailure.refused("\(id) was already taken over, as \(successor)")
             }
-            guard let details = ProtoDeviceDetails(sold) else {
+            guard let details = sold.details else {
                 throw ClientFailure.failed(
                     "the node's device is not in a format that this program knows")
             }
@@ -80,12 +78,10 @@ extension DeviceCommand {
             registration.succeeds = id.rawValue
             var action = ProtoRegisterDevices()
             action.devices = [registration]
-            let receipt = try await signing.submit(.registerDevices(action))
-            let successor = receipt.event("devicesRegistered")?.text("first") ?? ""
-            signing.report(
-                receipt,
-                "\(successor) (\(name)) takes over from \(id) at \(sold.text("effective")), "
-                    + "without its reservations")
+            try await signing.submit(.registerDevices(action)) { (event: V1.DevicesRegistered) in
+                "\(event.first) (\(name)) takes over from \(id) at \(sold.effective), "
+                    + "without its reservations"
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ import Client
 import Intake
 import Ledger
 import Primitives
+import Wire
 
 extension DeviceCommand {
     struct Show: AsyncParsableCommand {
@@ -17,7 +18,8 @@ extension DeviceCommand {
 
         func run() async throws {
             guard revisions else { return try await ShowCommand.show("\(id)", node) }
-            let items = try await node.client.all("/v1/devices/\(id)/revisions")
+            let items = try await node.client.all(ListResource.revisions(of: id).withJSON).map(
+                \.json)
             node.display(node.json ? ["items": .array(items)] : .array(items))
         }
     }
@@ -35,15 +37,14 @@ extension DeviceCommand {
         @OptionGroup var given: DescribedOptions<Self>
         @Option(help: "Only the device with this id in --owner's own system.") var externalId: String?
 
-        func line(_ item: CanonicalJSON) -> String {
-            "\(item.text("id"))  \(item.text("owner"))  \(item.text("status"))  "
-                + "\(item.text("country"))  \(item.text("kind"))  "
-                + "\(item.text("capacityWatts")) W  \(item.text("wattHours")) Wh in "
-                + "\(item.counted("readCount", "read"))"
+        func line(_ item: V1.Device) -> String {
+            "\(item.id)  \(item.owner)  \(item.status)  \(item.country)  \(item.kind)  "
+                + "\(item.capacityWatts) W  \(item.wattHours) Wh in "
+                + item.readCount.counted("reading")
         }
 
-        func address(of query: inout ListQuery<Item>) throws -> ListAddress {
-            guard let externalId else { return address(of: &query, below: .deviceOwner) }
+        func list(of query: inout ListQuery<Item>) throws -> ListResource<V1.Device> {
+            guard let externalId else { return list(of: &query, below: .deviceOwner) }
             guard case .number(let owner) = query[.deviceOwner] else {
                 throw ValidationError("--external-id needs --owner, the account that assigned it")
             }
@@ -53,9 +54,7 @@ extension DeviceCommand {
                         + externalId)
             }
             query[.deviceOwner] = nil
-            var address = ListAddress(Item.list.path)
-            address.add("externalIdHash", DeviceNaming.hash(of: id, owner: AccountID(owner)))
-            return address
+            return .devices(externalIdHash: DeviceNaming.hash(of: id, owner: AccountID(owner)))
         }
     }
 
@@ -67,14 +66,11 @@ extension DeviceCommand {
         @OptionGroup var options: ListOptions
         @Argument(help: "The device.") var id: DeviceID
         @Option(help: "Only readings that start in this month (UTC), such as 2021-11.")
-        var month: MonthArgument?
+        var month: CivilMonth?
 
         func run() async throws {
-            var address = ListAddress("/v1/devices/\(id)/reads")
-            address.add("month", month)
-            try await Listing.show(address.text, options) { item in
-                "\(item.text("start"))  \(item.text("end"))  \(item.text("wattHours")) Wh  "
-                    + "\(item.text("kind"))  (entry #\(item.text("entry")))"
+            try await Listing.show(.readings(of: id, month: month), options) {
+                "\($0.start)  \($0.end)  \($0.wattHours) Wh  \($0.kind)  (entry \($0.entry))"
             }
             try await DeviceCommand.noteIfDerived(id, options.node.client)
         }
@@ -90,20 +86,20 @@ extension DeviceCommand {
 
         func run() async throws {
             // The list has no further pages; 200 months are more than 16 years.
-            let answer = try await node.client.json("/v1/devices/\(id)/months?limit=200")
-            if node.json { return Output.json(answer) }
-            for item in answer["items"]?.array ?? [] {
+            let months = try await node.client.getWithJSON(
+                ListResource.months(of: id).page(limit: V1.pageLimit))
+            if node.json { return Output.json(months.json) }
+            for item in months.items {
                 Output.line(
-                    "\(item.text("month"))  \(item.text("wattHours")) Wh  of at most "
-                        + "\(item.text("monthLimitWattHours")), each day "
-                        + item.text("dayLimitWattHours"))
+                    "\(item.month.text)  \(item.wattHours) Wh  of at most "
+                        + "\(item.monthLimitWattHours), each day \(item.dayLimitWattHours)")
             }
             try await DeviceCommand.noteIfDerived(id, node.client)
         }
     }
 
     private static func noteIfDerived(_ id: DeviceID, _ client: NodeClient) async throws {
-        if try await client.json("/v1/devices/\(id)").text("dataSource") == "paymentEvent" {
+        if try await client.get(.device(id)).dataSource == .paymentEvent {
             Output.note("\(id) is not metered: its energy is derived from payments.")
         }
     }

@@ -40,9 +40,9 @@ struct YieldCommand: AsyncParsableCommand {
             action.yield.kwhPerKwp = kwhPerKwp
             action.yield.source = source
             action.yield.monthFactorsPpm = try monthFactors()
-            let receipt = try await signing.submit(.setYield(action))
-            let time = receipt.event("governanceChanged")?.text("effective") ?? ""
-            signing.report(receipt, "\(country) \(kwhPerKwp) kWh per kWp a year from \(time)")
+            try await signing.submit(.setYield(action)) { (event: V1.GovernanceChanged) in
+                "\(country) \(kwhPerKwp) kWh per kWp a year from \(event.effective)"
+            }
         }
 
         private func monthFactors() throws -> [UInt64] {
@@ -68,17 +68,14 @@ struct YieldCommand: AsyncParsableCommand {
         @Option(help: "ISO 3166-1 alpha-3.") var country: CountryCode?
 
         func run() async throws {
-            let query = country.map { "?country=\($0)" } ?? ""
-            try await Listing.show("/v1/yields\(query)", options) { YieldCommand.line($0) }
+            try await Listing.show(.yields(country: country), options) { YieldCommand.line($0) }
         }
     }
 
     /// A yield for people.
-    static func line(_ item: CanonicalJSON) -> String {
-        let status = item.text("status") == "inForce" ? "in force" : item.text("status")
-        let months = item["monthFactorsPPM"]?.array?.isEmpty == false ? " by month" : ""
-        return "\(item.text("country"))  \(item.text("kilowattHoursPerKilowattPeak"))"
-            + " kWh/kWp\(months)  \(status) \(ParametersCommand.since(item.text("effective")))"
-            + "  \(item.text("source"))"
+    static func line(_ item: V1.Yield) -> String {
+        let months = item.monthFactorsPPM.isEmpty ? "" : " by month"
+        return "\(item.country)  \(item.kilowattHoursPerKilowattPeak) kWh/kWp\(months)  "
+            + "\(item.status.text) \(ParametersCommand.since(item.effective))  \(item.source)"
     }
 }

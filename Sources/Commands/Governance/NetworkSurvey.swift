@@ -3,7 +3,7 @@ import Foundation
 import NIOCore
 import Primitives
 
-/// What the nodes of a local network say of themselves, and whether they agree.
+/// The status of each node of a local network, and whether they agree.
 struct NetworkSurvey: Sendable {
     /// The hash of its genesis file.
     let network: Digest
@@ -11,16 +11,16 @@ struct NetworkSurvey: Sendable {
     /// How long a node may take to answer; one that is stopped never does.
     var patience = TimeAmount.seconds(5)
 
-    /// What one node said.
+    /// One node's response.
     private struct Finding: Sendable {
         let name: String
         let url: String
         /// Nil where it did not answer.
-        var status: CanonicalJSON?
+        var status: WithJSON<V1.Status>?
         /// Why it is not ready, or did not answer.
         var trouble: String?
         /// Its block at the height that is compared.
-        var block: CanonicalJSON?
+        var block: V1.Block?
     }
 
     /// - Throws: ``ClientFailure/failed(_:)`` where a node is not ready or not there,
@@ -34,19 +34,17 @@ struct NetworkSurvey: Sendable {
             await status(of: nodes[index].name, clients[index])
         }
         // All have the blocks up to here, if they have the same chain.
-        let height = findings.compactMap { $0.status?.number("height") }.min() ?? 0
+        let height = findings.compactMap { $0.status?.height.rawValue }.min() ?? 0
         findings = await all(clients) { [findings] index in
             var finding = findings[index]
             if height > 0, finding.status != nil {
-                finding.block = try? await clients[index].json("/v1/blocks/\(height)")
+                finding.block = try? await clients[index].get(.block(Height(height)))
             }
             return finding
         }
         await findLaggards(&findings, clients)
         let marks = Set(
-            findings.compactMap(\.block).map { block in
-                ["hash", "logRoot", "stateRoot"].map { block.text($0) }
-            })
+            findings.compactMap(\.block).map { [$0.hash, $0.logRoot, $0.stateRoot] })
         if json {
             report(findings, height, agree: marks.count <= 1)
         } else {
@@ -54,7 +52,7 @@ struct NetworkSurvey: Sendable {
             if marks.count == 1 {
                 Output.line("the same block \(height) and roots on all nodes that answer")
             }
-            if let last = findings.compactMap({ $0.status?.number("height") }).max(),
+            if let last = findings.compactMap({ $0.status?.height.rawValue }).max(),
                 last > height, findings.contains(where: { $0.trouble != nil })
             {
                 Output.line(
@@ -75,21 +73,19 @@ struct NetworkSurvey: Sendable {
     /// They are asked in turn, and a block may be made meanwhile: who seems to be behind is asked
     /// again.
     private func findLaggards(_ findings: inout [Finding], _ clients: [NodeClient]) async {
-        func time(_ finding: Finding) -> Date? {
-            finding.status.flatMap { try? Date($0.text("headTime"), strategy: NetworkSurvey.time) }
-        }
-        let heights = findings.map { $0.status?.number("height") }
+        func time(_ finding: Finding) -> UInt64? { finding.status?.headTime.timestamp.rawValue }
+        let heights = findings.map { $0.status?.height.rawValue }
         guard let last = heights.compactMap(\.self).max(),
             let newest = findings.compactMap(time).max()
         else { return }
         for (index, height) in heights.enumerated() where findings[index].trouble == nil {
             guard var height, height < last, let own = time(findings[index]),
-                newest.timeIntervalSince(own) >= NetworkSurvey.leastLag
+                newest - own >= NetworkSurvey.leastLag
             else { continue }
             for _ in 0..<10 where height < last {
                 try? await Task.sleep(for: .milliseconds(300))
-                let status = try? await clients[index].json("/v1/status")
-                height = status?.number("height") ?? height
+                let status = try? await clients[index].get(.status)
+                height = status?.height.rawValue ?? height
             }
             guard height < last else { continue }
             findings[index].trouble =
@@ -97,9 +93,8 @@ struct NetworkSurvey: Sendable {
         }
     }
 
-    private static let time = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-    /// Seconds between a node's last block and the newest one that are no accident of asking.
-    private static let leastLag = 10.0
+    /// A shorter lag, in seconds, may only reflect the order in which the nodes were queried.
+    private static let leastLag: UInt64 = 10
 
     private func all(
         _ clients: [NodeClient], _ ask: @escaping @Sendable (Int) async -> Finding
@@ -115,13 +110,13 @@ struct NetworkSurvey: Sendable {
     private func status(of name: String, _ client: NodeClient) async -> Finding {
         var finding = Finding(name: name, url: client.publicURL)
         do {
-            let status = try await client.json("/v1/status")
-            guard status["network"]?["hash"] == .string(network.hex) else {
+            let status = try await client.getWithJSON(.status)
+            guard status.network.hash == network else {
                 finding.trouble = "a node of another network answers at \(client.publicURL)"
                 return finding
             }
             finding.status = status
-            if status["ready"] != true { finding.trouble = status.text("notReadyBecause") }
+            if !status.ready { finding.trouble = status.notReadyBecause ?? "" }
         } catch {
             finding.trouble = "\(error)"
         }
@@ -132,12 +127,12 @@ struct NetworkSurvey: Sendable {
         Output.json([
             "comparedHeight": .unsigned(height), "agree": .boolean(agree),
             "sameHead": .boolean(
-                Set(findings.compactMap { $0.status?.text("headHash") }).count == 1),
+                Set(findings.compactMap { $0.status?.headHash }).count == 1),
             "nodes": .array(
                 findings.map { finding in
                     [
                         "name": .string(finding.name), "public": .string(finding.url),
-                        "status": finding.status ?? .null,
+                        "status": finding.status?.json ?? .null,
                         "trouble": finding.trouble.map { .string($0) } ?? .null,
                     ]
                 }),
@@ -152,9 +147,9 @@ struct NetworkSurvey: Sendable {
                 Output.line("\(name)  \(finding.trouble ?? "")")
                 continue
             }
-            let marks = ["headHash", "stateRoot"].map { "\(status.text($0).prefix(12))…" }
+            let marks = [status.headHash, status.stateRoot].map { "\($0.hex.prefix(12))…" }
             Output.line(
-                "\(name)  height \(status.text("height"))  block \(marks[0])  state \(marks[1])"
+                "\(name)  height \(status.height)  block \(marks[0])  state \(marks[1])"
                     + "  \(finding.url)/  \(finding.trouble.map { "not ready: \($0)" } ?? "ready")")
         }
     }

@@ -20,22 +20,19 @@ struct ParametersCommand: AsyncParsableCommand {
         @Flag(help: "Include past parameters.") var all = false
 
         func run() async throws {
-            let items = try await node.client.all("/v1/parameters").filter {
-                all || $0.text("status") != "past"
-            }
-            if node.json { return Output.json(["items": .array(items)]) }
-            // The oldest first: each is told by what it changes.
-            var before: CanonicalJSON?
+            let items = try await node.client.all(ListResource.parameters.withJSON)
+                .filter { all || $0.status != .past }
+            if node.json { return Output.json(["items": .array(items.map(\.json))]) }
+            // Oldest first, so that each shows only what it changes.
+            var before: ProtoParameters?
             for item in items.reversed() {
-                Output.line(
-                    "\(ParametersCommand.since(item.text("effective")))  "
-                        + (item.text("status") == "inForce" ? "in force" : item.text("status")))
+                Output.line("\(ParametersCommand.since(item.effective))  \(item.status.text)")
                 for field in NetworkParameter.all {
-                    let value = item["parameters"]?.text(field.name) ?? ""
-                    if before?["parameters"]?.text(field.name) == value { continue }
+                    let value = item.parameters[keyPath: field.value]
+                    if before?[keyPath: field.value] == value { continue }
                     Output.line("  --\(Choice.hyphenated(field.option))  \(value)")
                 }
-                before = item
+                before = item.parameters
             }
         }
     }
@@ -62,25 +59,31 @@ struct ParametersCommand: AsyncParsableCommand {
         var force = false
         @OptionGroup var question: Question
 
+        private var rules: UInt64? {
+            NetworkParameter.all.first { $0.value == \ProtoParameters.rules }.flatMap {
+                given.numbers[$0.option]
+            }
+        }
+
         func run() async throws {
             guard !given.numbers.isEmpty else {
                 throw ValidationError("name a parameter, such as --day-factor-ppm 1600000")
             }
-            if let rules = given.numbers["rules"], !force {
+            if let rules, !force {
                 try await ParametersCommand.requireProgram(knowing: rules, signing.client)
             }
-            let items = try await signing.client.all("/v1/parameters")
+            let items = try await signing.client.all(.parameters)
             var action = ProtoSetParameters()
             let (before, later) = try ParametersCommand.base(items, at: effective?.timestamp)
-            if let rules = given.numbers["rules"], let later,
-                later.item["parameters"]?.number("rules") ?? 0 < rules
+            if let rules, let later,
+                later.parameters.rules < rules
             {
                 throw ClientFailure.refused(
-                    "the pending change from \(later.time) has older rules and would switch these "
-                        + "off again. Cancel it with drec pending cancel and set it again "
+                    "the pending change from \(later.effective) has older rules and would switch "
+                        + "these off again. Cancel it with drec pending cancel and set it again "
                         + "afterwards, or give an --effective time after it")
             }
-            if before.rules < 7, given.numbers["rules"] ?? 0 >= 7 { try await listHoles() }
+            if before.rules < 7, rules ?? 0 >= 7 { try await listHoles() }
             action.parameters = before
             var changes: [String] = []
             for parameter in NetworkParameter.all {
@@ -90,9 +93,9 @@ struct ParametersCommand: AsyncParsableCommand {
                 changes.append("\(Choice.hyphenated(parameter.option)) \(old) → \(new)")
             }
             action.effective = effective?.timestamp.rawValue ?? 0
-            let receipt = try await signing.submit(.setParameters(action))
-            let time = receipt.event("governanceChanged")?.text("effective") ?? ""
-            signing.report(receipt, "from \(time): \(changes.joined(separator: ", "))")
+            try await signing.submit(.setParameters(action)) { (event: V1.GovernanceChanged) in
+                "from \(event.effective): \(changes.joined(separator: ", "))"
+            }
             if later != nil {
                 Output.note("note: a pending change will replace this one later")
             }
@@ -114,19 +117,15 @@ struct ParametersCommand: AsyncParsableCommand {
             throw ClientFailure.refused(
                 "this program knows rules up to \(ParameterBounds.rules.upperBound)")
         }
-        guard let operation = try await client.operation() else {
+        guard let operation = try await client.operationReport() else {
             throw ClientFailure.failed(
                 "the node does not say what the authorities run; see --member (DREC_MEMBER)")
         }
-        let behind = (operation["authorities"]?.array ?? []).filter {
-            $0.number("rules").map { $0 < rules } ?? true
-        }.map { authority in
-            let version = authority.text("version")
-            let state =
-                authority["connected"] == true
-                ? version.isEmpty ? "an older program" : "drec \(version)" : "not connected"
-            return "\(authority.text("name")) (\(state))"
-        }
+        let behind = operation.authorities.filter { $0.rules.map { $0 < rules } ?? true }
+            .map { authority in
+                let version = authority.version.map { "drec \($0)" } ?? "an older program"
+                return "\(authority.name) (\(authority.connected ? version : "not connected"))"
+            }
         guard behind.isEmpty else {
             throw ClientFailure.refused(
                 "rules \(rules) would stop \(behind.joined(separator: ", ")): install drec "
@@ -134,41 +133,22 @@ struct ParametersCommand: AsyncParsableCommand {
         }
     }
 
-    /// What holds when a change takes effect, and the next pending change after it.
+    /// The parameters in force when a change takes effect, and the next pending change after it.
     static func base(
-        _ items: [CanonicalJSON], at requested: Timestamp?
-    ) throws -> (ProtoParameters, later: (time: Timestamp, item: CanonicalJSON)?) {
-        let rows = items.compactMap { item in
-            Moment(argument: item.text("effective")).map { ($0.timestamp, item) }
-        }
-        guard let inForce = rows.first(where: { $0.1.text("status") == "inForce" }) else {
+        _ changes: [V1.ParametersChange], at requested: Timestamp?
+    ) throws -> (ProtoParameters, later: V1.ParametersChange?) {
+        guard let inForce = changes.first(where: { $0.status == .inForce }) else {
             throw ClientFailure.failed("the node has no parameters in force")
         }
-        let delay = inForce.1["parameters"]?.number("minimumDelaySeconds") ?? 0
-        let earliest = SystemClock.now.rawValue + delay
+        let earliest = SystemClock.now.rawValue + inForce.parameters.minimumDelaySeconds
         let time = requested ?? Timestamp(earliest)
-        // Latest first: the first one that begins by then.
-        let base = rows.first { $0.0 <= time } ?? inForce
-        guard let parameters = base.1["parameters"].flatMap({ ProtoParameters($0) }) else {
-            throw ClientFailure.failed(
-                "the node's parameters are not in a format that this program knows")
-        }
-        return (parameters, rows.last { $0.0 > time })
+        // The list has the latest change first.
+        let base = changes.first { $0.effective <= time } ?? inForce
+        return (base.parameters, changes.last { $0.effective > time })
     }
 
     /// The moment from which something holds; what genesis says holds from the beginning.
-    static func since(_ effective: String) -> String {
-        effective == Timestamp(0).description ? "from the beginning" : "from \(effective)"
-    }
-}
-
-extension ProtoParameters {
-    /// Parameters as the public endpoint tells them; nil where one is missing.
-    init?(_ json: CanonicalJSON) {
-        self.init()
-        for one in NetworkParameter.all {
-            guard let value = json.number(one.name) ?? (one.isLater ? 0 : nil) else { return nil }
-            self[keyPath: one.value] = value
-        }
+    static func since(_ effective: Timestamp) -> String {
+        effective == Timestamp(0) ? "from the beginning" : "from \(effective)"
     }
 }

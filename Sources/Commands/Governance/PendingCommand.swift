@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Primitives
 import Wire
@@ -9,10 +10,6 @@ struct PendingCommand: AsyncParsableCommand {
         abstract: "List pending changes and accounts, and cancel changes.",
         subcommands: [List.self, Cancel.self])
 
-    static func isFuture(_ effective: String) -> Bool {
-        Moment(argument: effective).map { $0.timestamp > SystemClock.now } ?? false
-    }
-
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -21,50 +18,38 @@ struct PendingCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
 
         func run() async throws {
-            func waiting(_ path: String) async throws -> [CanonicalJSON] {
-                try await node.client.all(path).filter {
-                    $0.text("status") == "pending"
-                }
+            let (client, now) = (node.client, SystemClock.now)
+            var members: [String: CanonicalJSON] = [:]
+            var lines: [String] = []
+            func add<Item>(_ name: String, _ items: [WithJSON<Item>], line: (Item) -> String) {
+                members[name] = .array(items.map(\.json))
+                lines += items.map { line($0.value) }
             }
-            let parameters = try await waiting("/v1/parameters")
-            let yields = try await waiting("/v1/yields")
-            let accounts = try await waiting("/v1/accounts")
-            let authorities = try await node.client.all("/v1/authority-changes")
-                .filter { AuthorityCommand.isOpen($0) }
-            let programmes = try await node.client.all("/v1/programmes")
-                .filter { isFuture($0.text("effective")) }
-            let policies = try await node.client.policyChanges().map(\.json)
-                .filter { isFuture($0.text("effective")) }
-            if node.json {
-                return Output.json([
-                    "parameters": .array(parameters), "yields": .array(yields),
-                    "accounts": .array(accounts), "authorities": .array(authorities),
-                    "programmes": .array(programmes), "policies": .array(policies),
-                ])
+            let parameters = try await client.all(ListResource.parameters.withJSON)
+            add("parameters", parameters.filter { $0.status == .pending }) {
+                "parameters  from \($0.effective)"
             }
-            for item in parameters { Output.line("parameters  from \(item.text("effective"))") }
-            for item in yields { Output.line("yield  \(YieldCommand.line(item))") }
-            for item in programmes {
-                Output.line(
-                    "programme  \(item.text("number"))  \(item.text("code"))  from "
-                        + "\(item.text("effective"))  registrars: \(item.text("registrars"))")
+            let yields = try await client.all(ListResource.yields().withJSON)
+            add("yields", yields.filter { $0.status == .pending }) {
+                "yield  \(YieldCommand.line($0))"
             }
-            for item in policies {
-                Output.line("quorum, fees and bond  from \(item.text("effective"))")
+            let programmes = try await client.all(ListResource.programmes.withJSON)
+            add("programmes", programmes.filter { $0.effective > now }) {
+                "programme  \($0.number)  \($0.code)  from \($0.effective)  "
+                    + "registrars: \($0.registrars.commaSeparated)"
             }
-            for item in accounts {
-                Output.line(
-                    "account  \(item.text("id"))  \(item.text("kind"))  "
-                        + item.text("legalName"))
+            add("policies", try await client.policyChanges().filter { $0.effective > now }) {
+                "quorum, fees and bond  from \($0.effective)"
             }
-            for item in authorities {
-                Output.line("authorities  \(AuthorityCommand.line(change: item))")
+            let accounts = try await client.all(ListResource.accounts(status: .pending).withJSON)
+            add("accounts", accounts) { "account  \($0.id)  \($0.kind)  \($0.legalName ?? "")" }
+            let changes = try await client.all(ListResource.authorityChanges.withJSON)
+            add("authorities", changes.filter { AuthorityCommand.isOpen($0.value) }) {
+                "authorities  \(AuthorityCommand.line(change: $0))"
             }
-            if [parameters, yields, programmes, policies, accounts, authorities].allSatisfy(
-                \.isEmpty)
-            {
-                Output.note("none")
-            }
+            if node.json { return Output.json(.object(members)) }
+            lines.forEach(Output.line)
+            if lines.isEmpty { Output.note("none") }
         }
     }
 

@@ -24,7 +24,7 @@ struct ExportCommand: AsyncParsableCommand {
     @Option(help: "The network's genesis file, which must match the node's.")
     var genesis: String?
 
-    private static let genesisPath = "/v1/genesis"
+    private static let genesisPath = Resource.genesis.path
 
     func run() async throws {
         let client = node.client
@@ -47,7 +47,7 @@ struct ExportCommand: AsyncParsableCommand {
             client: client, directory: directory, genesis: bytes ?? [],
             network: document.network, height: mark.height)
         try await proofs.run(isShown: !node.json)
-        if let page = try await client.find("/verify") {
+        if let page = try await client.findBytes(Resource<V1.Document>("/verify")) {
             try directory.write(page, to: "/verify.html")
         }
         mark.isComplete = true
@@ -61,7 +61,7 @@ struct ExportCommand: AsyncParsableCommand {
         _ client: NodeClient, _ directory: ExportDirectory
     ) async throws -> FoundingDocument {
         let path = ExportCommand.genesisPath
-        let bytes = try await client.get(path)
+        let bytes = try await client.bytes(.genesis)
         guard let document = try? FoundingDocument(parsing: bytes) else {
             throw ClientFailure.failed("the node's genesis document is invalid")
         }

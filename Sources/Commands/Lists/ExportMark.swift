@@ -7,6 +7,13 @@ struct ExportMark {
     private static let format = "drec-export-1"
     private static let limit = 64 * 1_024
 
+    private struct Saved: Decodable {
+        let format: String
+        let network: Digest
+        let height: UInt64
+        let complete: Bool
+    }
+
     private let network: Digest
     private(set) var height: UInt64 = 0
     var isComplete = true
@@ -20,22 +27,21 @@ struct ExportMark {
             return
         }
         guard let value = try? CanonicalJSON(parsing: bytes, limit: ExportMark.limit),
-            value.text("format") == ExportMark.format, value.text("network") == network.hex,
-            let height = value.number("height"), let isComplete = value["complete"]
+            let saved = try? value.decoded(as: Saved.self), saved.format == ExportMark.format,
+            saved.network == network
         else {
             throw ClientFailure.failed(
                 "\(directory.place(of: ExportMark.path)) is not of this network")
         }
-        self.height = height
-        self.isComplete = isComplete == .boolean(true)
+        height = saved.height
+        isComplete = saved.complete
     }
 
-    /// Goes on with what was broken off, or begins anew at the node's last block.
+    /// Resumes an interrupted export, or starts a new one at the node's last block.
     mutating func begin(_ client: NodeClient) async throws {
         guard isComplete else { return }
-        let status = try NodeClient.json(
-            try await client.awaited("/v1/status").bytes, "/v1/status")
-        guard let newest = status.number("height"), newest >= height else {
+        let newest = try await client.awaitedValue(.status).height.rawValue
+        guard newest >= height else {
             throw ClientFailure.failed("the node is behind what was exported, block \(height)")
         }
         height = newest

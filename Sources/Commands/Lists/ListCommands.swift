@@ -20,10 +20,9 @@ struct LotCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            "\(item.text("range"))  \(item.text("kilowattHours")) kWh  "
-                + "\(item.text("owner"))  \(item.text("status"))  "
-                + "(entry #\(item.text("entry")))" + item.standingRemark
+        func line(_ item: V1.Lot) -> String {
+            "\(item.range)  \(item.kilowattHours) kWh  \(item.owner)  \(item.status)  "
+                + "(entry \(item.entry))" + item.parts.standingRemark
         }
     }
 }
@@ -54,19 +53,18 @@ struct ProjectCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            let series = (item["series"]?.array ?? []).map { series in
-                let issued = series.number("issuedWattHours") ?? 0
-                let faults = ["frozen", "withdrawn"].compactMap { word in
-                    let count = series.number(word + "KilowattHours") ?? 0
-                    return count > 0 ? "\(count) of them \(word), " : nil
+        func line(_ item: V1.Project) -> String {
+            let series = item.series.map { series in
+                var parts = [(series.issuedWattHours / WattHours.perDREC).counted("D-REC")]
+                if let frozen = series.frozenKilowattHours, frozen > 0 {
+                    parts.append("\(frozen) of them frozen")
                 }
-                return
-                    "\(series.text("vintage")): \((issued / WattHours.perDREC).counted("D-REC")), "
-                    + faults.joined()
-                    + "\(series.text("openWattHours")) Wh open"
+                if let withdrawn = series.withdrawnKilowattHours, withdrawn > 0 {
+                    parts.append("\(withdrawn) of them withdrawn")
+                }
+                return "\(series.vintage): \(parts.commaSeparated), \(series.openWattHours) Wh open"
             }
-            return "\(item.text("id"))  \(item.text("owner"))  \(item.text("country"))  "
+            return "\(item.id)  \(item.owner)  \(item.country)  "
                 + series.joined(separator: "; ")
         }
     }
@@ -101,13 +99,16 @@ struct TransactionCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            "#\(item.text("entry"))  \(item.text("time"))  \(item.text("account"))  "
-                + "\(item["action"]?.text("name") ?? "")  \(item.text("id"))"
+        func line(_ item: V1.Transaction) -> String {
+            let action =
+                if case .unknown(let name) = item.action { name } else {
+                    "\(item.action.name, default: "")"
+                }
+            return "\(item.entry)  \(item.time)  \(item.account)  \(action)  \(item.id)"
         }
 
-        func address(of query: inout ListQuery<Item>) -> ListAddress {
-            address(of: &query, below: .transactionAccount)
+        func list(of query: inout ListQuery<Item>) -> ListResource<V1.Transaction> {
+            list(of: &query, below: .transactionAccount)
         }
     }
 }
@@ -124,9 +125,9 @@ struct BlockCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
 
         func run() async throws {
-            try await Listing.show("/v1/blocks", options) { item in
-                "\(item.text("height"))  \(item.text("time"))  "
-                    + "\(item.counted("transactionCount", "transaction"))  \(item.text("hash"))"
+            try await Listing.show(.blocks(), options) { item in
+                "\(item.height)  \(item.time)  \(item.transactionCount.counted("transaction"))  "
+                    + item.hash.hex
             }
         }
     }

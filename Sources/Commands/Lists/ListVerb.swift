@@ -1,17 +1,19 @@
 import ArgumentParser
 import Catalogue
+import Client
 import Primitives
 
 /// A verb that prints a list of the catalogue, with an option for each of its filters.
 protocol ListVerb: DescribedVerb {
     associatedtype Item: Listed
+    associatedtype Row: V1.Response
 
     var options: ListOptions { get }
     var given: DescribedOptions<Self> { get }
-    /// Where the list is asked for. A filter that the path stands for is taken out of the query.
-    func address(of query: inout ListQuery<Item>) throws -> ListAddress
+    /// The list to request. Removes any filter that its path already implies from the query.
+    func list(of query: inout ListQuery<Item>) throws -> ListResource<Row>
     /// An item for people.
-    func line(_ item: CanonicalJSON) -> String
+    func line(_ item: Row) -> String
 }
 
 extension ListVerb {
@@ -23,13 +25,13 @@ extension ListVerb {
         }
     }
 
-    func address(of query: inout ListQuery<Item>) -> ListAddress { ListAddress(Item.list.path) }
+    func list(of query: inout ListQuery<Item>) -> ListResource<Row> { ListResource(Item.list.path) }
 
     /// The list below the account that a filter names, so that an unknown account is refused.
-    func address(of query: inout ListQuery<Item>, below facet: Facet) -> ListAddress {
-        guard case .number(let account) = query[facet] else { return ListAddress(Item.list.path) }
+    func list(of query: inout ListQuery<Item>, below facet: Facet) -> ListResource<Row> {
+        guard case .number(let account) = query[facet] else { return ListResource(Item.list.path) }
         query[facet] = nil
-        return ListAddress("/v1/accounts/\(AccountID(account))/\(Item.list.name)")
+        return ListResource(Resource.account(AccountID(account)).path + "/" + Item.list.name)
     }
 
     func run() async throws {
@@ -46,11 +48,11 @@ extension ListVerb {
         if let series = query.seriesOfAnotherVintage {
             throw ValidationError("--vintage is not the year of \(series)")
         }
-        var address = try address(of: &query)
+        var list = try list(of: &query)
         for filter in Item.list.filters where query[filter.facet] != nil {
-            address.add(filter.name, texts[filter.facet])
+            list = ListResource(list.path, [filter.name: texts[filter.facet]])
         }
-        try await Listing.show(address.text, options, line: line)
+        try await Listing.show(list, options, line: line)
     }
 }
 

@@ -26,30 +26,31 @@ enum Listing {
     /// - Parameters:
     ///   - isWanted: leaves items out that the node cannot filter; CSV is refused then.
     ///   - line: an item for people.
-    static func show(
-        _ path: String, _ options: ListOptions,
-        where isWanted: ((CanonicalJSON) -> Bool)? = nil,
-        line: (CanonicalJSON) -> String
+    static func show<Item>(
+        _ list: ListResource<Item>, _ options: ListOptions,
+        where isWanted: ((Item) -> Bool)? = nil,
+        line: (Item) -> String
     ) async throws {
         if options.csv {
             guard isWanted == nil else {
                 throw ValidationError(
                     "--csv always exports the whole list: remove the other options")
             }
-            let mark = path.contains("?") ? "&" : "?"
-            return try await options.node.client.download("\(path)\(mark)format=csv") {
+            return try await options.node.client.download(list.csv) {
                 Output.bytes($0)
             }
         }
         let isJSON = options.node.json
         var shown: UInt = 0
-        try await options.node.client.forEach(path, atMost: options.limit) { item in
-            guard isWanted?(item) ?? true else { return true }
+        // Filters can leave pages short, so very small ones would cost many requests.
+        let size = max(50, min(Int(clamping: options.limit ?? .max), V1.pageLimit))
+        try await options.node.client.forEach(list.withJSON, pageSize: size) { item in
+            guard isWanted?(item.value) ?? true else { return true }
             if let limit = options.limit, shown >= limit { return false }
             if isJSON {
-                Output.text((shown == 0 ? "{\"items\":[" : ",") + Output.escaped(item))
+                Output.text((shown == 0 ? "{\"items\":[" : ",") + Output.escaped(item.json))
             } else {
-                Output.line(line(item))
+                Output.line(line(item.value))
             }
             shown += 1
             return true

@@ -27,20 +27,28 @@ struct ShowCommand: AsyncParsableCommand {
             return try await show(did: text, node)
         }
         if GranuleRecord.eac(named: text.uppercased()) != nil {
-            let path = try await node.client.json(NodeClient.address("/v1/search", [("q", text)]))
-            return node.display(try await node.client.json(path.text("path")))
+            return try await search(text, node)
         }
         guard let id = Identifier(text) else {
             throw ValidationError("“\(text.prefix(80))” is not an id; see drec help show")
         }
-        let answer = try await node.client.json(try await path(of: id, node))
-        node.display(answer)
-        guard !node.json, case .logEntry(let entry) = id,
-            answer["action"]?.text("name") == "redeem"
-        else { return }
+        switch id {
+        case .account(let id): try await node.display(.account(id))
+        case .device(let id): try await node.display(.device(id))
+        case .project(let id): try await node.display(.project(id))
+        case .drecs(let range): try await node.display(.holding(range))
+        case .logEntry(let entry): try await show(entry, node)
+        case .block(let height): try await node.display(.block(height))
+        case .digest(let hash): try await search(hash.hex, node)
+        }
+    }
+
+    private static func show(_ entry: LogIndex, _ node: NodeOptions) async throws {
+        let transaction = try await node.client.getWithJSON(.entry(entry))
+        node.display(transaction.json)
+        guard !node.json, case .redeem = transaction.action else { return }
         Output.line("statement")
-        let statement = try await node.client.json("/v1/redemptions/\(entry.rawValue)")
-        Output.line(statement.outline(indent: 1))
+        Output.line(try await node.client.getWithJSON(.redemption(entry)).json.outline(indent: 1))
     }
 
     private static func show(did text: String, _ node: NodeOptions) async throws {
@@ -51,19 +59,12 @@ struct ShowCommand: AsyncParsableCommand {
         guard did.isOf(try await node.client.network()) else {
             throw ClientFailure.refused("\(did) is a device of another network")
         }
-        node.display(try await node.client.json("/v1/devices/\(did.device)"))
+        try await node.display(.device(did.device))
     }
 
-    private static func path(of id: Identifier, _ node: NodeOptions) async throws -> String {
-        switch id {
-        case .account(let id): "/v1/accounts/\(id)"
-        case .device(let id): "/v1/devices/\(id)"
-        case .project(let id): "/v1/projects/\(id)"
-        case .drecs(let range): "/v1/drecs/\(range)"
-        case .logEntry(let index): "/v1/entries/\(index.rawValue)"
-        case .block(let height): "/v1/blocks/\(height)"
-        // What a hash is the hash of, the node knows.
-        case .digest(let hash): try await node.client.json("/v1/search?q=\(hash)").text("path")
-        }
+    /// Lets the node resolve an id whose form does not determine its resource.
+    private static func search(_ id: String, _ node: NodeOptions) async throws {
+        let found = try await node.client.get(.search(id))
+        try await node.display(Resource<CanonicalJSON>(found.path))
     }
 }

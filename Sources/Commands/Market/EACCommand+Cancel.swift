@@ -35,19 +35,17 @@ extension EACCommand {
         /// The ledger would take the cancellation of a mere request as its refusal.
         private func requireIssued() async throws {
             let first = eacs.range.series.name(of: eacs.first...eacs.first)
-            guard let answer = try await signing.client.jsonIfPresent("/v1/eacs/\(first)") else {
-                return
-            }
-            let run = answer["verified"]?["certificates"]?.array?.first
-            guard run?.number("number") == nil else { return }
+            guard let range = DRECRange(first), let eac = try await signing.client.find(.eac(range))
+            else { return }
+            let run = eac.verified?.certificates.first
+            guard run?.number == nil else { return }
             var reason =
                 run == nil
                 ? "\(first) has no registry number to cancel."
                 : "\(first) is only requested; drec eac refuse ends a request."
-            if let earlier = answer["verified"]?["cancellations"]?.array?.first {
+            if let earlier = eac.verified?.cancellations?.first {
                 reason +=
-                    " Its number \(earlier.text("number")) was already cancelled by entry "
-                    + "#\(earlier.text("entry"))."
+                    " Its number \(earlier.number) was already cancelled by entry \(earlier.entry)."
             }
             throw ClientFailure.refused(reason)
         }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Intake
@@ -85,27 +86,25 @@ extension EACCommand {
             }
         }
 
-        /// What a registry must not issue certificates for.
+        /// Refuses energy for which a registry must not issue certificates.
         private func check(_ client: NodeClient) async throws {
             try await client.requireUsable([eacs.range])
-            let held = try await client.json("/v1/drecs/\(eacs.range)")
-            let lots = held["lots"]?.array ?? []
-            let parts = held.standingParts
+            let held = try await client.get(.holding(eacs.range))
+            let parts = held.parts
             if let part = parts.first(where: { ![.available, .requested].contains($0.verdict) }) {
                 let word = part.verdict == .offered ? "listed" : part.verdict.rawValue
                 throw ClientFailure.refused("\(part.range) is \(word) already")
             }
-            guard Set(lots.map { $0.text("owner") }).count == 1 else {
+            guard Set(held.lots.map(\.owner)).count == 1 else {
                 throw ClientFailure.refused("\(eacs.text) belong to several accounts")
             }
-            let verified = try await client.json("/v1/eacs/\(eacs.text)")["verified"]
-            let certificates = verified?["certificates"]?.array ?? []
-            if let issued = certificates.first(where: { $0["issued"] != .null }) {
+            let verified = try await client.get(.eac(eacs.range)).verified
+            if let issued = verified?.certificates.first(where: { $0.issued != nil }) {
                 throw ClientFailure.refused(
-                    "\(issued.text("eacs")): the registry has issued them, from number "
-                        + "\(issued.text("number")) on")
+                    "\(issued.eacs): the registry has issued them, from number "
+                        + "\(issued.number ?? 0) on")
             }
-            if held["standing"] != nil, parts.contains(where: { $0.verdict == .available }) {
+            if held.standing != nil, parts.contains(where: { $0.verdict == .available }) {
                 Output.note(
                     "not all of them are requested: drec eac request locks them, so that nobody "
                         + "sells them meanwhile")
@@ -116,19 +115,15 @@ extension EACCommand {
             of energy: EnergyShares, _ names: DeviceNames?, _ client: NodeClient
         ) async throws -> [DeviceID: RegistryFiles.Device] {
             var names = names
-            var found: [DeviceID: RegistryFiles.Device] = [:]
-            for id in Set(energy.shares.map(\.device)) {
-                let facts = try await client.json("/v1/devices/\(id)")
-                found[id] = RegistryFiles.Device(
-                    name: names?.name(of: facts) ?? "\(id)", facts: facts)
+            return try await client.devices(energy.shares.map(\.device)).mapValues {
+                RegistryFiles.Device(name: names?.name(of: $0) ?? "\($0.id)", facts: $0)
             }
-            return found
         }
 
         /// Nil, with a note, if the node lacks the history or the range has too many lots.
         private func proof(_ client: NodeClient) async throws -> [UInt8]? {
             do {
-                return try await client.awaited("/v1/drecs/\(eacs.range)/proof").bytes
+                return try await client.awaited(.proof(of: .holding(eacs.range))).bytes
             } catch let failure as ClientFailure {
                 Output.note("without a proof file: \(failure)")
                 return nil
@@ -170,10 +165,10 @@ struct RegistryCode: ExpressibleByArgument, CustomStringConvertible {
     }
 }
 
-/// What an owner calls devices, which the chain knows by their hashes.
+/// An owner's own ids of devices, which the chain knows by their hashes.
 struct DeviceNames {
     private var names: [ExternalID] = []
-    private var byHash: [AccountID: [String: String]] = [:]
+    private var byHash: [AccountID: [Digest: String]] = [:]
 
     /// - Throws: where a row of the table cannot be read.
     init(_ path: String) throws {
@@ -189,13 +184,13 @@ struct DeviceNames {
         }
     }
 
-    mutating func name(of device: CanonicalJSON) -> String? {
-        guard let owner = AccountID(argument: device.text("owner")) else { return nil }
+    mutating func name(of device: V1.Device) -> String? {
+        let owner = device.owner
         if byHash[owner] == nil {
             byHash[owner] = Dictionary(
-                names.map { (DeviceNaming.hash(of: $0, owner: owner).hex, $0.text) },
+                names.map { (DeviceNaming.hash(of: $0, owner: owner), $0.text) },
                 uniquingKeysWith: { first, _ in first })
         }
-        return byHash[owner]?[device.text("externalIdHash")]
+        return device.externalIdHash.flatMap { byHash[owner]?[$0] }
     }
 }

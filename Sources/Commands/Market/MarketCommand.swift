@@ -2,6 +2,7 @@ import ArgumentParser
 import Catalogue
 import Client
 import Ledger
+import Localization
 import Primitives
 import Wire
 
@@ -23,12 +24,11 @@ struct MarketCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            let end = Moment(argument: item.text("until"))?.timestamp
-            let expiry = end.map { $0 < SystemClock.now ? "  expired \($0)" : "" } ?? ""
-            return "#\(item.text("entry"))  \(item.text("units")) \(item.text("unit"))  "
-                + "\(item.text("price")) EDM each  \(item.text("range"))  "
-                + "by \(item.text("seller"))" + expiry + item.standingRemark
+        func line(_ item: V1.Offer) -> String {
+            let expiry = item.until < SystemClock.now ? "  expired \(item.until)" : ""
+            return "\(item.entry)  \(item.units) \(item.unit?.rawValue ?? "units")  "
+                + "\(item.price) EDM each  \(item.range)  by \(item.seller)\(expiry)"
+                + item.parts.standingRemark
         }
     }
 
@@ -130,26 +130,26 @@ struct MarketCommand: AsyncParsableCommand {
 
         func run() async throws {
             let action = try filledAction()
-            let (client, path) = (signing.client, "/v1/offers/\(action.offer)")
+            let (client, entry) = (signing.client, LogIndex(action.offer))
             // Without a quote the ledger refuses the purchase, and gives the reason.
-            guard action.units > 0, let offer = try await client.jsonIfPresent(path),
-                action.units <= offer.number("units") ?? 0,
-                let quote = try await client.jsonIfPresent("\(path)/quote?units=\(action.units)")
+            guard action.units > 0, let offer = try await client.find(.offer(entry)),
+                action.units <= offer.units,
+                let quote = try await client.find(.quote(offer: entry, units: action.units))
             else { return try await submit(action) }
-            try await client.requireUsable(offer.standingParts.map(\.range))
-            let unit = offer.text("unit") == "EAC" ? "MWh" : "kWh"
+            try await client.requireUsable(offer.parts.map(\.range))
+            let unit = offer.unit == .eac ? "MWh" : "kWh"
             let terms =
-                "\(action.units) \(unit) at \(offer.text("price")) EDM per \(unit), "
-                + "\(quote.text("total")) EDM in all"
-            if let band = try await client.priceBand(ofOffer: offer) { Output.note(band) }
-            try question.show("You buy from \(offer.text("seller")): \(terms), including the fee.")
+                "\(action.units) \(unit) at \(offer.price) EDM per \(unit), "
+                + "\(quote.total) EDM in all"
+            if let band = try await client.priceBand(of: offer) { Output.note("\(band)") }
+            try question.show("You buy from \(offer.seller): \(terms), including the fee.")
             try await submit(action, remark: "; \(terms)")
         }
 
         func sentence(_ action: ProtoBuy, _ receipt: FinalReceipt) -> String {
-            let sold = receipt.event("sold") ?? [:]
-            return "\(sold.text("range")) for \(sold.text("gross")) EDM and a fee of "
-                + sold.text("buyerFee")
+            receipt.sentence { (sold: V1.Sold) in
+                "\(sold.range) for \(sold.gross) EDM and a fee of \(sold.buyerFee)"
+            }
         }
     }
 }
@@ -167,9 +167,8 @@ struct UnitsCommand: AsyncParsableCommand {
         @Argument(help: "The account.") var id: AccountID
 
         func run() async throws {
-            let answer = try await node.client.json("/v1/accounts/\(id)/balance")
-            if node.json { return Output.json(answer) }
-            Output.line("\(answer.text("amount")) EDM")
+            let balance = try await node.client.getWithJSON(.balance(of: id))
+            node.answer(balance.json, or: "\(balance.amount) EDM")
         }
     }
 
@@ -187,9 +186,7 @@ struct UnitsCommand: AsyncParsableCommand {
         func run() async throws {
             let action = try filledAction()
             let recipient = AccountID(action.to)
-            let name =
-                try await signing.client.jsonIfPresent("/v1/accounts/\(recipient)")?
-                .text("legalName") ?? ""
+            let name = try await signing.client.find(.account(recipient))?.legalName ?? ""
             try question.show(
                 "You send \(action.micro.millionth) EDM to \(recipient)"
                     + (name.isEmpty ? "." : " (\(name))."))

@@ -8,8 +8,7 @@ struct RegistryFiles {
     struct Device {
         /// The owner's own name of it, else its id here.
         let name: String
-        /// What the ledger knows of it.
-        let facts: CanonicalJSON
+        let facts: V1.Device
     }
 
     let eacs: EACArgument
@@ -35,16 +34,20 @@ struct RegistryFiles {
 
     /// The devices of a group with what each has generated of these EACs.
     var deviceTable: [UInt8] {
-        let facts = [
-            "country", "latitudeHundredths", "longitudeHundredths", "kind", "offTaker",
-            "capacityWatts", "commissioned",
+        let facts: KeyValuePairs<String, (V1.Device) -> CanonicalJSON> = [
+            "country": { .string("\($0.country)") },
+            "latitudeHundredths": { .integer(Int64($0.latitudeHundredths)) },
+            "longitudeHundredths": { .integer(Int64($0.longitudeHundredths)) },
+            "kind": { .string("\($0.kind)") }, "offTaker": { .string("\($0.offTaker)") },
+            "capacityWatts": { .unsigned($0.capacityWatts) },
+            "commissioned": { .string("\($0.commissioned)") },
         ]
         var energy: [DeviceID: UInt64] = [:]
         for row in rows { energy[row.device, default: 0] += row.wattHours }
         return table(
-            ["Device ID", "D-REC Device ID"] + facts + ["value", "unit"],
+            ["Device ID", "D-REC Device ID"] + facts.map(\.key) + ["value", "unit"],
             devices.sorted { $0.key < $1.key }.map { id, device in
-                [.string(device.name), .string("\(id)")] + facts.map { device.facts[$0] ?? .null }
+                [.string(device.name), .string("\(id)")] + facts.map { $0.value(device.facts) }
                     + [.unsigned(energy[id] ?? 0), .string("Wh")]
             })
     }

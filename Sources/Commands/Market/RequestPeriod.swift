@@ -12,10 +12,8 @@ struct RequestPeriod {
 
     init(of eacs: DRECRange, rows: [EnergyShares.Share], _ client: NodeClient) async throws {
         self.rows = rows
-        for item in try await client.all("/v1/eacs?series=\(eacs.series)") {
-            guard let earlier = DRECRange(item.text("range")), earlier.last < eacs.first else {
-                continue
-            }
+        let requests = try await client.all(.certificates(series: eacs.series))
+        for earlier in requests.map(\.range) where earlier.last < eacs.first {
             for share in try await EnergyShares(of: earlier, client).shares {
                 previousEnd = max(previousEnd ?? share.end, share.end)
                 shared[share.device, default: []].insert(share.start)

@@ -62,11 +62,11 @@ struct NetworkCommand: AsyncParsableCommand {
                     network: try GenesisFile.load(network.genesis).hash, nodes: nodes
                 ).tell(json: node.json)
             }
-            let status = try await node.client.json("/v1/status")
-            let totals = try await node.client.json("/v1/totals")
-            let report = NodeReport(status: status)
+            let status = try await node.client.getWithJSON(.status)
+            let totals = try await node.client.getWithJSON(.totals)
+            let report = NodeReport(status: status.value)
             if !node.json { report.headlines.forEach(Output.line) }
-            node.display(["status": status, "totals": totals])
+            node.display(["status": status.json, "totals": totals.json])
             if let failure = report.failure { throw ClientFailure.failed(failure) }
         }
     }

@@ -170,12 +170,12 @@ struct NodeCommand: AsyncParsableCommand {
         @Flag(help: "Show all details.") var all = false
 
         func run() async throws {
-            let status = try await member.client.json("/v1/status")
-            let operation = try await member.isOfOneNode ? member.client.operation() : nil
-            let report = NodeReport(status: status, operation: operation)
+            let status = try await member.client.getWithJSON(.status)
+            let operation = try await member.isOfOneNode ? member.client.operationReport() : nil
+            let report = NodeReport(status: status.value, operation: operation?.value)
             let whole: CanonicalJSON = .object(
-                (status.object ?? [:])
-                    .merging(["operation": operation ?? .null]) { _, new in new })
+                (status.json.object ?? [:])
+                    .merging(["operation": operation?.json ?? .null]) { _, new in new })
             if member.node.json {
                 Output.json(whole)
             } else {

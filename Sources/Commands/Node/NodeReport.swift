@@ -1,37 +1,34 @@
-import Client
+package import Client
 import Gateway
-package import Primitives
+import Primitives
 
-/// What a node says of itself, in a few lines for people: first what is wrong and what to do.
+/// A node's status in a few lines, with problems and advice first.
 package struct NodeReport: Sendable {
-    /// Of `/v1/status`.
-    private let status: CanonicalJSON
-    /// Of `/v1/operation`; nil where the member port is not reached.
-    private let operation: CanonicalJSON?
+    private let status: V1.Status
+    /// Nil if the member port is not reached.
+    private let operation: V1.Operation?
 
-    package init(status: CanonicalJSON, operation: CanonicalJSON? = nil) {
+    package init(status: V1.Status, operation: V1.Operation? = nil) {
         self.status = status
         self.operation = operation
     }
 
     /// How the verb fails, nil where the node and its network do their work.
     package var failure: String? {
-        if status["ready"] != true {
-            return "the node is not ready: \(status.text("notReadyBecause"))"
+        if !status.ready {
+            return "the node is not ready: \(status.notReadyBecause ?? "")"
         }
-        if let reason = operation?["stalledBecause"]?.string {
+        if let reason = operation?.stalledBecause {
             return "no blocks are being finalized: \(reason)"
         }
         return silence.map { "this authority is not signing: \($0)" }
     }
 
-    /// What is wrong, the worst first, or that nothing is.
-    package var headlines: [String] {
-        let troubles = operation?["troubles"]?.array?.map { trouble in
-            headline(trouble.text("kind"), trouble.text("reason"), trouble.text("advice"))
-        }
-        let lines = troubles ?? plainTroubles
-        return lines.isEmpty ? ["all is well"] : lines
+    /// The problems, worst first, or a line that there are none.
+    package var headlines: [String] { troubles.isEmpty ? ["all is well"] : troubles }
+
+    private var troubles: [String] {
+        operation?.troubles?.map { headline($0.kind, $0.reason, $0.advice) } ?? plainTroubles
     }
 
     /// All of it.
@@ -41,7 +38,7 @@ package struct NodeReport: Sendable {
             ("disk", disk), ("version", version),
         ]
         // The public port is not told who is missing, nor what an operator should do.
-        let isSilent = operation == nil && headlines == ["all is well"]
+        let isSilent = operation == nil && troubles.isEmpty
         let lines =
             isSilent
             ? [
@@ -56,20 +53,20 @@ package struct NodeReport: Sendable {
             }
     }
 
-    private var silence: String? { operation?["agreement"]?["silentBecause"]?.string }
+    private var silence: String? { operation?.agreement?.silentBecause }
 
     /// Of a node that does not list its troubles, since it is older or only its public port
     /// answers.
     private var plainTroubles: [String] {
         var lines: [String] = []
-        if status["ready"] != true {
+        if !status.ready {
             lines.append(
-                headline("notReady", status.text("notReadyBecause"), status.text("advice")))
-        } else if let reason = operation?["stalledBecause"]?.string {
+                headline("notReady", status.notReadyBecause ?? "", status.advice ?? ""))
+        } else if let reason = operation?.stalledBecause {
             lines.append(headline("stalled", reason, ""))
         }
         if let silence { lines.append(headline("signsNothing", silence, "")) }
-        if lines.isEmpty, let warning = status["warning"]?.string {
+        if lines.isEmpty, let warning = status.warning {
             lines.append(headline("", warning, "The member port shows more: see --member."))
         }
         return lines
@@ -89,44 +86,43 @@ package struct NodeReport: Sendable {
     // MARK: Facts
 
     private var block: String? {
-        let age = operation?.number("headAgeMilliseconds")
-        let when = age.map { "\(Lapse.words(milliseconds: $0)) old" } ?? status.text("headTime")
-        let waiting = status.number("pendingTransactions") ?? 0
+        let age = operation?.headAgeMilliseconds
+        let when = age.map { "\(Lapse.words(milliseconds: $0)) old" } ?? "\(status.headTime)"
+        let waiting = status.pendingTransactions
         let transactions =
             waiting == 1 ? "1 transaction pending" : "\(waiting) transactions pending"
-        return "\(status.text("height")), \(when); \(transactions)"
+        return "\(status.height), \(when); \(transactions)"
     }
 
     private var authorities: String? {
-        guard let all = operation?["authorities"]?.array, !all.isEmpty else { return nil }
-        let connected = all.count { $0["connected"] == true }
+        guard let all = operation?.authorities, !all.isEmpty else { return nil }
+        let connected = all.count { $0.connected }
         let needed = Quorum.size(among: all.count)
         return "\(connected) of \(all.count) connected, \(needed) needed for a block"
     }
 
     private var part: String? {
-        guard let operation, let agreement = operation["agreement"]?.object else { return nil }
-        guard let place = agreement["own"]?.unsigned.flatMap({ Int(exactly: $0) }) else {
+        guard let operation, let agreement = operation.agreement else { return nil }
+        guard let place = agreement.own else {
             return "an observer: it follows and does not vote"
         }
-        let all = operation["authorities"]?.array ?? []
-        let name = all.indices.contains(place) ? all[place].text("name") : "authority \(place)"
+        let all = operation.authorities
+        let name = all.indices.contains(place) ? all[place].name : "authority \(place)"
         return silence == nil ? "votes as \(name)" : "is \(name) and does not vote"
     }
 
     private var disk: String? {
-        guard let disk = operation?["disk"], let chain = disk.number("chainBytes") else {
-            return nil
-        }
-        let free = disk.number("freeBytes").map { "\(NodeReport.size($0)) free, " } ?? ""
-        return "\(free)the chain has \(NodeReport.size(chain))"
+        guard let disk = operation?.disk else { return nil }
+        let free = disk.freeBytes.map { "\(NodeReport.size($0)) free, " } ?? ""
+        return "\(free)the chain has \(NodeReport.size(disk.chainBytes))"
     }
 
     private var version: String? {
-        let network = status["network"]?.text("name") ?? ""
-        let uptime = operation?.number("uptimeMilliseconds")
-            .map { ", up for \(Lapse.words(milliseconds: $0))" }
-        return "\(status.text("version")), network \(network)\(uptime ?? "")"
+        let network = status.network.name
+        let uptime = operation.map {
+            ", up for \(Lapse.words(milliseconds: $0.uptimeMilliseconds))"
+        }
+        return "\(status.version), network \(network)\(uptime ?? "")"
     }
 
     /// Small ones with a decimal, rounded down.

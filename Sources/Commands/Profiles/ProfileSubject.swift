@@ -1,17 +1,18 @@
 import ArgumentParser
+import Client
 import Primitives
 
-/// What a profile is about, as the verbs that change it are told.
+/// The account or device that a profile command acts on.
 protocol ProfileSubject: ParsableArguments, SendableMetatype {
     associatedtype ID: ExpressibleByArgument, CustomStringConvertible
 
     /// Its group of verbs.
     static var noun: String { get }
     static var exampleID: String { get }
-    /// What a verb's example has for these arguments, behind a blank.
+    /// These arguments in a command's example, with a leading space.
     static var exampleArguments: String { get }
-    /// Where the node tells the root that was committed to last, which may be a planned one.
-    static func latest(_ id: ID) -> String
+    /// The most recently committed root, which may belong to a future revision.
+    static func latestRoot(_ id: ID, _ client: NodeClient) async throws -> Digest?
     /// The device that the action names; none for the account that signs.
     var device: DeviceID? { get }
     func id(_ signing: SigningOptions) throws -> ID
@@ -22,7 +23,10 @@ struct AccountSubject: ProfileSubject {
     static let noun = "account"
     static let exampleID = "A4"
     static let exampleArguments = ""
-    static func latest(_ id: AccountID) -> String { "/v1/accounts/\(id)" }
+
+    static func latestRoot(_ id: AccountID, _ client: NodeClient) async throws -> Digest? {
+        try await client.get(.account(id)).profileRoot
+    }
 
     var device: DeviceID? { nil }
     func id(_ signing: SigningOptions) throws -> AccountID { try signing.account() }
@@ -33,7 +37,10 @@ struct DeviceSubject: ProfileSubject {
     static let noun = "device"
     static let exampleID = "D5"
     static let exampleArguments = " D5"
-    static func latest(_ id: DeviceID) -> String { "/v1/devices/\(id)/revisions?limit=1" }
+
+    static func latestRoot(_ id: DeviceID, _ client: NodeClient) async throws -> Digest? {
+        try await client.first(.revisions(of: id))?.profileRoot
+    }
 
     @Argument(help: "The device.") var id: DeviceID
 

@@ -76,7 +76,7 @@ enum ProfileVerbs<Subject: ProfileSubject> {
         @Argument(help: ArgumentHelp("The \(Subject.noun).")) var id: Subject.ID
 
         func run() async throws {
-            let (bytes, root) = try await fetch(id, at: Subject.latest(id), signing)
+            let (bytes, root) = try await fetch(id, signing, root: Subject.latestRoot)
             if signing.node.json { return Output.raw(bytes) }
             guard let profile = Profile(parsing: bytes) else {
                 throw ClientFailure.failed("the node's profile \(root) is damaged")
@@ -111,7 +111,7 @@ enum ProfileVerbs<Subject: ProfileSubject> {
             let key = try signing.signingKey()
             let root =
                 if let root { root } else {
-                    try await committedRoot(of: id, at: Subject.latest(id), signing.client)
+                    try required(await Subject.latestRoot(id, signing.client), of: id)
                 }
             try await signing.client.eraseProfile(root: root, by: key)
             say("erased", root, signing.node)
@@ -164,13 +164,8 @@ enum ProfileVerbs<Subject: ProfileSubject> {
         }
     }
 
-    /// The root that the chain has, as the node tells it at a path.
-    private static func committedRoot(
-        of id: Subject.ID, at path: String, _ client: NodeClient
-    ) async throws -> Digest {
-        let answer = try await client.json(path)
-        let record = answer["items"]?.array?.first ?? answer
-        guard let root = Digest(hex: record.text("profileRoot")) else {
+    private static func required(_ root: Digest?, of id: Subject.ID) throws -> Digest {
+        guard let root else {
             throw ClientFailure.refused("\(id) has committed to no profile")
         }
         return root
@@ -178,10 +173,11 @@ enum ProfileVerbs<Subject: ProfileSubject> {
 
     /// The profile that the node has, and the root that the chain has.
     static func fetch(
-        _ id: Subject.ID, at path: String, _ signing: SigningOptions
+        _ id: Subject.ID, _ signing: SigningOptions,
+        root: (Subject.ID, NodeClient) async throws -> Digest?
     ) async throws -> (bytes: [UInt8], root: Digest) {
         let key = try signing.signingKey()
-        let root = try await committedRoot(of: id, at: path, signing.client)
+        let root = try required(await root(id, signing.client), of: id)
         guard let bytes = try await signing.client.profile(root: root, by: key) else {
             throw ClientFailure.refused(
                 "this node does not have the profile \(root) of \(id); it may be erased")

@@ -32,7 +32,7 @@ struct LogExport {
 
     mutating func run() async throws -> Result {
         let path = LogExport.prefix + "checkpoint"
-        let answer = try await client.awaited(path)
+        let answer = try await client.awaited(Resource<V1.Document>(path))
         let newest = try checkpoint(answer.bytes, "the node's checkpoint")
         let older = try directory.bytes(path, limit: LogExport.tileLimit).map {
             try checkpoint($0, directory.place(of: path))
@@ -122,7 +122,7 @@ struct LogExport {
         if let known = try directory.bytes(path, limit: LogExport.partLimit), isRight(known) {
             return known
         }
-        let answer = try await client.awaited(path)
+        let answer = try await client.awaited(Resource<V1.Document>(path))
         guard answer.bytes.count <= LogExport.partLimit, isRight(answer.bytes) else {
             throw TileExport.wrong(name)
         }

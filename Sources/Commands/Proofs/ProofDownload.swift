@@ -6,17 +6,16 @@ import Verifier
 /// Fetches a proof from a node into a file.
 struct ProofDownload {
     let client: NodeClient
-    /// Where the node has it.
-    let path: String
+    private let subject: Resource<V1.Document>
 
     /// Nil unless the text is the id of something that can be proved.
     init?(of id: String, from client: NodeClient) {
         self.client = client
         switch Identifier(id) {
-        case .drecs(let range): path = "/v1/drecs/\(range)/proof"
-        case .logEntry(let entry): path = "/v1/redemptions/\(entry.rawValue)/proof"
-        case .account(let id): path = "/v1/accounts/\(id)/proof"
-        case .device(let id): path = "/v1/devices/\(id)/proof"
+        case .drecs(let range): subject = .init(.holding(range))
+        case .logEntry(let entry): subject = .init(.redemption(entry))
+        case .account(let id): subject = .init(.account(id))
+        case .device(let id): subject = .init(.device(id))
         default: return nil
         }
     }
@@ -24,10 +23,11 @@ struct ProofDownload {
     /// - Parameter earlier: the file of a checkpoint that the log is shown to go on from.
     /// - Throws: ``ClientFailure``.
     func bytes(
-        goingOnFrom earlier: String? = nil, query: [(String, String?)] = []
+        goingOnFrom earlier: String? = nil, depth: ProofDepth? = nil, withCountry: Bool? = nil
     ) async throws -> [UInt8] {
-        let size = try earlier.map { String(try CheckpointFile.load($0).size) }
-        return try await client.get(NodeClient.address(path, [("after", size)] + query))
+        let size = try earlier.map { try CheckpointFile.load($0).size }
+        return try await client.bytes(
+            .proof(of: subject, after: size, depth: depth?.rawValue, withCountry: withCountry))
     }
 
     /// - Throws: ``ClientFailure``, also where there is such a file already.

@@ -33,84 +33,66 @@ struct ProofExport: Sendable {
         }
     }
 
-    /// What is exported of each list.
-    private struct List: Sendable {
-        let title: String
-        let path: String
-        /// The paths of what is proved.
-        let place: @Sendable (CanonicalJSON) -> String
-        /// How far an item brings the progress bar, and how far it goes.
-        let step: @Sendable (CanonicalJSON) -> UInt64
-        let total: @Sendable (CanonicalJSON) -> UInt64?
-    }
-
-    private static let lists = [
-        List(
-            title: "Accounts", path: "/v1/accounts", place: { "/v1/accounts/\($0.text("id"))" },
-            step: { _ in 1 }, total: { $0.number("accounts") }),
-        List(
-            title: "Devices", path: "/v1/devices", place: { "/v1/devices/\($0.text("id"))" },
-            step: { _ in 1 }, total: { $0.number("devices") }),
-        List(
-            title: "Redemptions", path: "/v1/redemptions",
-            place: { "/v1/redemptions/\($0.text("entry"))" },
-            step: { $0.number("kilowattHours") ?? 0 },
-            total: { $0.number("redeemedKilowattHours") }),
-        List(
-            title: "D-RECs", path: "/v1/lots", place: { "/v1/drecs/\($0.text("range"))" },
-            step: { $0.number("kilowattHours") ?? 0 },
-            total: { totals in
-                ["active", "redeemed", "retired"].reduce(0) {
-                    $0 + (totals.number("\($1)KilowattHours") ?? 0)
-                }
-            }),
-    ]
-
     func run(isShown: Bool) async throws {
-        let totals = try await json("/v1/totals")
-        for list in ProofExport.lists {
-            var progress = ProgressBar(list.title, isShown: isShown)
-            var done: UInt64 = 0
-            let first = list.path + "?limit=200"
-            var next: String? = first
-            while let page = next {
-                let answer = try await json(page)
-                let items = answer["items"]?.array ?? []
-                try await forEachAtOnce(items) { try await copy(list.place($0)) }
-                done += items.reduce(0) { $0 + list.step($1) }
-                progress.show(done, of: list.total(totals))
-                next = answer["next"]?.string.map { "\(first)&cursor=\($0)" }
-            }
+        let totals = try await client.awaitedValue(.totals)
+        func bar(_ title: String) -> ProgressBar { ProgressBar(title, isShown: isShown) }
+        try await export(.accounts(), bar("Accounts"), total: totals.accounts) {
+            try await copy(.account($0.id))
+        }
+        try await export(.devices(), bar("Devices"), total: totals.devices) {
+            try await copy(.device($0.id))
+        }
+        let redeemed = totals.redeemedKilowattHours
+        try await export(.redemptions(), bar("Redemptions"), total: redeemed, step: \.kilowattHours)
+        {
+            try await copy(.redemption($0.entry))
+        }
+        let energy = totals.activeKilowattHours + redeemed + totals.retiredKilowattHours
+        try await export(.lots(), bar("D-RECs"), total: energy, step: \.kilowattHours) {
+            try await copy(.holding($0.range), splitting: $0.range)
         }
     }
 
-    private func json(_ path: String) async throws -> CanonicalJSON {
-        try NodeClient.json(try await client.awaited(path).bytes, path)
+    /// - Parameter step: an item's share of the total, for the progress bar.
+    private func export<Item>(
+        _ list: ListResource<Item>, _ progress: ProgressBar, total: UInt64,
+        step: (Item) -> UInt64 = { _ in 1 },
+        copy: @escaping @Sendable (Item) async throws -> Void
+    ) async throws {
+        var (progress, done) = (progress, UInt64(0))
+        var cursor: String?
+        repeat {
+            let page = try await client.awaitedValue(list.page(after: cursor, limit: V1.pageLimit))
+            try await forEachAtOnce(page.items, copy)
+            done += page.items.reduce(0) { $0 + step($1) }
+            progress.show(done, of: total)
+            cursor = page.next
+        } while cursor != nil
     }
 
     // MARK: One proof
 
-    private func copy(_ subject: String) async throws {
-        let path = subject + "/proof"
+    private func copy(_ subject: Resource<some Any>, splitting range: DRECRange? = nil) async throws
+    {
+        let proof = Resource.proof(of: subject)
+        let path = proof.path
         guard try !isKept(path) else { return counts.add(\.kept) }
-        let answer = try await client.awaited(path, expecting: [400, 404])
+        let answer = try await client.awaited(proof, expecting: [400, 404])
         if answer.status == 200 {
             try check(answer.bytes, path)
             try directory.write(answer.bytes, to: path)
             return counts.add(\.written)
         }
-        switch answer.object["code"] as? String {
-        case "rangeTooWide": try await copyHalves(of: subject)
+        switch answer.problem?.code {
+        case "rangeTooWide": try await copyHalves(of: range)
         case "notHeld": counts.add(\.missing)
         default: throw client.failure(answer, path)
         }
     }
 
-    /// What is too large for one proof is proved in parts; a single D-REC has no parts.
-    private func copyHalves(of subject: String) async throws {
-        guard let range = DRECRange(subject.split(separator: "/").last.map(String.init) ?? ""),
-            range.count > 1
-        else { return counts.add(\.missing) }
+    /// A range that is too large for one proof is proved in parts; a single D-REC has no parts.
+    private func copyHalves(of range: DRECRange?) async throws {
+        guard let range, range.count > 1 else { return counts.add(\.missing) }
         let middle = range.first.rawValue + (range.count - 1) / 2
         for (first, last) in [
             (range.first.rawValue, middle), (middle + 1, range.last.rawValue),
@@ -119,7 +101,7 @@ struct ProofExport: Sendable {
                 let half = DRECRange(
                     series: range.series, first: DRECSerial(first), last: DRECSerial(last))
             else { return counts.add(\.missing) }
-            try await copy("/v1/drecs/\(half)")
+            try await copy(.holding(half), splitting: half)
         }
     }
 

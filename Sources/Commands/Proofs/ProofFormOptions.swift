@@ -25,18 +25,12 @@ struct ProofFormOptions: ParsableArguments {
     var country: Bool?
 
     func validate(for id: String, isProved: Bool) throws {
-        guard !query.isEmpty else { return }
+        guard depth != nil || country != nil else { return }
         guard isProved else { throw ValidationError("--depth and --country belong to --proof") }
         switch Identifier(id) {
         case .account, .device:
             throw ValidationError("--depth and --country apply only to D-RECs and redemptions")
         default: break
         }
-    }
-
-    /// The query parameters of the options that were given.
-    var query: [(String, String?)] {
-        [("depth", depth?.rawValue), ("withCountry", country.map { String($0) })]
-            .filter { $0.1 != nil }
     }
 }

@@ -22,7 +22,7 @@ struct TileExport: LogNodeReader, Sendable {
             var bytes: [UInt8] = []
             let place = size >> UInt64((level + 1) * LogTile.height)
             if width > 0, let tile = LogTile(level: level, index: place, width: width) {
-                bytes = try await client.awaited("/log/" + tile.path).bytes
+                bytes = try await client.awaited(.log(tile.path)).bytes
                 copied.append((tile.path, bytes))
             }
             tiles.append(TileExport.digests(bytes))
@@ -71,7 +71,7 @@ struct TileExport: LogNodeReader, Sendable {
             hashes.count == LogTile.fullWidth && LogTree.root(of: hashes) == above[place]
         }
         if let known = try? hashes(of: tile), isRight(known) { return known }
-        let answer = try await client.awaited("/log/" + tile.path)
+        let answer = try await client.awaited(.log(tile.path))
         let found = TileExport.digests(answer.bytes)
         guard isRight(found), answer.bytes.count == TileExport.byteLimit else {
             throw TileExport.wrong(tile.path)

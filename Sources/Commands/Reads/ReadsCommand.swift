@@ -3,6 +3,7 @@ import Catalogue
 import Client
 import Intake
 import Primitives
+import Wire
 
 struct ReadsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -114,20 +115,18 @@ struct ReadsCommand: AsyncParsableCommand {
         func run() async throws {
             // Those that were taken back wait for nothing. Older nodes know no reviews.
             let reviews =
-                all ? nil : try? await options.node.client.all("/v1/reviews?status=freed")
-            let freed = Set((reviews ?? []).map { $0.text("entry") })
-            let isWanted: (CanonicalJSON) -> Bool = { item in
-                (all || item["mintedByEntry"] == .null) && !freed.contains(item.text("entry"))
-                    && (account.map { item.text("account") == "\($0)" } ?? true)
+                all ? nil : try? await options.node.client.all(.reviews(status: .freed))
+            let freed = Set((reviews ?? []).map(\.entry))
+            let isWanted: (V1.DeferredEvidence) -> Bool = { item in
+                (all || item.mintedByEntry == nil) && !freed.contains(item.entry)
+                    && item.account == account ?? item.account
             }
             let isWhole = all && account == nil
             try await Listing.show(
-                "/v1/evidence", options, where: isWhole ? nil : isWanted
+                .deferredEvidence, options, where: isWhole ? nil : isWanted
             ) { item in
-                let mint = item.text("mintedByEntry")
-                return "#\(item.text("entry"))  \(item.text("account"))  "
-                    + "\(item.counted("readsCount", "read"))  "
-                    + (mint.isEmpty ? "not minted" : "minted by #\(mint)")
+                "\(item.entry)  \(item.account)  \(item.readsCount.counted("read"))  "
+                    + (item.mintedByEntry.map { "minted by \($0)" } ?? "not minted")
             }
         }
     }

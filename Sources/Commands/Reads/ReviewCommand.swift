@@ -17,9 +17,9 @@ struct ReviewCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            "#\(item.text("entry"))  \(item.text("submitted"))  \(item.text("account"))  "
-                + "\(item.counted("readsCount", "read"))  \(item.text("status"))"
+        func line(_ item: V1.Review) -> String {
+            "\(item.entry)  \(item.submitted)  \(item.account)  "
+                + "\(item.readsCount.counted("read"))  \(item.status)"
         }
     }
 }

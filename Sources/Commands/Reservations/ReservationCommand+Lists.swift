@@ -15,17 +15,17 @@ extension ReservationCommand {
         @Argument(help: "The reservation's number.") var reservation: UInt64
 
         func run() async throws {
-            let path = "/v1/reservations/\(reservation)"
-            let item = try await node.client.json(path)
-            guard !node.json else { return Output.json(item) }
-            Output.line(ReservationCommand.line(item))
-            for month in try await node.client.all(path + "/months") {
-                let late = month.number("lateWattHours") ?? 0
+            let entry = LogIndex(reservation)
+            let item = try await node.client.getWithJSON(.reservation(entry))
+            guard !node.json else { return Output.json(item.json) }
+            Output.line(ReservationCommand.line(item.value))
+            for month in try await node.client.all(.reservedMonths(of: entry)) {
+                let late = month.lateWattHours
                 Output.line(
-                    "\(month.text("month"))  \(month.text("wattHours")) Wh"
+                    "\(month.month.text)  \(month.wattHours) Wh"
                         + (late > 0 ? "  (\(late) Wh after the period)" : ""))
             }
-            let value = ProtoReservationValue(item)
+            let value = ProtoReservationValue(item.value)
             Output.note(value.state(at: SystemClock.now).description)
             value.terms.conditions.map(\.description).forEach(Output.note)
         }
@@ -40,17 +40,17 @@ extension ReservationCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
+        func line(_ item: V1.Reservation) -> String {
             ReservationCommand.line(item)
         }
     }
 
-    fileprivate static func line(_ item: CanonicalJSON) -> String {
-        let target = item.text("targetKilowattHours")
-        let last = Timestamp(max(1, ProtoReservationValue(item).terms.end) - 1).description
-        return "\(item.text("entry"))  \(item.text("buyer"))  "
-            + "\(item.text("completedKilowattHours")) of \(target == "0" ? "all" : target) kWh  "
-            + "\(item.text("start").prefix(10)) to \(last.prefix(10))  "
-            + "\(item.text("givenDevices")) of \(item.counted("askedDevices", "device")) given"
+    fileprivate static func line(_ item: V1.Reservation) -> String {
+        let target = item.targetKilowattHours == 0 ? "all" : "\(item.targetKilowattHours)"
+        let last = Timestamp(max(1, item.end.rawValue) - 1)
+        return "\(item.entry.rawValue)  \(item.buyer)  "
+            + "\(item.completedKilowattHours) of \(target) kWh  "
+            + "\(item.start.isoDate) to \(last.isoDate)  "
+            + "\(item.givenDevices) of \(item.askedDevices.counted("device")) given"
     }
 }

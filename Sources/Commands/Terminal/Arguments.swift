@@ -5,8 +5,8 @@ import Ledger
 import Primitives
 import SwiftProtobuf
 
-// What ids, times and keys look like as arguments. A value that is none is refused with the name of
-// its option and exit code 64, before anything is asked of a node.
+// Ids, times and keys as arguments. An invalid value ends the command with the option's name and
+// exit code 64, before any request to a node.
 
 extension Moment: ExpressibleByArgument {}
 extension AccountID: ExpressibleByArgument {}
@@ -22,6 +22,10 @@ extension ProjectID: ExpressibleByArgument {
 
 extension CountryCode: ExpressibleByArgument {
     init?(argument: String) { self.init(argument) }
+}
+
+extension CivilMonth: ExpressibleByArgument {
+    init?(argument: String) { self.init(jsonText: argument) }
 }
 
 extension Digest: ExpressibleByArgument {

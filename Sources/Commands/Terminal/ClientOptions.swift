@@ -18,13 +18,18 @@ struct NodeOptions: ParsableArguments {
 
     var client: NodeClient { Output.client(publicURL: publicURL, memberURL: "") }
 
-    /// An answer in the form that was asked for.
+    /// Prints the result as JSON or as text.
     func answer(_ value: CanonicalJSON, or text: @autoclosure () -> String) {
         if json { Output.json(value) } else { Output.line(text()) }
     }
 
     /// JSON as it came, or indented for people.
     func display(_ value: CanonicalJSON) { answer(value, or: value.outline()) }
+
+    /// Prints a resource with all its members, including any that this version does not know.
+    func display(_ resource: Resource<some Any>) async throws {
+        display(try await client.get(Resource<CanonicalJSON>(resource)))
+    }
 }
 
 /// The node's member port.
@@ -110,7 +115,7 @@ struct SigningOptions: ParsableArguments {
         }
     }
 
-    /// The same, and says that it is.
+    /// The same, and reports the result.
     func submit(
         _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [SigningKey] = [],
         saying sentence: String
@@ -118,7 +123,15 @@ struct SigningOptions: ParsableArguments {
         report(try await submit(action, extraKeys: extraKeys), sentence)
     }
 
-    /// Says what became final: in JSON whole, else a sentence.
+    /// The same, with a sentence about one of the transaction's events.
+    func submit<Event: V1.Event>(
+        _ action: ProtoTransactionBody.OneOf_Action, reporting sentence: (Event) -> String
+    ) async throws {
+        let receipt = try await submit(action)
+        report(receipt, receipt.sentence(sentence))
+    }
+
+    /// Prints the final transaction as JSON, or else the sentence.
     func report(_ receipt: FinalReceipt, _ sentence: String) {
         if node.json {
             Output.raw(receipt.bytes)
@@ -126,6 +139,13 @@ struct SigningOptions: ParsableArguments {
             let place = "entry \(receipt.entry), transaction \(receipt.id.prefix(12))…"
             Output.line("\(sentence)  (\(place))")
         }
+    }
+}
+
+extension FinalReceipt {
+    /// Describes an event. The transaction is final, so a missing event must not fail the command.
+    func sentence<Event: V1.Event>(_ describe: (Event) -> String) -> String {
+        events.first(Event.self).map(describe) ?? "recorded"
     }
 }
 

@@ -1,4 +1,3 @@
-import Client
 import Primitives
 
 extension CanonicalJSON {
@@ -29,5 +28,12 @@ extension CanonicalJSON {
         }
     }
 
-    private var plainOrNone: String { plainText.isEmpty ? "none" : plainText }
+    private var plainOrNone: String {
+        switch self {
+        case .null, .string(""), .array([]): "none"
+        case .boolean(let value): value ? "yes" : "no"
+        case .string(let text): text
+        case .integer, .array, .object: canonicalText
+        }
+    }
 }

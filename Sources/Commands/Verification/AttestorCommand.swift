@@ -18,10 +18,8 @@ struct AttestorCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
-            "\(item.text("account"))  "
-                + (item["bannedByEntry"] == .null
-                    ? "until \(item.text("until"))" : "banned")
+        func line(_ item: V1.Attestor) -> String {
+            "\(item.account)  " + (item.bannedByEntry == nil ? "until \(item.until)" : "banned")
         }
     }
 
@@ -64,18 +62,16 @@ struct AttestorCommand: AsyncParsableCommand {
             try question.ask(
                 "\(id) can never attest again, and energy that needs its attestation is frozen.",
                 mustBeAnswered: true)
-            let isBanned = try await signing.client.all("/v1/attestors").contains {
-                $0.text("account") == "\(id)" && $0["bannedByEntry"] != .null
+            let isBanned = try await signing.client.all(.attestors).contains {
+                $0.account == id && $0.bannedByEntry != nil
             }
             var ban = ProtoSetAttestor()
             ban.account = id.rawValue
             ban.banned = true
             var receipt = isBanned ? nil : try await signing.submit(.setAttestor(ban))
-            let attested = try await signing.client.all("/v1/verifications?attestor=\(id)")
-            let entries = attested.filter { item in
-                item.text("status") != "corrected"
-                    && item.standingAttestors.contains("\(id)")
-            }.compactMap { $0.number("entry") }
+            let entries = try await signing.client.all(.verifications(attestor: id))
+                .filter { $0.status != .corrected && $0.standingAttestors.contains(id) }
+                .map(\.entry.rawValue)
             for start in stride(from: 0, to: entries.count, by: 256) {
                 var revocation = ProtoRevokeAttestation()
                 revocation.attestor = id.rawValue
@@ -118,9 +114,9 @@ struct AttestorCommand: AsyncParsableCommand {
                 "The bond of every attestor changes from \(action.policy.attestorBond.millionth) "
                     + "to \(amount.micro.millionth) EDM.")
             action.policy.attestorBond = amount.micro
-            let receipt = try await signing.submit(.setRoutePolicy(action))
-            let time = receipt.event("routeChanged")?.text("effective") ?? ""
-            signing.report(receipt, "attestors hold \(amount.micro.millionth) EDM from \(time)")
+            try await signing.submit(.setRoutePolicy(action)) { (event: V1.RouteChanged) in
+                "attestors hold \(amount.micro.millionth) EDM from \(event.effective)"
+            }
         }
     }
 }

@@ -19,15 +19,12 @@ struct ProgrammeCommand: AsyncParsableCommand {
         var country: CountryCode?
 
         func run() async throws {
-            let isWanted: ((CanonicalJSON) -> Bool)? = country.map { country in
-                { ["", "\(country)"].contains($0.text("country")) }
+            let isWanted: ((V1.Programme) -> Bool)? = country.map { country in
+                { $0.country == nil || $0.country == country }
             }
-            try await Listing.show("/v1/programmes", options, where: isWanted) { item in
-                let place =
-                    [item.text("region"), item.text("country"), "anywhere"]
-                    .first { !$0.isEmpty } ?? ""
-                return "\(item.text("number"))  \(item.text("code"))  \(place)  "
-                    + "\(item.text("registry"))  \(item.text("title"))"
+            try await Listing.show(.programmes, options, where: isWanted) { item in
+                let area = item.region ?? item.country?.description ?? "anywhere"
+                return "\(item.number)  \(item.code)  \(area)  \(item.registry)  \(item.title)"
             }
         }
     }
@@ -54,7 +51,7 @@ struct ProgrammeCommand: AsyncParsableCommand {
             guard registrar.isEmpty || !noRegistrars else {
                 throw ValidationError("--no-registrars contradicts --registrar")
             }
-            let known = try await signing.client.all("/v1/programmes")
+            let known = try await signing.client.all(.programmes)
             let rows = try ProgrammeTable(file, over: known).programmes
                 .filter { only.isEmpty || only.contains($0.number) }
             guard !rows.isEmpty else { throw ValidationError("\(file) has none of these") }
@@ -63,13 +60,10 @@ struct ProgrammeCommand: AsyncParsableCommand {
                 if noRegistrars || !registrar.isEmpty {
                     action.programme.registrars = registrar.map(\.rawValue)
                 }
-                let receipt = try await signing.submit(.setProgramme(action))
-                let event = receipt.event("routeChanged") ?? [:]
-                let isPending = PendingCommand.isFuture(event.text("effective"))
-                signing.report(
-                    receipt,
+                try await signing.submit(.setProgramme(action)) { (event: V1.RouteChanged) in
                     "programme \(row.number) is \(row.programme.code)"
-                        + (isPending ? " from \(event.text("effective"))" : ""))
+                        + (event.effective > SystemClock.now ? " from \(event.effective)" : "")
+                }
             }
         }
     }
@@ -79,15 +73,8 @@ struct ProgrammeCommand: AsyncParsableCommand {
 struct ProgrammeTable {
     private(set) var programmes: [ProtoSetProgramme] = []
 
-    /// The names in a node's JSON of the columns that are called differently there.
-    private static let members = [
-        "max_watts": "maximumWatts", "price_mode": "priceMode",
-        "low_micro_per_mwh": "lowMicroPerMegawattHour",
-        "high_micro_per_mwh": "highMicroPerMegawattHour",
-    ]
-
     /// - Parameter known: a node's programmes, which supply the registrars and missing columns.
-    init(_ path: String, over known: [CanonicalJSON] = []) throws {
+    init(_ path: String, over known: [V1.Programme] = []) throws {
         do {
             programmes = try NamedTable.rows(of: TableFile(path: path), requiring: ["number"])
                 .map { try ProgrammeTable.action($0, over: known) }
@@ -99,33 +86,34 @@ struct ProgrammeTable {
     }
 
     private static func action(
-        _ row: NamedTable.Row, over known: [CanonicalJSON]
+        _ row: NamedTable.Row, over known: [V1.Programme]
     ) throws -> ProtoSetProgramme {
         var action = ProtoSetProgramme()
         action.number = try row.whole("number") ?? 0
-        let old = known.first { $0.number("number") == action.number } ?? .null
-        func cell(_ name: String) -> String { row[name] ?? old.text(members[name] ?? name) }
-        func number(_ name: String) throws -> UInt64 {
-            try (row[name] == nil ? UInt64(decimal: cell(name)) : row.whole(name)) ?? 0
+        let old = known.first { $0.number == action.number }
+        func text(_ column: String, _ old: Any?) -> String { row[column] ?? "\(old, default: "")" }
+        func number(_ column: String, _ old: UInt64?) throws -> UInt64 {
+            try (row[column] == nil ? old : row.whole(column)) ?? 0
         }
-        action.programme.registrars = (old["registrars"]?.array ?? []).compactMap {
-            AccountID(argument: $0.plainText)?.rawValue
+        func flag(_ column: String, _ old: Bool?) throws -> Bool {
+            try (row[column] == nil ? old : row.value(column, TypedValue.flag)) ?? false
         }
-        action.programme.code = cell("code")
-        action.programme.title = cell("title")
-        action.programme.registry = cell("registry")
-        action.programme.country = cell("country")
-        action.programme.region = cell("region")
-        action.programme.maxWatts = try number("max_watts")
-        action.programme.attested =
-            try row["attested"] == nil
-            ? old["attested"] == true : row.value("attested", TypedValue.flag) ?? false
-        action.programme.priceMode = try Choice.named(cell("price_mode"), "price_mode")
-        action.programme.cadence = try Choice.named(cell("cadence"), "cadence")
-        action.programme.currency = cell("currency")
-        action.programme.lowMicroPerMwh = try number("low_micro_per_mwh")
-        action.programme.highMicroPerMwh = try number("high_micro_per_mwh")
-        action.programme.source = cell("source")
+        var terms = action.programme
+        terms.registrars = old?.registrars.map(\.rawValue) ?? []
+        terms.code = text("code", old?.code)
+        terms.title = text("title", old?.title)
+        terms.registry = text("registry", old?.registry)
+        terms.country = text("country", old?.country)
+        terms.region = text("region", old?.region)
+        terms.maxWatts = try number("max_watts", old?.maximumWatts)
+        terms.attested = try flag("attested", old?.attested)
+        terms.priceMode = try Choice.named(text("price_mode", old?.priceMode), "price_mode")
+        terms.cadence = try Choice.named(text("cadence", old?.cadence), "cadence")
+        terms.currency = text("currency", old?.currency)
+        terms.lowMicroPerMwh = try number("low_micro_per_mwh", old?.lowMicroPerMegawattHour)
+        terms.highMicroPerMwh = try number("high_micro_per_mwh", old?.highMicroPerMegawattHour)
+        terms.source = text("source", old?.source)
+        action.programme = terms
         return action
     }
 }

@@ -21,7 +21,8 @@ extension ProjectCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func sentence(_ action: ProtoOpenProject, _ receipt: FinalReceipt) -> String {
-            "\(receipt.event("projectCreated")?.text("project") ?? "")  \(action.facility)"
+            receipt.sentence { (event: V1.ProjectCreated) in "\(event.project)  \(action.facility)"
+            }
         }
     }
 

@@ -27,13 +27,11 @@ struct VerificationCommand: AsyncParsableCommand {
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
-        func line(_ item: CanonicalJSON) -> String {
+        func line(_ item: V1.Verification) -> String {
             let attestors = item.standingAttestors
-            return "#\(item.text("entry"))  \(item.text("account"))  "
-                + "\(item.text("wattHours")) Wh  \(item.text("status"))  "
-                + (attestors.isEmpty
-                    ? "nobody vouches for it"
-                    : "attested by \(attestors.joined(separator: ", "))")
+            return "\(item.entry)  \(item.account)  \(item.wattHours) Wh  "
+                + "\(item.status?.rawValue ?? "unknown")  "
+                + (attestors.isEmpty ? "not attested" : "attested by \(attestors.commaSeparated)")
         }
     }
 
@@ -96,15 +94,13 @@ struct VerificationCommand: AsyncParsableCommand {
             action.attestor = try attestor?.rawValue ?? signing.account().rawValue
             action.verifications = [entry.rawValue]
             action.reason = try Choice.named(reason, "--reason")
-            let energy = try await signing.client.jsonIfPresent(
-                "/v1/verifications/\(entry.rawValue)")?
-                .number("wattHours")
+            let energy = try await signing.client.find(.verification(entry))?.wattHours
             try question.ask(
                 "Certificates that depend on entry \(entry) may be frozen, whoever owns them"
                     + (energy.map { ": up to \($0.thousandth) kWh." } ?? "."),
                 mustBeAnswered: true)
             let receipt = try await signing.submit(.revokeAttestation(action))
-            let isFrozen = receipt.event("energyFrozen") != nil
+            let isFrozen = receipt.events.first(V1.EnergyFrozen.self) != nil
             signing.report(receipt, isFrozen ? "revoked; its energy is frozen" : "revoked")
         }
     }

@@ -174,7 +174,7 @@ class ReadTests(RunningNetwork):
         part = self.reads("part.csv", "later", (1, 2), "1500.4")
         rest = self.reads("rest.csv", "later", (2, 3, 4), "1500.4")
         wrong = self.reads("wrong.csv", "later", (1, 2, 3), "1490")
-        self.drec(*mint, part, *self.delegate, code=REFUSED, says="3 reads; 2 of them")
+        self.drec(*mint, part, *self.delegate, code=REFUSED, says="3 readings; 2 of them")
         self.drec(*mint, wrong, *self.delegate, code=REFUSED, says="0 of them")
         self.drec(*mint, file, *self.buyer, code=REFUSED)
         self.drec(*mint, "--key", self.path("buyer.key"), "--account", "A4", code=REFUSED,
@@ -183,7 +183,7 @@ class ReadTests(RunningNetwork):
         self.drec("mint", "x", file, *self.delegate, code=USAGE, says="entry")
         self.drec(*mint, self.path("missing.csv"), *self.delegate, code=FAILED,
                   says="missing.csv")
-        told = self.drec(*mint, part, rest, *self.delegate, says="3 reads of entry")
+        told = self.drec(*mint, part, rest, *self.delegate, says="3 readings of entry")
         self.assertRegex(told.stdout, r"minted DREC\d+-2022-\d+..\d+  4 kWh")
         self.drec(*mint, file, *self.delegate, code=REFUSED, says="511")
         waiting = self.json("reads", "deferred")["items"]

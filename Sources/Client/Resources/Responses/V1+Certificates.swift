@@ -62,7 +62,7 @@ extension V1 {
         package let kilowattHours: UInt64
         package let lots: [HeldLot]
         package let range: DRECRange
-        let standing: Standing.Verdict?
+        package let standing: Standing.Verdict?
         let standingParts: [Standing.Part]?
     }
 

@@ -4,7 +4,7 @@ package import Wire
 extension V1 {
     /// A node's head and readiness.
     package struct Status: Response {
-        package let advice: String
+        package let advice: String?
         package let authorities: [String]
         package let epoch: UInt64
         package let headHash: Digest

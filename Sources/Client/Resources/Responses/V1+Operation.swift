@@ -5,7 +5,7 @@ extension V1 {
     package struct Operation: Response {
         package let agreement: Agreement?
         package let authorities: [Peer]
-        package let authoritiesNeeded: Int
+        package let authoritiesNeeded: Int?
         package let clockLagMilliseconds: Int?
         package let clockOffsetMilliseconds: Int?
         package let disk: Disk
@@ -15,7 +15,7 @@ extension V1 {
         package let lostViews: [LostView]
         package let observers: Int
         package let stalledBecause: String?
-        package let troubles: [Trouble]
+        package let troubles: [Trouble]?
         package let uptimeMilliseconds: UInt64
         package let webhooks: [Webhook]
     }
