@@ -14,6 +14,7 @@ struct CSVTests {
         "/v1/accounts/A3/lots", "/v1/accounts/A3/transactions", "/v1/authorities",
         "/v1/authority-changes", "/v1/authority-joins", "/v1/blocks", "/v1/devices",
         "/v1/devices/D1/months", "/v1/devices/D1/reads", "/v1/devices/D1/revisions",
+        "/v1/read-summaries?ids=0", "/v1/keys?ids=\(SampleRecords.digest(0x44))",
         "/v1/double-votes", "/v1/entries/0/reads", "/v1/evidence", "/v1/lots",
         "/v1/parameters", "/v1/projects", "/v1/devices/D1/reservations",
         "/v1/redemptions", "/v1/reservations", "/v1/reservations/7/devices",
@@ -37,9 +38,11 @@ struct CSVTests {
         let paths = try #require(document["paths"]?.object)
         let described = paths.filter { $0.value.canonicalText.contains("\"text/csv\"") }.keys
         let asked = CSVTests.lists.map {
-            $0.replacing("A2", with: "{id}").replacing("A3", with: "{id}")
-                .replacing("D1", with: "{id}").replacing("entries/0", with: "entries/{id}")
-                .replacing("reservations/7", with: "reservations/{id}")
+            String($0.prefix { $0 != "?" }).replacing("A2", with: "{id}").replacing(
+                "A3", with: "{id}"
+            )
+            .replacing("D1", with: "{id}").replacing("entries/0", with: "entries/{id}")
+            .replacing("reservations/7", with: "reservations/{id}")
         }
         #expect(Set(described) == Set(asked))
         #expect(asked.count == Set(asked).count)

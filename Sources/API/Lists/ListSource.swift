@@ -56,6 +56,26 @@ extension ListSource {
         }
     }
 
+    /// The records of some ids in their order, without unknown ones.
+    ///
+    /// - Parameter budget: a page ends early once the costs of its records reach this.
+    static func lookup<ID: Sendable>(
+        _ name: String, _ ids: [ID], budget: Int,
+        find: @escaping @Sendable (ID) async throws -> (item: Item?, cost: Int)
+    ) -> Self {
+        Self(name: name) { text, limit in
+            var index = try position(text, TextForm.within(0...ids.count).read) ?? 0
+            var (items, spent) = ([Item](), 0)
+            while index < ids.count, items.count < limit, spent < budget {
+                let (item, cost) = try await find(ids[index])
+                if let item { items.append(item) }
+                spent += cost
+                index += 1
+            }
+            return ListPage(items: items, next: index < ids.count ? String(index) : nil)
+        }
+    }
+
     private static func position<Position>(
         _ text: String?, _ read: (String) -> Position?
     ) throws -> Position? {

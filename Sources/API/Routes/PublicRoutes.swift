@@ -26,6 +26,7 @@ struct PublicRoutes: Sendable {
         addVerification(to: &table)
         addSelection(to: &table)
         addProofs(to: &table)
+        addLookups(to: &table)
         table.tag = .governance
         addGovernance(to: &table)
         addAuthorities(to: &table)

@@ -66,7 +66,7 @@ enum RecordedAddresses {
             "/v1/search?q=\($0)"
         } + [
             "/v1/transactions/\(transaction)", "/v1/transactions/\(transaction)/bytes",
-            "/v1/keys/\(key)",
+            "/v1/keys/\(key)", "/v1/keys?ids=\(key)", "/v1/read-summaries?ids=13,1,33,999",
         ]
     }
 }
