@@ -1,9 +1,12 @@
 import Foundation
 import GRDB
+import Localization
 
 /// Recognises errors that come from a full disk.
 enum FullDisk {
-    static let advice = "The disk of this portal is full. Tell its operator, and try again later."
+    static let phrase = Phrase(
+        "The disk of this portal is full. Tell its operator, and try again later.")
+    static let advice = phrase.description
 
     static func isCause(of error: any Error) -> Bool {
         if let error = error as? DatabaseError { return error.resultCode == .SQLITE_FULL }

@@ -15,6 +15,8 @@ package struct PortalRoutes: Sendable {
     let address: String
     /// Who decides about accounts that people ask for; nil where nobody may ask.
     let sponsor: AccountID?
+    /// How users reach the operator.
+    let contact: String?
     let origins: Origins
     let periods: ReadPeriods
     let answers = KeptAnswers()
@@ -32,13 +34,15 @@ package struct PortalRoutes: Sendable {
     }
 
     package init(
-        _ entrance: Entrance, jobs: JobService, address: String, sponsor: AccountID?
+        _ entrance: Entrance, jobs: JobService, address: String, sponsor: AccountID?,
+        contact: String?
     ) {
         self.entrance = entrance
         origins = Origins(entrance.client)
         periods = ReadPeriods(entrance.client)
         self.sponsor = sponsor
         self.jobs = jobs
+        self.contact = contact
         self.address = address
     }
 

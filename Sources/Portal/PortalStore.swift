@@ -34,7 +34,7 @@ package struct PortalStore: Sendable {
 
     package func close() throws { try queue.close() }
 
-    private static var migrator: DatabaseMigrator {
+    static var migrator: DatabaseMigrator {
         var migrator = DatabaseMigrator()
         migrator.registerMigration("1: people, sessions, invitations, jobs") { db in
             for table in tables { try db.execute(sql: table) }
@@ -61,6 +61,9 @@ package struct PortalStore: Sendable {
             for table in outboxTables + keyTables + erasureTables + [codeRuleTable] {
                 try db.execute(sql: table)
             }
+        }
+        migrator.registerMigration("10: users' languages, kinds of former keys") { db in
+            for change in [languageColumn] + formerKeyColumns { try db.execute(sql: change) }
         }
         return migrator
     }

@@ -40,7 +40,11 @@ struct PortalStoreTests {
             try await store.add(.init(id: [1], key: key, name: "Jane", ends: 1_000))
             #expect(try await store.invitation([1], at: 1_000) == nil)
             #expect(try await store.invitation([1], at: 999)?.name == "Jane")
-            #expect(try await store.names(in: AccountID(2)) == [key.publicKey: "Jane (invited)"])
+            #expect(
+                try await store.keyHolders(in: AccountID(2)) == [
+                    key.publicKey: KeyHolder(
+                        kind: .invitation, name: "Jane", expiry: Timestamp(1_000))
+                ])
             func take(_ login: String) async throws -> Int64? {
                 try await store.join(newcomer(login, key), invitation: [1], at: 10)
             }

@@ -9,18 +9,18 @@ struct SealTests {
 
     @Test("It opens with its key, at its place, unchanged, and in no other way")
     func opens() {
-        let closed = Seal.close([1, 2, 3], key, at: place)
-        #expect(Seal.open(closed, key, at: place) == [1, 2, 3])
-        #expect(Seal.open(closed, Seal.random(), at: place) == nil)
-        #expect(Seal.open(closed, key, at: Seal.Place(table: "person_key", id: "8")) == nil)
-        #expect(Seal.open(closed, key, at: Seal.Place(table: "person", id: "_key7")) == nil)
+        let closed = Seal.encrypt([1, 2, 3], key, at: place)
+        #expect(Seal.decrypt(closed, key, at: place) == [1, 2, 3])
+        #expect(Seal.decrypt(closed, Seal.random(), at: place) == nil)
+        #expect(Seal.decrypt(closed, key, at: Seal.Place(table: "person_key", id: "8")) == nil)
+        #expect(Seal.decrypt(closed, key, at: Seal.Place(table: "person", id: "_key7")) == nil)
         for index in closed.indices {
             var changed = closed
             changed[index] ^= 1
-            #expect(Seal.open(changed, key, at: place) == nil)
+            #expect(Seal.decrypt(changed, key, at: place) == nil)
         }
-        #expect(Seal.open(Array(closed.prefix(20)), key, at: place) == nil)
-        #expect(Seal.close([1, 2, 3], key, at: place) != closed)
+        #expect(Seal.decrypt(Array(closed.prefix(20)), key, at: place) == nil)
+        #expect(Seal.encrypt([1, 2, 3], key, at: place) != closed)
     }
 
     @Test("A password opens with its own salt and cost alone")

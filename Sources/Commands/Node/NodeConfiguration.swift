@@ -63,6 +63,8 @@ package struct NodeConfiguration: Equatable, Sendable {
         package var mail: String?
         /// The sender's address; nil for `drec@` the portal's host.
         package var mailFrom: String?
+        /// How users reach the operator, shown on the help page.
+        package var contact: String?
 
         /// As links have it.
         package var link: String {
@@ -93,6 +95,7 @@ package struct NodeConfiguration: Equatable, Sendable {
         "portal.address": "DREC_NODE_PORTAL_ADDRESS",
         "portal.sponsor": "DREC_NODE_PORTAL_SPONSOR", "portal.mail": "DREC_NODE_PORTAL_MAIL",
         "portal.mailFrom": "DREC_NODE_PORTAL_MAIL_FROM",
+        "portal.contact": "DREC_NODE_PORTAL_CONTACT",
     ]
 
     /// Reads flags, then environment (`DREC_NODE_…`), file and defaults, once.

@@ -124,14 +124,14 @@ struct SettingReader {
             host: host("portal.host", default: "127.0.0.1"),
             port: port("portal.port", default: 0), address: webAddress("portal.address"),
             sponsor: account("portal.sponsor"), mail: optionalPath("portal.mail"),
-            mailFrom: name("portal.mailFrom"))
+            mailFrom: name("portal.mailFrom"), contact: name("portal.contact"))
         if let sender = portal.mailFrom,
             !sender.contains("@") || !sender.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
         {
             complain("portal.mailFrom", sender, "is not an email address")
         }
         guard portal.port > 0 else {
-            let others = ["host", "address", "sponsor", "mail", "mailFrom"]
+            let others = ["host", "address", "sponsor", "mail", "mailFrom", "contact"]
             if others.contains(where: { isGiven("portal.\($0)") }) {
                 problems.append("portal.port: is missing")
             }

@@ -21,12 +21,13 @@ extension NodeRunner {
             entrance, folder: PortalFiles.folder(configuration.data), node: node,
             mailer: Mailer(
                 program: portal.mail, address: portal.link, sender: portal.mailFrom,
-                logger: logger),
+                store: entrance.store, logger: logger),
             logger: logger)
         let housekeeping = Housekeeping(entrance, jobs: jobs, logger: logger)
         await housekeeping.prepare()
         PortalRoutes(
-            entrance, jobs: jobs, address: portal.link, sponsor: portal.sponsor
+            entrance, jobs: jobs, address: portal.link, sponsor: portal.sponsor,
+            contact: portal.contact
         ).add(to: router)
         var limits = limits
         // A file of a slow line may take its time.

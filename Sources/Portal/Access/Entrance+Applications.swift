@@ -1,6 +1,7 @@
 import Client
 import Foundation
 import Ledger
+import Localization
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -30,18 +31,19 @@ extension Entrance {
         sheet: SigningKey? = nil
     ) async throws -> (person: Newcomer, box: [UInt8]) {
         let cost = PasswordCost()
-        guard let opener = try await desk.key(of: credentials.password, cost) else {
+        guard let opener = try await hasher.key(of: credentials.password, cost) else {
             throw Refusal.busy
         }
         let box = Seal.random()
         let login = credentials.login
         let own = PersonKey(
             publicKey: key.publicKey, account: account,
-            seed: Seal.close(key.seed, box, at: PersonKey.place(key.publicKey)))
+            seed: Seal.encrypt(key.seed, box, at: PersonKey.place(key.publicKey)))
         let person = Newcomer(
             login: login, name: credentials.name, cost: cost,
-            box: Seal.close(box, opener, at: Person.place(login)), key: own,
-            sheet: sheet.map { Seal.close($0.seed, box, at: Entrance.sheet(login)) })
+            box: Seal.encrypt(box, opener, at: Person.place(login)), key: own,
+            sheet: sheet.map { Seal.encrypt($0.seed, box, at: Entrance.sheet(login)) },
+            language: .current)
         return (person, box)
     }
 
@@ -54,7 +56,7 @@ extension Entrance {
         let application = Application(
             id: 0, applicant: credentials.name, kind: wish.kind, legalName: wish.legalName,
             country: wish.country.description, publicKey: key.publicKey,
-            seed: Seal.close(key.seed, nodeKey, at: Application.place(key.publicKey)),
+            seed: Seal.encrypt(key.seed, nodeKey, at: Application.place(key.publicKey)),
             takeoverKey: takeover.publicKey, made: Entrance.now, declined: nil)
         guard let id = try await store.apply(person, application, at: Entrance.now) else {
             throw Refusal.loginTaken
@@ -126,8 +128,8 @@ extension Entrance {
         try await store.add(
             FirstPerson(
                 publicKey: key.publicKey, sponsor: signer.account, name: name,
-                seed: Seal.close(key.seed, nodeKey, at: FirstPerson.place(key.publicKey, "seed")),
-                takeover: Seal.close(
+                seed: Seal.encrypt(key.seed, nodeKey, at: FirstPerson.place(key.publicKey, "seed")),
+                takeover: Seal.encrypt(
                     takeover.seed, nodeKey, at: FirstPerson.place(key.publicKey, "takeover"))))
         do {
             let account = try await register(action, key, by: signer)

@@ -15,7 +15,7 @@ extension Entrance {
     func confirm(_ cookie: String, code: String) async throws -> Proof {
         guard let (id, session, box) = try await open(cookie),
             let sealed = session.second,
-            let secret = Seal.open(sealed.secret, box, at: Entrance.second(session.login))
+            let secret = Seal.decrypt(sealed.secret, box, at: Entrance.second(session.login))
         else { return .wrong }
         // A million codes are soon tried: failures count as wrong passwords do.
         let client = "code"
@@ -42,7 +42,7 @@ extension Entrance {
         guard let (_, session, box) = try await open(cookie), session.second == nil,
             let step = SecondFactor.step(of: code, secret, at: Entrance.now, after: 0)
         else { return false }
-        let sealed = Seal.close(secret, box, at: Entrance.second(session.login))
+        let sealed = Seal.encrypt(secret, box, at: Entrance.second(session.login))
         try await store.setSecond(sealed, step: step, of: session.person)
         log("codes turned on", session.login)
         return true
@@ -63,9 +63,10 @@ extension Entrance {
         let proof = try await check(old, of: session.login, box)
         guard proof == .right else { return proof }
         let cost = PasswordCost()
-        guard let closer = try await desk.key(of: new, cost) else { return .wait(seconds: 1) }
+        guard let closer = try await hasher.key(of: new, cost) else { return .wait(seconds: 1) }
         try await store.setPassword(
-            cost, box: Seal.close(box, closer, at: Person.place(session.login)), of: session.person,
+            cost, box: Seal.encrypt(box, closer, at: Person.place(session.login)),
+            of: session.person,
             keeping: id)
         log("password changed", session.login)
         return .right
@@ -77,10 +78,10 @@ extension Entrance {
         let client = "change"
         let wait = try await store.attempt(login, of: client, at: Entrance.now)
         guard wait == 0 else { return .wait(seconds: wait) }
-        guard let opener = try await desk.key(of: password, person.cost) else {
+        guard let opener = try await hasher.key(of: password, person.cost) else {
             return .wait(seconds: 1)
         }
-        guard Seal.open(person.box, opener, at: Person.place(login)) == box else {
+        guard Seal.decrypt(person.box, opener, at: Person.place(login)) == box else {
             log("password check failed", login)
             return .wrong
         }

@@ -2,6 +2,7 @@ import Catalogue
 package import Client
 import Foundation
 package import Ledger
+import Localization
 package import Logging
 import Primitives
 package import Wire
@@ -53,7 +54,7 @@ package struct Entrance: Sendable {
     let client: NodeClient
     /// The node's own key: closes what works while nobody is there.
     let nodeKey: [UInt8]
-    let desk = PasswordDesk()
+    let hasher = PasswordHasher()
     let outbox: Outbox
     /// Logins and changes of credentials go here.
     let logger: Logger
@@ -110,7 +111,7 @@ package struct Entrance: Sendable {
 
     /// A signing key that the node's own has closed; nil where it is not here any more.
     func signingKey(_ seed: [UInt8], at place: Seal.Place) -> SigningKey? {
-        Seal.open(seed, nodeKey, at: place).flatMap { SigningKey(seed: $0) }
+        Seal.decrypt(seed, nodeKey, at: place).flatMap { SigningKey(seed: $0) }
     }
 
     /// Keeps a key until somebody takes it; the secret that opens it.
@@ -122,7 +123,7 @@ package struct Entrance: Sendable {
                 id: id,
                 key: PersonKey(
                     publicKey: key.publicKey, account: account,
-                    seed: Seal.close(key.seed, opener, at: PersonKey.place(key.publicKey))),
+                    seed: Seal.encrypt(key.seed, opener, at: PersonKey.place(key.publicKey))),
                 name: name, ends: Entrance.now + Entrance.invitationSeconds))
         return secret.hex
     }
@@ -148,7 +149,7 @@ package struct Entrance: Sendable {
         }
         let own = invitation.key
         let place = PersonKey.place(own.publicKey)
-        guard let seed = Seal.open(own.seed, Entrance.halves(of: secret).key, at: place),
+        guard let seed = Seal.decrypt(own.seed, Entrance.halves(of: secret).key, at: place),
             let key = SigningKey(seed: seed)
         else { throw Refusal.codeUnknown }
         let first = try await store.firstPerson(own.publicKey)
@@ -185,17 +186,17 @@ package struct Entrance: Sendable {
     ///   that nobody can lock a person out from elsewhere.
     func logIn(_ login: String, _ password: String, seen: String?) async throws -> Login {
         let isKnown = seen.flatMap { [UInt8](hex: $0) }.flatMap {
-            Seal.open($0, nodeKey, at: Entrance.browser(login))
+            Seal.decrypt($0, nodeKey, at: Entrance.browser(login))
         }
         let client = isKnown == nil ? "" : seen ?? ""
         let wait = try await store.attempt(login, of: client, at: Entrance.now)
         guard wait == 0 else { return .wait(seconds: wait) }
         let person = try await store.person(login: login)
         // A name that nobody has takes as long.
-        guard let opener = try await desk.key(of: password, person?.cost ?? PasswordCost()) else {
+        guard let opener = try await hasher.key(of: password, person?.cost ?? PasswordCost()) else {
             return .busy
         }
-        guard let person, let box = Seal.open(person.box, opener, at: Person.place(login)) else {
+        guard let person, let box = Seal.decrypt(person.box, opener, at: Person.place(login)) else {
             // A name that does not exist may be a password in the wrong field.
             log("login failed", person == nil ? "unknown" : login)
             return .wrong
@@ -216,7 +217,7 @@ package struct Entrance: Sendable {
 
     /// What a browser keeps that got in.
     func mark(of login: String) -> String {
-        Seal.close([1], nodeKey, at: Entrance.browser(login)).hex
+        Seal.encrypt([1], nodeKey, at: Entrance.browser(login)).hex
     }
 
     /// One half of the cookie finds the session, the other opens the box key.
@@ -226,7 +227,7 @@ package struct Entrance: Sendable {
         let secret = Seal.random()
         let (id, key) = Entrance.halves(of: secret)
         try await store.begin(
-            id, of: person, box: Seal.close(box, key, at: Entrance.place(id)), waits: waits,
+            id, of: person, box: Seal.encrypt(box, key, at: Entrance.place(id)), waits: waits,
             at: Entrance.now)
         return secret.hex
     }
@@ -242,8 +243,11 @@ package struct Entrance: Sendable {
         guard let secret = [UInt8](hex: cookie) else { return nil }
         let (id, opener) = Entrance.halves(of: secret)
         guard let session = try await store.session(id, at: Entrance.now),
-            let box = Seal.open(session.box, opener, at: Entrance.place(id))
+            let box = Seal.decrypt(session.box, opener, at: Entrance.place(id))
         else { return nil }
+        if !session.waits, session.language != Language.current.code {
+            try await store.setLanguage(.current, of: session.person)
+        }
         return (id, session, box)
     }
 
@@ -251,7 +255,7 @@ package struct Entrance: Sendable {
     func visitor(_ cookie: String) async throws -> Visitor? {
         guard let (_, session, box) = try await open(cookie), !session.waits,
             let own = try await store.keys(of: session.person).first,
-            let seed = Seal.open(own.seed, box, at: PersonKey.place(own.publicKey)),
+            let seed = Seal.decrypt(own.seed, box, at: PersonKey.place(own.publicKey)),
             let key = SigningKey(seed: seed)
         else { return nil }
         // What the ledger says now: a role may have been taken away a second ago.
@@ -268,7 +272,9 @@ package struct Entrance: Sendable {
             own: own.account, ownKind: ProtoAccountKind(word: home.text("kind")) ?? .unspecified,
             key: key,
             roles: lent.map { roles.intersection($0) } ?? roles,
-            sheet: session.sheet.flatMap { Seal.open($0, box, at: Entrance.sheet(session.login)) },
+            sheet: session.sheet.flatMap {
+                Seal.decrypt($0, box, at: Entrance.sheet(session.login))
+            },
             hasSecond: session.second != nil,
             needsSecond: try await store.requiresCodes(own.account), since: Timestamp(session.since)
         )

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Localization
 import Primitives
 
 /// A person who may log in.
@@ -24,6 +25,7 @@ struct Newcomer: Sendable {
     let key: PersonKey
     /// The account's takeover key, closed by the box key; nil where somebody else has it.
     var sheet: [UInt8]?
+    var language = Language.english
 }
 
 /// A signing key of a person for an account, closed by the person's box key.
@@ -71,10 +73,11 @@ extension PortalStore {
         let (cost, key) = (newcomer.cost, newcomer.key)
         try db.execute(
             literal: """
-                INSERT INTO person (login, name, salt, passes, memory, box, created, seen, sheet)
+                INSERT INTO person (
+                    login, name, salt, passes, memory, box, created, seen, sheet, language)
                 VALUES (\(newcomer.login), \(newcomer.name), \(Data(cost.salt)), \(cost.passes),
                     \(cost.memoryBytes), \(Data(newcomer.box)), \(now), \(now),
-                    \(newcomer.sheet.map { Data($0) }))
+                    \(newcomer.sheet.map { Data($0) }), \(newcomer.language.code))
                 """)
         let id = db.lastInsertedRowID
         try db.execute(

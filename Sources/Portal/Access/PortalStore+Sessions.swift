@@ -21,6 +21,8 @@ extension PortalStore {
         let waits: Bool
         /// When the person was here the last time before this session.
         let since: UInt64
+        /// The code of the language of mail to the user.
+        let language: String
     }
 
     /// Seconds that a session lasts without a request, and at most.
@@ -48,7 +50,7 @@ extension PortalStore {
         let found = try await read(
             """
             SELECT person, login, name, sheet, acting, second, second_step, waits,
-                since, session.box AS box, session.seen AS seen
+                since, language, session.box AS box, session.seen AS seen
             FROM session JOIN person ON person.id = person
             WHERE session.id = \(Data(id)) AND session.seen > \(now) - \(PortalStore.idleSeconds)
                 AND begun > \(now) - \(PortalStore.wholeSeconds)
@@ -60,7 +62,7 @@ extension PortalStore {
                 box: row.bytes("box"), sheet: sheet.map { Array($0) },
                 acting: (row["acting"] as Int64?).map { AccountID(UInt64(bitPattern: $0)) },
                 second: second.map { (Array($0), row.unsigned("second_step")) },
-                waits: row["waits"], since: row.unsigned("since"))
+                waits: row["waits"], since: row.unsigned("since"), language: row["language"])
             return (session, row.unsigned("seen"))
         }.first
         // Once a minute is enough: each is a wait for the disk.

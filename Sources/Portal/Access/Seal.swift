@@ -1,11 +1,11 @@
 import CSodium
 import Primitives
 
-/// What lies in the portal's file closed: XChaCha20-Poly1305 and Argon2id, both libsodium's.
+/// Encryption of secrets in the portal's database, by libsodium's XChaCha20-Poly1305.
 enum Seal {
     static let keyByteCount = 32
 
-    /// Where something lies, so that it opens nowhere else.
+    /// The row that holds a secret. It is authenticated, so a copy in another row does not decrypt.
     struct Place {
         let table: String
         let id: String
@@ -21,34 +21,43 @@ enum Seal {
         return bytes
     }
 
-    /// A nonce and the closed bytes behind it.
-    static func close(_ bytes: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8] {
+    /// Returns a nonce followed by the ciphertext.
+    static func encrypt(_ bytes: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8] {
         let nonce = random(crypto_aead_xchacha20poly1305_ietf_npubbytes())
-        var closed = [UInt8](
+        var ciphertext = [UInt8](
             repeating: 0, count: bytes.count + crypto_aead_xchacha20poly1305_ietf_abytes())
         let data = place.bytes
-        // It fails for nothing that a caller can do.
+        // No input makes this fail.
         crypto_aead_xchacha20poly1305_ietf_encrypt(
-            &closed, nil, bytes, UInt64(bytes.count), data, UInt64(data.count), nil, nonce, key)
-        return nonce + closed
+            &ciphertext, nil, bytes, UInt64(bytes.count), data, UInt64(data.count), nil, nonce, key)
+        return nonce + ciphertext
     }
 
-    /// Nil where the key is another one, or the bytes were changed or moved.
-    static func open(_ sealed: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8]? {
+    /// Nil if the key is wrong, or the bytes were changed or moved.
+    static func decrypt(_ sealed: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8]? {
         let nonceCount = crypto_aead_xchacha20poly1305_ietf_npubbytes()
         let overhead = nonceCount + crypto_aead_xchacha20poly1305_ietf_abytes()
         guard sealed.count >= overhead, key.count == keyByteCount else { return nil }
         let nonce = Array(sealed.prefix(nonceCount))
-        let closed = Array(sealed.dropFirst(nonceCount))
-        var opened = [UInt8](repeating: 0, count: sealed.count - overhead)
+        let ciphertext = Array(sealed.dropFirst(nonceCount))
+        var plaintext = [UInt8](repeating: 0, count: sealed.count - overhead)
         let data = place.bytes
         let result = crypto_aead_xchacha20poly1305_ietf_decrypt(
-            &opened, nil, nil, closed, UInt64(closed.count), data, UInt64(data.count), nonce, key)
-        return result == 0 ? opened : nil
+            &plaintext, nil, nil, ciphertext, UInt64(ciphertext.count), data, UInt64(data.count),
+            nonce, key)
+        return result == 0 ? plaintext : nil
+    }
+
+    static func close(_ bytes: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8] {
+        encrypt(bytes, key, at: place)
+    }
+
+    static func open(_ sealed: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8]? {
+        decrypt(sealed, key, at: place)
     }
 }
 
-/// How a password is made into a key: as hard as a tenth of a second and 64 MiB make it.
+/// The Argon2id parameters that derive a key from a password, in about 0.1 s and 64 MiB.
 struct PasswordCost: Equatable {
     let salt: [UInt8]
     let passes: UInt64
@@ -70,7 +79,7 @@ struct PasswordCost: Equatable {
             memoryBytes: PasswordCost.memoryBytes)
     }
 
-    /// Nil where there is no memory for it. It takes its time: never on a thread that others need.
+    /// Nil if memory is short. It blocks, so call it through ``PasswordHasher``.
     func key(of password: String) -> [UInt8]? {
         guard salt.count == crypto_pwhash_saltbytes() else { return nil }
         var key = [UInt8](repeating: 0, count: Seal.keyByteCount)

@@ -77,7 +77,7 @@ package final class JobService: Service {
             await self.work()
             for await _ in self.news.stream { await self.work() }
         }
-        try await entrance.desk.stop()
+        try await entrance.hasher.stop()
     }
 
     /// Does all jobs that wait.

@@ -32,7 +32,7 @@ struct AccountKeys {
 
     /// The keys of invitations and tokens that no longer work.
     func expired(at now: UInt64) -> [PublicKey] {
-        withUploadKeys(all.filter { holders[$0]?.isExpired(at: now) ?? false })
+        withUploadKeys(all.filter { holders[$0]?.isExpired(at: Timestamp(now)) ?? false })
     }
 
     /// The people, invitations, tokens and orders that a key has added. The ledger shows that: it

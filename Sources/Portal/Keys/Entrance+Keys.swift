@@ -93,10 +93,10 @@ extension Entrance {
         if try await store.uploadKey(of: owner.publicKey) == nil {
             let key = try KeyFile.random()
             try await store.addUploadKey(
-                key.publicKey, seed: Seal.close(key.seed, secret, at: place), of: owner.publicKey)
+                key.publicKey, seed: Seal.encrypt(key.seed, secret, at: place), of: owner.publicKey)
         }
         guard let sealed = try await store.uploadKey(of: owner.publicKey),
-            let key = Seal.open(sealed, secret, at: place).flatMap({ SigningKey(seed: $0) })
+            let key = Seal.decrypt(sealed, secret, at: place).flatMap({ SigningKey(seed: $0) })
         else { throw ClientFailure.failed("the portal's file has a damaged upload key") }
         return key
     }

@@ -1,30 +1,8 @@
 import Foundation
 import GRDB
 import Ledger
+import Localization
 import Primitives
-
-/// What the portal knows of a key of the ledger.
-struct KeyHolder: Sendable {
-    enum Kind: Int64, Sendable {
-        case person, invitation, token, order
-    }
-
-    let kind: Kind
-    let name: String
-    /// When an invitation or a token stops working. Its key stays on the ledger.
-    let ends: UInt64?
-
-    func isExpired(at now: UInt64) -> Bool { ends.map { $0 < now } ?? false }
-
-    var title: String {
-        switch kind {
-        case .person: name
-        case .invitation: "\(name) (invited)"
-        case .token: "\(name) (a program)"
-        case .order: "A monthly order"
-        }
-    }
-}
 
 extension PortalStore {
     static let keyTables = [
@@ -42,6 +20,21 @@ extension PortalStore {
         """,
     ]
 
+    /// The kind used to be an English suffix of the name, which cannot be translated.
+    static let formerKeyColumns = [
+        "ALTER TABLE former_key ADD COLUMN kind INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE former_key ADD COLUMN uploads INTEGER NOT NULL DEFAULT 0",
+        "UPDATE former_key SET kind = 3, name = '' WHERE name = 'A monthly order'",
+        """
+        UPDATE former_key SET kind = 1, name = substr(name, 1, length(name) - 10)
+        WHERE name GLOB '* (invited)'
+        """,
+        """
+        UPDATE former_key SET kind = 2, name = substr(name, 1, length(name) - 12)
+        WHERE kind = 0 AND name GLOB '* (a program)'
+        """,
+    ]
+
     private static let holders: SQL = """
         SELECT public_key, account, 0 AS kind, name, NULL AS ends
             FROM person_key JOIN person ON person.id = person
@@ -55,25 +48,36 @@ extension PortalStore {
     }
 
     private func holders(where condition: SQL) async throws -> [PublicKey: KeyHolder] {
-        let found = try await read("SELECT * FROM (\(PortalStore.holders)) WHERE \(condition)") {
-            row -> (PublicKey, KeyHolder)? in
+        try await holders(in: "SELECT * FROM (\(PortalStore.holders)) WHERE \(condition)")
+    }
+
+    private func holders(in query: SQL) async throws -> [PublicKey: KeyHolder] {
+        let found = try await read(query) { row -> (PublicKey, KeyHolder)? in
             guard let key = row.key("public_key"), let kind = KeyHolder.Kind(rawValue: row["kind"])
             else { return nil }
-            return (key, KeyHolder(kind: kind, name: row["name"], ends: row["ends"]))
+            let holder = KeyHolder(
+                kind: kind, name: row["name"],
+                expiry: (row["ends"] as UInt64?).map { Timestamp($0) },
+                isUploadKey: row["uploads"] ?? false, isFormer: row["former"] ?? false)
+            return (key, holder)
         }
         return Dictionary(found) { _, last in last }
     }
 
-    /// The names of an account's keys, also of removed ones. An upload key has its owner's name.
+    /// The holders of an account's keys, including upload keys and removed keys.
+    func keyHolders(in account: AccountID) async throws -> [PublicKey: KeyHolder] {
+        let former = try await holders(
+            in: "SELECT *, 1 AS former FROM former_key WHERE account = \(account)")
+        var current = try await holders(where: "account = \(account)")
+        for (owner, key) in try await uploadKeys(of: Array(current.keys)) {
+            current[key] = current[owner]
+            current[key]?.isUploadKey = true
+        }
+        return current.merging(former) { current, _ in current }
+    }
+
     func names(in account: AccountID) async throws -> [PublicKey: String] {
-        let former = try await read("SELECT * FROM former_key WHERE account = \(account)") { row in
-            row.key("public_key").map { ($0, "\(row["name"] as String), whose access has ended") }
-        }
-        var names = try await holders(where: "account = \(account)").mapValues(\.title)
-        for (owner, key) in try await uploadKeys(of: Array(names.keys)) {
-            names[key] = names[owner]
-        }
-        return names.merging(former) { current, _ in current }
+        try await keyHolders(in: account).mapValues(\.title.localized)
     }
 
     /// Upload keys by their owners' keys.
@@ -100,10 +104,14 @@ extension PortalStore {
 
     /// Forgets keys that were removed from the ledger, except for their names.
     func retire(_ keys: [PublicKey], of account: AccountID) async throws {
-        let names = try await names(in: account)
+        let holders = try await keyHolders(in: account)
         for key in keys {
-            guard let name = names[key] else { continue }
-            try await write("INSERT OR IGNORE INTO former_key VALUES (\(key), \(account), \(name))")
+            guard let holder = holders[key] else { continue }
+            try await write(
+                """
+                INSERT OR IGNORE INTO former_key VALUES (\(key), \(account), \(holder.name),
+                    \(holder.kind.rawValue), \(holder.isUploadKey))
+                """)
         }
         for key in keys { try await forget(key) }
     }

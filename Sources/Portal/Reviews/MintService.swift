@@ -77,7 +77,7 @@ extension Entrance {
             !KeyRoles(record).contains(.admin)
         else { return }
         for entry in entries {
-            let seed = Seal.close(key.seed, nodeKey, at: HeldReads.place(entry))
+            let seed = Seal.encrypt(key.seed, nodeKey, at: HeldReads.place(entry))
             try await store.add(HeldReads(entry: entry, account: account, seed: seed))
         }
     }

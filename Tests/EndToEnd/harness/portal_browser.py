@@ -37,6 +37,12 @@ class PortalWalk(PortalNetwork):
             serious = [one["id"] for one in found if one["impact"] in ("serious", "critical")]
             self.assertEqual(serious, [], page.url)
 
+    def menu(self, page, entry):
+        """Clicks an entry of the sidebar, which phones fold."""
+        if not page.locator(".side nav").is_visible():
+            page.click(".side summary")
+        page.locator(".side nav").locator("a, button").get_by_text(entry, exact=True).click()
+
     def fill(self, form, **values):
         for name, value in values.items():
             field = form.locator(f"[name={name}]")

@@ -1,6 +1,7 @@
 import Client
 import Foundation
 import Ledger
+import Localization
 import Markup
 import Primitives
 import SwiftProtobuf
@@ -32,13 +33,13 @@ struct AccessEnding {
     }
 
     private func titles(_ list: [PublicKey]) -> HTML {
-        list.compactMap { keys.holders[$0] }.map { HTML(user: $0.title) }.joined(by: ", ")
+        list.compactMap { keys.holders[$0] }.map { HTML(user: $0.title.localized) }.joined(by: ", ")
     }
 
     var question: PortalAnswer {
         let lead: HTML =
             keys.holders[key].map {
-                "\(user: $0.title) will no longer be able to act for this account."
+                "\(user: $0.title.localized) will no longer be able to act for this account."
             } ?? "This key file will stop working for everyone, including programs."
         var fields = HTML.hidden("remove", key.hex) + HTML.hidden("sure", "yes")
         var notes = HTML.empty

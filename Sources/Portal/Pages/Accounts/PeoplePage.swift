@@ -2,6 +2,7 @@ import Client
 import Foundation
 import HTTPTypes
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -46,11 +47,12 @@ struct PeoplePage: VisitorPage {
                 : isOwn ? "You" : .empty
             people.append(
                 HTML.item(
-                    .people, holder.map { HTML(user: $0.title) } ?? "A key file",
+                    .people, holder.map { HTML(user: $0.title.localized) } ?? "A key file",
                     [
                         HTML(PeoplePage.words(record.texts("roles"))),
                         "key \(HTML.code("\(key.prefix(12))…"))",
-                    ] + (holder?.isExpired(at: Entrance.now) == true ? ["expired"] : []), remove))
+                    ] + (holder?.isExpired(at: Timestamp(Entrance.now)) == true ? ["expired"] : []),
+                    remove))
         }
         let room: HTML = """
             <p class="note">The account uses \(keys.all.count) of its \

@@ -1,0 +1,32 @@
+import Localization
+import Primitives
+
+/// The user, token or order to which the portal gave a key.
+struct KeyHolder: Equatable, Sendable {
+    /// The numbers are stored.
+    enum Kind: Int64, Sendable {
+        case person, invitation, token, order
+    }
+
+    let kind: Kind
+    /// Empty for an order.
+    let name: String
+    /// When an invitation or a token expires. Its key stays on the ledger.
+    var expiry: Timestamp?
+    /// Whether this is the holder's second key, which signs only uploads.
+    var isUploadKey = false
+    /// Whether the key was removed from the ledger.
+    var isFormer = false
+
+    func isExpired(at now: Timestamp) -> Bool { expiry.map { $0 < now } ?? false }
+
+    var title: Phrase {
+        let name = PhraseValue.user(name)
+        return switch kind {
+        case .person: Phrase(value: name)
+        case .invitation: Phrase("{name} (invited)", ["name": name])
+        case .token: Phrase("{name} (API token)", ["name": name])
+        case .order: Phrase("Monthly order")
+        }
+    }
+}
