@@ -42,6 +42,8 @@ extension World {
             || seen.verdicts != before.verdicts
         {
             try checkTotals()
+            // Programs without verdicts have no totals by account either.
+            if !seen.verdicts.isEmpty { try checkAccountTotals() }
             try checkProofs(since: before)
         }
         return before
