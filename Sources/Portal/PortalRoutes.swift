@@ -57,17 +57,13 @@ package struct PortalRoutes: Sendable {
         post("/my/devices", router) { try await DevicesPage($0).register($0.values) }
         get("/my/devices/{id}", router) { try await DevicePage($0).page($0.id) }
         post("/my/devices/{id}", router) { try await DevicePage($0).change($0.id, $0.values) }
-        get("/my/readings", router) { try await ReadingsPage($0).page() }
-        post("/my/readings", router) { try await ReadingsPage($0).take($0.values) }
+        addUploads(to: router)
         router.post("/my/upload") { request, context in
             try await answer(request) { visitor in
                 guard let visitor else { return loginWithoutFile(request) }
                 return try await Upload(self, visitor).take(request)
             }
         }
-        get("/my/jobs/{id}", router) { try await JobPage($0).page($0.id, $0.values) }
-        post("/my/jobs/{id}", router) { try await JobPage($0).start($0.id, $0.values) }
-        get("/my/jobs/{id}/refused.csv", router) { try await JobPage($0).refused($0.id) }
         addCertificates(to: router)
         addReservations(to: router)
         addReviews(to: router)

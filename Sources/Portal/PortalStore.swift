@@ -65,6 +65,9 @@ package struct PortalStore: Sendable {
         migrator.registerMigration("10: users' languages, kinds of former keys") { db in
             for change in [languageColumn] + formerKeyColumns { try db.execute(sql: change) }
         }
+        migrator.registerMigration("11: column mappings, results of jobs and sources") { db in
+            for change in uploadTables + sourceResultColumns { try db.execute(sql: change) }
+        }
         return migrator
     }
 

@@ -41,6 +41,10 @@ let package = Package(
                 .embedInCode("Countries/countries.txt"),
                 .embedInCode("Countries/foreign-names.txt"),
             ], swiftSettings: fuzzed),
+        .target(name: "CTranslations", sources: ["translations.c"]),
+        .target(
+            name: "Localization", dependencies: ["CTranslations", "Primitives"],
+            exclude: ["translations.py"], swiftSettings: fuzzed),
         .target(name: "Merkle", dependencies: ["Primitives"], swiftSettings: fuzzed),
         .target(
             name: "Ledger", dependencies: ["Primitives", "Wire", "Merkle", protobuf],
@@ -50,7 +54,7 @@ let package = Package(
             swiftSettings: fuzzed),
         .target(
             name: "Intake",
-            dependencies: ["Primitives", "Wire", "CMinizip", "CExpat", protobuf],
+            dependencies: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf],
             swiftSettings: fuzzed),
         .target(
             name: "SampleNetworks", dependencies: ["Ledger", "Primitives", "Wire", protobuf],

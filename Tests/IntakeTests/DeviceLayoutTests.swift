@@ -1,4 +1,5 @@
 import Intake
+import Localization
 import Primitives
 import Testing
 import Wire
@@ -128,7 +129,7 @@ struct DeviceLayoutTests {
     func refused(column: String, text: String, message: String) throws {
         let problem = try #require(try read([column: text]).problem)
         #expect((problem.line, problem.column) == (2, column))
-        #expect(problem.message.contains(message))
+        #expect(problem.message.description.contains(message))
     }
 
     @Test("Missing mandatory columns are one error that names them all")
@@ -200,6 +201,6 @@ extension DeviceLayoutTests {
             A,KEN,-1.28,36.82,5,01/09/2025
             """
         let problem = #expect(throws: RowProblem.self) { try devices(text) }
-        #expect(problem?.message.contains("can be 2025-09-01 or 2025-01-09") == true)
+        #expect(problem?.message.description.contains("can be 2025-09-01 or 2025-01-09") == true)
     }
 }

@@ -72,7 +72,7 @@ struct EvidenceTests {
         }
         #expect(uses.map(\.meaning) == [meaning])
         #expect(suggestion.isEmpty)
-        #expect(!question.description.contains("--column \""))
+        #expect(question.problem.answers.allSatisfy { $0.value == nil })
     }
 
     @Test(
@@ -108,8 +108,9 @@ struct EvidenceTests {
         let text = days(
             "Date,PV an Haus (kWh),Netz an Haus (kWh),PV an Netz (kWh)", "4,9,6", ",9,7", "3,9,")
         #expect(
-            try TestFiles.question(text).description.contains(
-                "--column \"PV an Haus (kWh) + PV an Netz (kWh)\""))
+            try TestFiles.question(text).problem.answers.map(\.value) == [
+                "PV an Haus (kWh) + PV an Netz (kWh)"
+            ])
         for columns in [["PV an Haus (kWh) + PV an Netz (kWh)"], ["2", "4", "PV an Haus"]] {
             #expect(try TestFiles.wattHours(text) { $0.columns = columns } == 20_000)
         }
@@ -141,7 +142,7 @@ struct EvidenceTests {
     func power() throws {
         let text = hours("Time,Yield,Unit") { "\(Self.sun[$0]),kW" }
         #expect(
-            try TestFiles.question(text) { $0.unit = .kilowattHour }.description.contains(
+            try TestFiles.question(text) { $0.unit = .kilowattHour }.problem.description.contains(
                 "not energy"))
     }
 
@@ -163,7 +164,10 @@ struct EvidenceTests {
             }
         }
         let both = days("Date,Kind,kWh", "Import,4", "Solar,3", "Import,5", "Solar,2")
-        #expect(try TestFiles.question(both).description.contains("--only \"Kind=Solar\""))
+        #expect(
+            try TestFiles.question(both).problem.answers.contains {
+                $0.choice == .only && $0.value == "Kind=Solar"
+            })
     }
 
     @Test(

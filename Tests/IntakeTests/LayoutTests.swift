@@ -89,7 +89,7 @@ struct LayoutTests {
     @Test("Without a header, columns have numbers")
     func noHeader() throws {
         let text = "2026-03-13,4,20\n2026-03-14,5,18\n"
-        #expect(try TestFiles.question(text).description.contains("“2”: energy"))
+        #expect(try TestFiles.question(text).problem.description.contains("“2”: energy"))
         #expect(try TestFiles.question(text) { $0.columns = ["4"] } == .noSuchColumn("4", count: 3))
         #expect(try TestFiles.wattHours(text) { ($0.columns, $0.unit) = (["3"], .wattHour) } == 38)
     }

@@ -274,29 +274,28 @@ struct ReadFileTests {
     private static let meter = "id,timestamp,value,unit\n"
 
     @Test(
-        "What can be read in two ways is asked, with the option that settles it",
+        "What can be read in two ways is asked, with the choice that settles it",
         arguments: [
-            ("id,timestamp,value\nd,2025-06-01,1\n", "--unit"),
-            (meter + "d,2025-06-01,\"1,234\",kWh\n", "--decimal"),
-            (meter + "d,06/01/2025,1,kWh\nd,06/02/2025,2,kWh\n", "--dates"),
-            (meter + "d,2025-06-01 10:00,1,kWh\n", "--interval"),
+            ("id,timestamp,value\nd,2025-06-01,1\n", ReadChoice.unit),
+            (meter + "d,2025-06-01,\"1,234\",kWh\n", .decimal),
+            (meter + "d,06/01/2025,1,kWh\nd,06/02/2025,2,kWh\n", .dates),
+            (meter + "d,2025-06-01 10:00,1,kWh\n", .interval),
             (
                 "id,timestamp,value,unit\n"
-                    + (1...6).map { "d,2025-06-0\($0),\($0 * 4),kWh\n" }.joined(), "--kind"
+                    + (1...6).map { "d,2025-06-0\($0),\($0 * 4),kWh\n" }.joined(), .kind
             ),
             (
                 "Time,Meter,Direction,kWh\n2025-06-01,m,import,1\n2025-06-01,m,export,2\n",
-                "--only"
+                .only
             ),
-            ("Time,Meter,kWh\n2025-06-01,m,1\n2025-06-01,n,2\n", "--device"),
-            ("Time,PV 1 (kWh),PV 2 (kWh)\n2025-06-01,1,2\n", "--column"),
-            ("Time,Feed-in (kWh),Load (kWh)\n2025-06-01,1,2\n", "--column"),
-            ("Time,System Production (W)\n2025-06-01 10:00,1\n", "Wh or kWh"),
+            ("Time,Meter,kWh\n2025-06-01,m,1\n2025-06-01,n,2\n", .device),
+            ("Time,PV 1 (kWh),PV 2 (kWh)\n2025-06-01,1,2\n", .column),
+            ("Time,Feed-in (kWh),Load (kWh)\n2025-06-01,1,2\n", .column),
         ])
-    func questions(text: String, option: String) throws {
+    func questions(text: String, choice: ReadChoice) throws {
         let question = error(text, ReadOptions(deviceExternalID: ExternalID("roof")))
         #expect(question?.isQuestion == true)
-        #expect(question?.description.contains(option) == true)
+        #expect(question?.problem.answers.contains { $0.choice == choice } == true)
     }
 
     @Test(

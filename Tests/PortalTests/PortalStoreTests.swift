@@ -127,7 +127,7 @@ struct PortalStoreTests {
             let first = try await upload(1 << 30)
             await #expect(throws: UploadQuota.Exceeded.self) { try await upload(1) }
             _ = try await upload(1, for: 3)
-            try await store.end(first, .done, reason: "", at: 2)
+            try await store.end(first, .done, at: 2)
             _ = try await upload(1)
         }
     }
@@ -148,7 +148,7 @@ struct PortalStoreTests {
             #expect(waiting.id == id && waiting.seed == [5] && waiting.choices == choices)
             try await store.report(id, done: 4, Job.Counts(recorded: 3, known: 2, refused: 1))
             #expect(try await store.nextJob()?.counts == .init(recorded: 3, known: 2, refused: 1))
-            try await store.end(id, .done, reason: "", at: 8)
+            try await store.end(id, .done, at: 8)
             #expect(try await store.nextJob() == nil)
             #expect(try await store.job(id)?.seed == nil)
             let other = try await store.upload(

@@ -2,45 +2,60 @@ import Catalogue
 import Foundation
 import Intake
 import Ledger
-package import Primitives
+import Localization
+import Primitives
 import Wire
 
-/// What a file says of a device beside what the ledger has.
+/// A device's row compared with its record on the ledger.
 struct DeviceComparison {
-    let device: OwnedDevice
+    let device: V1.Device
     private let now: ProtoDeviceDetails
     private let row: ProtoDeviceDetails
 
-    /// Nil where the node's answer is not one of this program's.
-    init?(_ device: OwnedDevice, _ row: DeviceRow) {
-        guard let now = ProtoDeviceDetails(device.json) else { return nil }
+    /// Nil if the device has a type that this version does not know.
+    init?(_ device: V1.Device, _ row: DeviceRow) {
+        guard let details = device.details else { return nil }
         self.device = device
-        self.now = now
+        now = details
         self.row = row.details
     }
 
-    /// Each difference in a clause: `capacity 150 kW, file 0.15 kW`.
-    var differences: [String] {
-        var found: [String] = []
+    /// One sentence each: `Capacity: 150 kW, file 0.15 kW.`
+    var differences: [Phrase] {
+        var found: [Phrase] = []
         func compare<Value: Equatable>(
-            _ name: String, _ path: KeyPath<ProtoDeviceDetails, Value>, _ text: (Value) -> String
+            _ name: Phrase, _ path: KeyPath<ProtoDeviceDetails, Value>,
+            _ text: (Value) -> any PhraseArgument
         ) {
             guard now[keyPath: path] != row[keyPath: path] else { return }
-            found.append("\(name) \(text(now[keyPath: path])), file \(text(row[keyPath: path]))")
+            found.append(
+                Phrase(
+                    "{field}: {registered}, file {new}.",
+                    [
+                        "field": name, "registered": text(now[keyPath: path]),
+                        "new": text(row[keyPath: path]),
+                    ]))
         }
-        compare("capacity", \.capacityWatts) { "\($0.thousandth) kW" }
-        compare("commissioned", \.commissioned) { "\(Timestamp($0).description.prefix(10))" }
-        compare("kind", \.kind) { "\($0)" }
-        compare("off-taker", \.offTaker) { "\($0)" }
-        compare("grid connection", \.grid) { "\($0)" }
-        compare("type", \.typeCode) { "TC\($0)" }
-        compare("country", \.country) { $0 }
-        compare("latitude", \.latitudeE2) { DeviceComparison.degrees($0) }
-        compare("longitude", \.longitudeE2) { DeviceComparison.degrees($0) }
+        compare(Phrase("Capacity"), \.capacityWatts) {
+            Phrase("{size} kW", ["size": PhraseValue.number($0.thousandth)])
+        }
+        compare(Phrase("Commissioning date"), \.commissioned) { PhraseValue.day(seconds: $0) }
+        compare(Phrase("Device type"), \.kind) { $0.phrase }
+        compare(Phrase("Off-taker"), \.offTaker) { $0.phrase }
+        compare(Phrase("Grid connection"), \.grid) { $0.phrase }
+        compare(Phrase("Type code"), \.typeCode) { "TC\($0)" }
+        compare(Phrase("Country"), \.country) { PhraseValue.country($0) }
+        compare(Phrase("Latitude"), \.latitudeE2, DeviceComparison.degrees)
+        compare(Phrase("Longitude"), \.longitudeE2, DeviceComparison.degrees)
         return found
     }
 
-    var sentence: String { "\(device.id) differs: \(differences.joined(separator: "; "))" }
+    var phrase: Phrase {
+        Phrase(
+            sentences: [
+                Phrase("{device} differs from this row.", ["device": device.id.description])
+            ] + differences)
+    }
 
     /// The action that makes the ledger say what the file does, from now on.
     var update: ProtoUpdateDevice {
@@ -58,42 +73,7 @@ struct DeviceComparison {
         return action
     }
 
-    private static func degrees(_ hundredths: Int32) -> String {
-        String(Double(hundredths) / 100)
-    }
-}
-
-extension ProtoDeviceDetails {
-    /// A device's details as the public endpoint tells them; nil where one is missing or unknown.
-    package init?(_ json: CanonicalJSON) {
-        guard let kind: ProtoDeviceKind = .init(word: json.text("kind")),
-            let grid: ProtoGridConnection = .init(word: json.text("gridConnection")),
-            let offTaker: ProtoOffTaker = .init(word: json.text("offTaker")),
-            let source: ProtoDataSource = .init(word: json.text("dataSource")),
-            let fuel = UInt32(json.text("fuelCode").dropFirst(2)),
-            let type = UInt32(json.text("typeCode").dropFirst(2)),
-            let capacity = json.number("capacityWatts"),
-            let commissioned = json.time("commissioned"),
-            let latitude = json["latitudeHundredths"]?.integer.flatMap({ Int32(exactly: $0) }),
-            let longitude = json["longitudeHundredths"]?.integer.flatMap({ Int32(exactly: $0) }),
-            let meterHash = [UInt8](hex: json.text("meterHash")),
-            let meterKey = [UInt8](hex: json.text("meterKey")),
-            let profileRoot = [UInt8](hex: json.text("profileRoot"))
-        else { return nil }
-        self.init()
-        self.kind = kind
-        country = json.text("country")
-        fuelCode = fuel
-        typeCode = type
-        capacityWatts = capacity
-        self.commissioned = commissioned.rawValue
-        self.grid = grid
-        self.offTaker = offTaker
-        self.source = source
-        latitudeE2 = latitude
-        longitudeE2 = longitude
-        self.meterHash = Data(meterHash)
-        self.meterKey = Data(meterKey)
-        self.profileRoot = Data(profileRoot)
+    private static func degrees(_ hundredths: Int32) -> PhraseValue {
+        .number(String(Double(hundredths) / 100))
     }
 }

@@ -1,6 +1,7 @@
 import Foundation
 package import Intake
 import Ledger
+import Localization
 import Primitives
 package import Wire
 
@@ -17,42 +18,23 @@ package struct DeviceImport {
     let updates: Bool
     /// Shows a doubt about a single device, and throws if the user does not want to go on.
     package var confirm: ((String) throws -> Void)?
-    private let report: RowReport
-    private var registered = 0
-    private var known = 0
-    private var refused = 0
-    private var updated = 0
+    private let notify: (DeviceOutcome) -> Void
     private var twins: DeviceTwins
     /// The first organisation of the platform that a row named.
     private var organisation: String?
     /// Changes that are not sent yet: each is a transaction, and many share a request.
     private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
 
-    private static let acceptance = ". If it is right, give --accept-doubts"
-    private static let change = ". --update changes it"
-
-    /// A refusal without the option that overrules it; nil where none does.
-    package static func question(in refusal: String) -> String? {
-        [acceptance, change].first { refusal.hasSuffix($0) }
-            .map { String(refusal.dropLast($0.count)) }
-    }
-
     package init(
         _ signer: Signer, channel: ProtoChannel, acceptsDoubts: Bool = false,
-        updates: Bool = false, tell: RowReport
+        updates: Bool = false, notify: @escaping (DeviceOutcome) -> Void
     ) {
         self.signer = signer
         self.channel = channel
         self.acceptsDoubts = acceptsDoubts
         self.updates = updates
-        report = tell
+        self.notify = notify
         twins = DeviceTwins(signer.client, owner: signer.account)
-    }
-
-    /// What names a row to people: a device that options tell is in no line.
-    private func place(_ row: DeviceRow, _ gap: String) -> String {
-        let line = channel != .csv ? "" : "line \(row.line)\(gap)"
-        return line + row.externalID.text
     }
 
     private struct Candidate {
@@ -65,7 +47,7 @@ package struct DeviceImport {
         var candidates: [Candidate] = []
         for item in items {
             switch item {
-            case .failure(let problem): refuse(problem.line, "", "\(problem)")
+            case .failure(let problem): refuse(nil, RefusedRow(problem))
             case .success(let row):
                 if let candidate = try await candidate(row) { candidates.append(candidate) }
             }
@@ -96,38 +78,15 @@ package struct DeviceImport {
         registration.countsFrom = row.countsFrom
         if let serial = row.meterSerial {
             guard let hash = DeviceNaming.hash(ofMeter: serial) else {
-                refuse(row, "“\(serial.prefix(40))” is not a meter serial number")
+                refuse(
+                    row,
+                    ImportProblem(
+                        Phrase("“{text}” is not a meter serial number.", ["text": serial.cell])))
                 return nil
             }
             registration.details.meterHash = Data(hash.bytes)
         }
-        if !acceptsDoubts {
-            var doubts = row.doubts + [doubtOfOwner(row)].compactMap(\.self)
-            let twin = try await twins.twin(of: row.details)
-            let wasSold = twin.map { !$0.json.text("buyer").isEmpty } ?? false
-            if let twin {
-                doubts.append(
-                    "\(twin.id) of \(twin.json.text("owner")) has the same place, size and first "
-                        + "day: one plant is registered once"
-                        + (wasSold ? ". It was sold, and its buyer uses drec device take-over" : "")
-                )
-            }
-            if twins.isRepeated(row.details) {
-                signer.client.note(
-                    "\(place(row, ", ")): an earlier row has the same place, size and first day. "
-                        + "Close one of them if they are one plant.")
-            }
-            if !doubts.isEmpty {
-                let sentence = doubts.joined(separator: "; ")
-                guard channel == .cli, !wasSold else {
-                    refuse(row, sentence + DeviceImport.acceptance)
-                    return nil
-                }
-                // Who types one device sees it, and can change it.
-                let question = "\(row.externalID): \(sentence)?"
-                if let confirm { try confirm(question) } else { signer.client.note(question) }
-            }
-        }
+        if !acceptsDoubts, try await isDoubted(row) { return nil }
         let fields = row.profile.map {
             Profile.Field(name: $0.name, value: $0.value, salt: UInt8.salt())
         }
@@ -136,8 +95,41 @@ package struct DeviceImport {
         return Candidate(row: row, profile: profile, registration: registration)
     }
 
+    /// Refuses a row that is probably a mistake, and returns whether it did.
+    private mutating func isDoubted(_ row: DeviceRow) async throws -> Bool {
+        var doubts = row.doubts + [doubtOfOwner(row)].compactMap(\.self)
+        let twin = try await twins.twin(of: row.details)
+        if let twin {
+            doubts.append(
+                Phrase(
+                    """
+                    {device} of {owner} has the same place, size and commissioning date: a device \
+                    is registered only once.
+                    """,
+                    ["device": twin.id.description, "owner": twin.owner.description]))
+        }
+        let wasSold = twin?.buyer != nil
+        if wasSold { doubts.append(Phrase("It was sold, and its buyer can take it over.")) }
+        if twins.isRepeated(row.details) {
+            signer.client.note(
+                "line \(row.line), \(row.externalID): an earlier row has the same place, size and "
+                    + "commissioning date. Close one of them if they are one device.")
+        }
+        guard !doubts.isEmpty else { return false }
+        let problem = ImportProblem(
+            Phrase(sentences: doubts), remedy: wasSold ? .takeOver : .acceptDoubts)
+        guard channel == .cli, !wasSold else {
+            refuse(row, problem)
+            return true
+        }
+        // A user who types in one device sees the doubt, and can still change it.
+        let question = "\(row.externalID): \(problem)"
+        if let confirm { try confirm(question) } else { signer.client.note(question) }
+        return false
+    }
+
     /// Every device goes to the signing account, whatever organisation its row names.
-    private mutating func doubtOfOwner(_ row: DeviceRow) -> String? {
+    private mutating func doubtOfOwner(_ row: DeviceRow) -> Phrase? {
         guard !row.organisation.isEmpty else { return nil }
         let named = row.organisation.hasPrefix("A") ? AccountID(argument: row.organisation) : nil
         if named == signer.account { return nil }
@@ -147,23 +139,31 @@ package struct DeviceImport {
                 "organizationId is not read: \(signer.account) will own the devices.")
         }
         guard organisation != row.organisation else { return nil }
-        return
-            "its organizationId is \(row.organisation.prefix(40)), but \(signer.account) would own "
-            + "it: import each owner's devices for that owner's account"
+        return Phrase(
+            """
+            Its organizationId is {id}, but {account} would own it. Import each owner's devices \
+            for that owner's account.
+            """,
+            ["id": row.organisation.cell, "account": signer.account.description])
     }
 
-    private mutating func compare(_ row: DeviceRow, _ device: OwnedDevice) {
-        guard row.countsFrom <= device.json.time("countsFrom")?.rawValue ?? 0 else {
+    private mutating func compare(_ row: DeviceRow, _ device: V1.Device) {
+        guard row.countsFrom <= device.countsFrom?.rawValue ?? 0 else {
             return refuse(
                 row,
-                "\(device.id) counts from before \(Timestamp(row.countsFrom)), which cannot be "
-                    + "changed: close it and register it under a new name")
+                ImportProblem(
+                    Phrase(
+                        """
+                        {device} counts from before {time}, which cannot be changed. Close it and \
+                        register it under a new name.
+                        """,
+                        ["device": device.id.description, "time": Timestamp(row.countsFrom)])))
         }
         guard let comparison = DeviceComparison(device, row), !comparison.differences.isEmpty else {
-            known += 1
-            return tell(row, device.id, status: "known", "  is registered", entry: nil)
+            return notify(
+                DeviceOutcome(line: row.line, row: row, status: .known, device: device.id))
         }
-        guard updates else { return refuse(row, comparison.sentence + DeviceImport.change) }
+        guard updates else { return refuse(row, ImportProblem(comparison.phrase, remedy: .update)) }
         changes.append((row, comparison))
     }
 
@@ -178,11 +178,16 @@ package struct DeviceImport {
             for ((row, comparison), result) in zip(sent, results) {
                 do {
                     let entry = try result.get().index
-                    updated += 1
-                    let remark = "  changed: " + comparison.differences.joined(separator: "; ")
-                    tell(row, comparison.device.id, status: "updated", remark, entry: entry)
+                    notify(
+                        DeviceOutcome(
+                            line: row.line, row: row, status: .updated,
+                            device: comparison.device.id, entry: entry,
+                            changes: comparison.differences))
                 } catch ClientFailure.refused(let reason) {
-                    refuse(row, "\(comparison.sentence), and cannot be changed: \(reason)")
+                    let first = Phrase(sentences: [
+                        comparison.phrase, Phrase("It cannot be changed."),
+                    ])
+                    refuse(row, ImportProblem(reason, after: first))
                 }
             }
         }
@@ -197,10 +202,7 @@ package struct DeviceImport {
         do {
             let receipt = try await signer.submit(
                 .registerDevices(action), channel: channel, itemsOf: "devices")
-            guard
-                case .device(let first)? = receipt.event("devicesRegistered")
-                    .flatMap({ Identifier($0.text("first")) })
-            else {
+            guard let first = receipt.events.first(V1.DevicesRegistered.self)?.first else {
                 throw ClientFailure.failed("the receipt names no devices")
             }
             var failure: (any Error)?
@@ -210,59 +212,31 @@ package struct DeviceImport {
                 failure = error
             }
             for (index, candidate) in candidates.enumerated() {
-                registered += 1
                 let device = DeviceID(first.rawValue &+ UInt64(index))
-                tell(candidate.row, device, status: "registered", entry: receipt.index)
+                notify(
+                    DeviceOutcome(
+                        line: candidate.row.line, row: candidate.row, status: .registered,
+                        device: device, entry: receipt.index))
             }
             // The devices are registered all the same, and their profiles are in the file.
             if let failure { throw failure }
             return []
         } catch let refused as ItemRefused where candidates.indices.contains(refused.index) {
             // Leave it out and go on with the others (L9).
-            refuse(candidates[refused.index].row, refused.reason.description)
+            refuse(candidates[refused.index].row, ImportProblem(refused.reason))
             var others = candidates
             others.remove(at: refused.index)
             return others
         }
     }
 
-    /// A row that has its device.
-    private func tell(
-        _ row: DeviceRow, _ device: DeviceID, status: String, _ remark: String = "",
-        entry: LogIndex?
-    ) {
-        var object: [String: CanonicalJSON] = [
-            "line": .integer(Int64(row.line)), "status": .string(status),
-            "externalId": .string(row.externalID.text), "device": .string("\(device)"),
-        ]
-        object["entry"] = entry.map { .unsigned($0.rawValue) }
-        report.row("\(place(row, "  "))  \(device)\(remark)", .object(object))
+    private func refuse(_ row: DeviceRow, _ problem: ImportProblem) {
+        refuse(row, RefusedRow(line: row.line, device: row.externalID.text, problem: problem))
     }
 
-    private mutating func refuse(_ row: DeviceRow, _ reason: String) {
-        refuse(row.line, row.externalID.text, "\(place(row, ", ")): \(reason)")
-    }
-
-    private mutating func refuse(_ line: Int, _ id: String, _ reason: String) {
-        refused += 1
-        report.row(
-            "\(reason)  refused",
-            [
-                "line": .integer(Int64(line)), "status": "refused", "externalId": .string(id),
-                "reason": .string(reason),
-            ])
-    }
-
-    /// Tells the sum of it; whether no row was refused.
-    package func finish() -> Bool {
-        report.row(
-            "\(registered) registered, \(known) already registered, "
-                + (updated > 0 ? "\(updated) changed, " : "") + "\(refused) refused",
-            [
-                "status": "summary", "registered": .integer(Int64(registered)),
-                "known": .integer(Int64(known)), "updated": .integer(Int64(updated)),
-                "refused": .integer(Int64(refused)),
-            ])
-        return refused == 0
+    private func refuse(_ row: DeviceRow?, _ refusal: RefusedRow) {
+        notify(
+            DeviceOutcome(
+                line: refusal.line, row: row, status: .refused(refusal.problem), refusal: refusal))
     }
 }

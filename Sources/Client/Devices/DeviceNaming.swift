@@ -24,35 +24,7 @@ package enum DeviceNaming {
     }
 
     /// The device that an owner calls so, as it is in force now.
-    static func device(_ hash: Digest, _ client: NodeClient) async throws -> OwnedDevice? {
-        let answer = try await client.json("/v1/devices?externalIdHash=\(hash)")
-        return answer["items"]?.array?.first.flatMap(OwnedDevice.init)
-    }
-}
-
-/// What an importer knows of a device.
-package struct OwnedDevice {
-    package let id: DeviceID
-    let registered: Timestamp
-    let commissioned: Timestamp
-    /// Whether it was changed since its registration, as by a handover.
-    let isRevised: Bool
-    package let capacity: Watts
-    /// All that the public endpoint tells of it.
-    package let json: CanonicalJSON
-
-    /// Nil for an answer that is no device.
-    init?(_ json: CanonicalJSON) {
-        guard let id = DeviceID(argument: json.text("id")),
-            let registered = json.time("registered"),
-            let commissioned = json.time("commissioned"),
-            let watts = json.number("capacityWatts")
-        else { return nil }
-        self.id = id
-        self.registered = registered
-        self.commissioned = commissioned
-        isRevised = json.time("effective") != commissioned
-        capacity = Watts(watts)
-        self.json = json
+    static func device(_ hash: Digest, _ client: NodeClient) async throws -> V1.Device? {
+        try await client.first(.devices(externalIdHash: hash))
     }
 }

@@ -7,21 +7,21 @@ struct DeviceTwins {
     private let client: NodeClient
     private let owner: AccountID
     /// The device that makes a likeness doubtful, for each one that was looked up.
-    private var twins: [PlantLikeness: OwnedDevice?] = [:]
+    private var twins: [PlantLikeness: V1.Device?] = [:]
     /// For a node without the index: devices by the list that they were read from.
-    private var lists: [String: [PlantLikeness: [CanonicalJSON]]] = [:]
+    private var lists: [String: [PlantLikeness: [V1.Device]]] = [:]
     /// The number of rows of this import with each likeness.
     private var rows: [PlantLikeness: Int] = [:]
     /// Devices that rows of this import name. They are no twins, or a repeated import would refuse
     /// rows that an uninterrupted one registers.
-    private var named: Set<String> = []
+    private var named: Set<DeviceID> = []
 
     init(_ client: NodeClient, owner: AccountID) {
         self.client = client
         self.owner = owner
     }
 
-    mutating func exempt(_ device: DeviceID) { named.insert("\(device)") }
+    mutating func exempt(_ device: DeviceID) { named.insert(device) }
 
     /// Counts a row, and returns whether it is the second one of a plant from 10 kW up.
     mutating func isRepeated(_ details: ProtoDeviceDetails) -> Bool {
@@ -33,41 +33,42 @@ struct DeviceTwins {
     }
 
     /// Another account's active device of the same likeness; from 10 kW up any such device.
-    mutating func twin(of details: ProtoDeviceDetails) async throws -> OwnedDevice? {
+    mutating func twin(of details: ProtoDeviceDetails) async throws -> V1.Device? {
         guard let likeness = PlantLikeness(details) else { return nil }
         if let known = twins[likeness] { return known }
         let twin = try await devices(like: details, likeness).first { item in
-            guard ProtoDeviceDetails(item).flatMap(PlantLikeness.init) == likeness,
-                !named.contains(item.text("id"))
+            guard item.details.flatMap(PlantLikeness.init) == likeness,
+                !named.contains(item.id)
             else { return false }
             return details.capacityWatts >= PlantLikeness.distinctWatts
-                || item.text("owner") != "\(owner)" && item.text("status") == "active"
-        }.flatMap(OwnedDevice.init)
+                || item.owner != owner && item.status == .active
+        }
         twins[likeness] = .some(twin)
         return twin
     }
 
     private mutating func devices(
         like details: ProtoDeviceDetails, _ likeness: PlantLikeness
-    ) async throws -> [CanonicalJSON] {
+    ) async throws -> [V1.Device] {
         if lists.isEmpty,
-            let found = try await client.allIfSupported("/v1/devices?likeness=\(likeness.hash)")
+            let found = try await client.allIfSupported(.devices(likeness: likeness.hash))
         {
             return found
         }
         let year = CivilDay(Timestamp(details.commissioned)).year
-        let path =
-            "/v1/devices?country=\(details.country)&kind=\(details.kind)&commissioned=\(year)"
-        if lists[path] == nil {
-            var table: [PlantLikeness: [CanonicalJSON]] = [:]
-            try await client.forEach(path) { item in
-                if let key = ProtoDeviceDetails(item).flatMap(PlantLikeness.init) {
+        let list = ListResource.devices(
+            country: CountryCode(details.country), kind: details.kind,
+            commissioned: UInt32(clamping: year))
+        if lists[list.path] == nil {
+            var table: [PlantLikeness: [V1.Device]] = [:]
+            try await client.forEach(list) { item in
+                if let key = item.details.flatMap(PlantLikeness.init) {
                     table[key, default: []].append(item)
                 }
                 return true
             }
-            lists[path] = table
+            lists[list.path] = table
         }
-        return lists[path]?[likeness] ?? []
+        return lists[list.path]?[likeness] ?? []
     }
 }

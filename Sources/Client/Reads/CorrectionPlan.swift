@@ -24,6 +24,18 @@ struct Replacement {
         }
     }
 
+    var correction: ReadCorrection? {
+        guard let record = records.first, let first = old.first, let last = old.last else {
+            return nil
+        }
+        let energy = records.reduce(0) { $0 + $1.nanoWattHours.rawValue }
+        return ReadCorrection(
+            device: record.externalID.text, start: min(first.row.start, record.start ?? record.end),
+            end: records.map(\.end).reduce(last.row.end, max),
+            before: old.reduce(0) { $0 + $1.row.energy.rawValue },
+            after: record.kind == .aggregate ? nil : NanoWattHours(energy)?.wattHours.rawValue)
+    }
+
     /// Adds the next window of a file of counters.
     fileprivate mutating func append(
         _ record: Intake.ReadRecord, for read: RecordedReads.Read, counter wattHours: UInt64

@@ -1,5 +1,7 @@
+import Catalogue
 import Intake
 import Ledger
+import Localization
 import Primitives
 import Wire
 
@@ -9,18 +11,15 @@ struct PaymentEnergy {
     private var yields: [String: ProtoYield] = [:]
 
     init(_ client: NodeClient) async throws {
-        let known = try await client.all("/v1/parameters")
-            .first { $0.text("status") == "inForce" }?["parameters"]
-        parameters.scalerPpm = known?.number("scalerPPM") ?? 0
-        parameters.dayFactorPpm = known?.number("dayFactorPPM") ?? 0
-        parameters.degradationPpb = known?.number("degradationPPB") ?? 0
-        parameters.defaultYieldKwhPerKwp =
-            known?.number("defaultYieldKilowattHoursPerKilowattPeak") ?? 0
-        for item in try await client.all("/v1/yields") where item.text("status") == "inForce" {
+        let changes = try await client.all(.parameters)
+        if let known = changes.first(where: { $0.status == .inForce }) {
+            parameters = known.parameters
+        }
+        for item in try await client.all(.yields()) where item.status == .inForce {
             var yield = ProtoYield()
-            yield.kwhPerKwp = item.number("kilowattHoursPerKilowattPeak") ?? 0
-            yield.monthFactorsPpm = (item["monthFactorsPPM"]?.array ?? []).compactMap(\.unsigned)
-            yields[item.text("country")] = yield
+            yield.kwhPerKwp = item.kilowattHoursPerKilowattPeak
+            yield.monthFactorsPpm = item.monthFactorsPPM
+            yields[item.country.description] = yield
         }
     }
 
@@ -34,24 +33,26 @@ struct PaymentEnergy {
                 for payment in payments { file.derive(.zero, from: payment) }
                 continue
             }
-            var revisions = [device.json]
-            if !PaymentEnergy.holds(device.json, at: first.start) {
-                revisions = try await recorded.client.all("/v1/devices/\(device.id)/revisions")
+            var revisions = [device]
+            if device.effective > first.start {
+                revisions = try await recorded.client.all(.revisions(of: device.id))
             }
             let reads = try await RecordedNear.reads(
                 of: device.id, between: first.start, and: last.end, recorded.client)
             let known = Dictionary(reads.map { ($0.row.start, $0.row) }) { one, _ in one }
             for payment in payments {
                 // The ledger judges a window by the revision at its start (L2).
-                let revision = revisions.first { PaymentEnergy.holds($0, at: payment.start) }
-                guard let details = ProtoDeviceDetails(revision ?? device.json) else {
+                let revision = revisions.first { $0.effective <= payment.start } ?? device
+                guard let details = revision.details else {
                     file.derive(.zero, from: payment)
                     continue
                 }
                 if details.source != .paymentEvent {
                     file.refuse(
                         payment,
-                        "\(device.id) measures what it generates: send its readings instead")
+                        Phrase(
+                            "{device} measures what it generates: send its readings instead",
+                            ["device": device.id.description]))
                 } else if let row = known[payment.start], row.end == payment.end {
                     // It was derived by the yield and the parameters of its day.
                     file.derive(row.energy, from: payment)
@@ -60,10 +61,6 @@ struct PaymentEnergy {
                 }
             }
         }
-    }
-
-    private static func holds(_ revision: CanonicalJSON, at moment: Timestamp) -> Bool {
-        revision.time("effective").map { $0 <= moment } ?? false
     }
 
     /// The ledger spreads a window's energy over its days and gives the remainder to the last

@@ -1,9 +1,10 @@
 package import Intake
 import Ledger
+import Localization
 import Primitives
 import Wire
 
-/// What people say of a file of reads where it does not say so itself, as they wrote it.
+/// The user's specifications for a file, as typed. Jobs and partner sources store them.
 package struct ReadChoices: Codable, Equatable, Sendable {
     package var device: String?
     package var timestamp: String?
@@ -17,14 +18,10 @@ package struct ReadChoices: Codable, Equatable, Sendable {
     package var dates: String?
     package var decimal: String?
 
-    /// Which of them cannot be read, and why: `dates is dmy or mdy, not ymd`.
-    package struct Problem: Error, CustomStringConvertible {
-        /// As options have it: `time-zone`.
-        package let choice: String
-        package let message: String
-
-        package var description: String { "--\(choice)\(message)" }
-    }
+    /// The roles that the user gave to columns, by index.
+    package var roles: [Int: ColumnRole]?
+    /// Whether the file may have devices of the account's clients.
+    package var servesClients: Bool?
 
     package init(
         device: String? = nil, timestamp: String? = nil, interval: String? = nil,
@@ -43,45 +40,26 @@ package struct ReadChoices: Codable, Equatable, Sendable {
         self.decimal = decimal
     }
 
-    package func options() throws(Problem) -> ReadOptions {
+    /// - Throws: ``Intake/IntakeError/invalidOption(_:reason:)``.
+    package func options() throws(IntakeError) -> ReadOptions {
         var options = ReadOptions()
         if let device {
             guard let id = ExternalID(written: device) else {
-                throw Problem(
-                    choice: "device",
-                    message: ": 1 to 64 letters, digits, _, - or blanks, not \(device)")
+                throw .invalidOption(.device, reason: ExternalID.problem(with: device))
             }
             options.deviceExternalID = id
         }
-        options.timestampMeans = try choice(timestamp, "timestamp") ?? .start
-        if let interval {
-            guard let seconds = UInt64(decimal: interval),
-                (1...ReadOptions.maximumIntervalSeconds).contains(seconds)
-            else {
-                throw Problem(
-                    choice: "interval",
-                    message: " is 1 to \(ReadOptions.maximumIntervalSeconds) seconds")
-            }
-            options.intervalSeconds = seconds
-        }
-        do {
-            options.timeZone = try ReadOptions.timeZone(named: timeZone ?? "")
-        } catch {
-            throw Problem(
-                choice: "time-zone",
-                message: ": \(timeZone ?? "") is not a time zone, such as Asia/Kolkata or +05:30")
-        }
-        if let kind {
-            let kinds: [ProtoReadKind] = [.history, .delta, .aggregate]
-            guard let known = kinds.first(where: { "\($0)" == kind.lowercased() }) else {
-                throw Problem(
-                    choice: "kind", message: ": \(kind) must be one of history, delta, aggregate")
-            }
-            options.kind = known
+        options.timestampMeans =
+            try pick(timestamp, .timestamp, ReadOptions.TimestampMeaning.allCases, \.rawValue)
+            ?? .start
+        options.intervalSeconds = interval.map { UInt64(decimal: $0) ?? 0 }
+        options.timeZone = try ReadOptions.timeZone(named: timeZone ?? "")
+        options.kind = try pick(kind, .kind, [ProtoReadKind.history, .delta, .aggregate]) {
+            "\($0)"
         }
         if let unit {
             guard let known = EnergyUnit(unit) else {
-                throw Problem(choice: "unit", message: " is Wh, kWh, MWh or GWh, not \(unit)")
+                throw .invalidChoice(.unit, unit, among: EnergyUnit.allCases.map(\.symbol))
             }
             options.unit = known
         }
@@ -89,22 +67,26 @@ package struct ReadChoices: Codable, Equatable, Sendable {
         for condition in only {
             let parts = condition.split(separator: "=", maxSplits: 1)
             guard parts.count == 2 else {
-                throw Problem(choice: "only", message: " is COLUMN=TEXT, not \(condition)")
+                throw .invalidOption(
+                    .only,
+                    reason: Phrase(
+                        "“{text}” is not of the form COLUMN=TEXT", ["text": condition.cell]))
             }
             options.only.append((String(parts[0]), String(parts[1])))
         }
-        options.dateOrder = try choice(dates, "dates")
-        options.decimalMark = try choice(decimal, "decimal")
+        options.dateOrder = try pick(dates, .dates, DateOrder.allCases, \.rawValue)
+        options.decimalMark = try pick(decimal, .decimal, DecimalMark.allCases, \.rawValue)
+        (options.roles, options.readsClients) = (roles ?? [:], servesClients == true)
+        try options.check()
         return options
     }
 
-    private func choice<Value: RawRepresentable & CaseIterable>(
-        _ text: String?, _ name: String
-    ) throws(Problem) -> Value? where Value.RawValue == String {
+    private func pick<Value>(
+        _ text: String?, _ choice: ReadChoice, _ values: [Value], _ name: (Value) -> String
+    ) throws(IntakeError) -> Value? {
         guard let text else { return nil }
-        guard let value = Value(rawValue: text.lowercased()) else {
-            let names = Value.allCases.map(\.rawValue).joined(separator: " or ")
-            throw Problem(choice: name, message: " is \(names), not \(text)")
+        guard let value = values.first(where: { name($0) == text.lowercased() }) else {
+            throw .invalidChoice(choice, text, among: values.map(name))
         }
         return value
     }

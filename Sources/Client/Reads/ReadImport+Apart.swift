@@ -21,13 +21,13 @@ extension ReadImport {
         var open = parts[...]
         let signer = signer
         while !open.isEmpty {
-            try await carryFile.settle(signer.client)
+            try await carryFile?.settle(signer.client)
             let wholes = open.prefix(Signer.atOnce).map { whole($0) }
             let results = try await signer.submit(
                 firstOf: try wholes.map {
                     Signer.Submission(action: action, reads: try rows($0.reads))
                 }, channel: recorded.channel, itemsOf: "reads"
-            ) { sent in try carryFile.expect(sent.map { ($0.bytes, wholes[$0.place].carries) }) }
+            ) { sent in try carryFile?.expect(sent.map { ($0.bytes, wholes[$0.place].carries) }) }
             var carries: [DeviceID: FractionCarry] = [:]
             var failure: (any Error)?
             for (whole, result) in zip(wholes, results) {
@@ -38,15 +38,13 @@ extension ReadImport {
                     take(&report, (whole.reads, receipt))
                 case .failure(let refused as ItemRefused) where refused.index < whole.reads.count:
                     let record = whole.reads[refused.index].record
-                    report.refuse(
-                        record.line, record.externalID,
-                        "line \(record.line), \(record.externalID): \(refused.reason)")
+                    report.refuse(record, ImportProblem(refused.reason))
                     let others = records.filter { $0.place != record.place }
                     if !others.isEmpty { open.append(others) }
                 case .failure(let error): failure = failure ?? error
                 }
             }
-            try carryFile.save(carries)
+            try carryFile?.save(carries)
             if let failure { throw failure }
         }
     }

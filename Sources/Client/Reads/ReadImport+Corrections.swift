@@ -9,25 +9,18 @@ extension ReadImport {
     /// Rows that may wait for the next batch, which can have the rest of their old readings' time.
     private static let waitingLimit = 50_000
 
-    /// Submits the rows that waited for a further batch. Call it after the last one.
-    package mutating func submitRest() async throws {
-        defer { report.flush() }
-        try await submitAll(try await withoutCorrections([], isLast: true))
-    }
-
-    /// Makes the corrections that `--replace` and `--corrects` ask for.
+    /// Makes the corrections that the plan allows.
     ///
     /// - Returns: the other rows.
     mutating func withoutCorrections(
-        _ batch: [Intake.ReadRecord], isLast: Bool = false
+        _ batch: [Intake.ReadRecord], isLast: Bool
     ) async throws -> [Intake.ReadRecord] {
         guard plan.replaces || plan.corrects != nil else { return batch }
-        let records = waiting + batch
-        waiting = []
+        let records = (waiting.removeValue(forKey: signer.account) ?? []) + batch
         var (replacements, used) = try await replacements(by: records, ofEmptyOnly: false)
         let open = replacements.filter { !$0.isComplete }.flatMap(\.records)
         if !isLast, open.count <= ReadImport.waitingLimit {
-            waiting = open
+            waiting[signer.account] = open.isEmpty ? nil : open
             replacements.removeAll { !$0.isComplete }
         }
         let isEvidence = { [plan] (one: Replacement) in one.old.first?.entry == plan.corrects }
@@ -107,7 +100,7 @@ extension ReadImport {
 
     private mutating func isEvidence(_ entry: LogIndex) async throws -> Bool {
         if let known = evidenceEntries[entry] { return known }
-        let found = try await signer.client.find("/v1/verifications/\(entry.rawValue)") != nil
+        let found = try await signer.client.find(.verification(entry)) != nil
         evidenceEntries[entry] = found
         return found
     }
@@ -131,11 +124,9 @@ extension ReadImport {
     }
 
     /// Reports rows whose correction was not made.
-    mutating func refuse(_ replacements: [Replacement], because reason: String) {
+    mutating func refuse(_ replacements: [Replacement], because problem: ImportProblem) {
         for record in replacements.flatMap(\.records) {
-            report.refuse(
-                record.line, record.externalID,
-                "line \(record.line), \(record.externalID): \(reason)")
+            report.refuse(record, problem)
         }
     }
 }

@@ -1,5 +1,6 @@
 import Intake
 import Ledger
+import Localization
 import Primitives
 import Wire
 
@@ -23,17 +24,23 @@ extension ReadImport {
             else { continue }
             misplaced.insert(first.place)
             report.refuse(
-                first.line, first.externalID,
-                "line \(first.line), \(first.externalID): this counter would start a new count, "
-                    + "as after a handover, but readings until \(next.end) are already recorded. "
-                    + "Start with a counter from after the recorded readings.")
+                first,
+                ImportProblem(
+                    Phrase(
+                        """
+                        This counter would start a new count, as after a handover, but readings \
+                        until {time} are already recorded. Start with a counter from after the \
+                        recorded readings.
+                        """,
+                        ["time": next.end])))
         }
         return records.filter { !misplaced.contains($0.place) }
     }
 
     /// A handover makes a revision, so devices without one cost no request.
     private mutating func mayHaveNewMeter(_ record: Intake.ReadRecord) async throws -> DeviceID? {
-        guard let device = try await recorded.device(record.externalID), device.isRevised
+        guard let device = try await recorded.device(record.externalID),
+            device.effective != device.commissioned
         else { return nil }
         return device.id
     }

@@ -1,6 +1,7 @@
 import Foundation
 import Intake
 import Ledger
+import Localization
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -17,8 +18,8 @@ extension ReadImport {
 
     /// What a dry run says of a set of replacements.
     private enum Trial {
-        case rows([[String: Any]])
-        case refused(String, isTooLarge: Bool)
+        case rows([V1.RefusedRow])
+        case refused(ImportProblem, isTooLarge: Bool)
     }
 
     /// - Returns: before rules 7, the rows whose old readings are withdrawn: they are still to
@@ -29,7 +30,7 @@ extension ReadImport {
         var halvings = 0
         var sources: [LogIndex: ReadWithdrawal] = [:]
         while let part = open.popLast() {
-            try await carryFile.settle(signer.client)
+            try await carryFile?.settle(signer.client)
             let replaced = try await replaced(by: part, &sources)
             let (reads, _) = whole(part.flatMap(\.records))
             switch try await trial(of: reads, replacing: replaced) {
@@ -41,14 +42,19 @@ extension ReadImport {
                     refuse(part, because: isTooLarge ? ReadImport.tooLarge(part) : reason)
                 }
             case .rows(let refusals):
-                let held = refusals.filter { ReadImport.isAboveExpected($0) }
-                let wrong = refusals.filter { !ReadImport.isAboveExpected($0) }
+                let held = refusals.filter { $0.refusalCode == .aboveExpected }
+                let wrong = refusals.filter { $0.refusalCode != .aboveExpected }
                 let devices = Dictionary(grouping: part) { $0.records.first?.externalID.text ?? "" }
                 if !wrong.isEmpty {
                     let rest = try withoutRefused(part, wrong, among: reads)
                     if !rest.isEmpty { open.append(rest) }
                 } else if plan.isDryRun {
                     try announce(part)
+                    for one in part {
+                        if let change = one.correction {
+                            report.notify(.replaceable(change, by: one.records))
+                        }
+                    }
                     report.permit(reads)
                 } else if !held.isEmpty, devices.count > 1 {
                     // A reviewer judges each device's readings in an entry of their own.
@@ -63,12 +69,28 @@ extension ReadImport {
         return freed
     }
 
-    private static func tooLarge(_ part: [Replacement]) -> String {
-        let entries = Set(part.flatMap(\.old).map(\.entry)).sorted().map { "'\($0)'" }
-        return
-            "the readings that it replaces do not fit into one transaction. Withdraw them first: "
-            + "drec reads withdraw \(entries.prefix(3).joined(separator: ", "))"
-            + (entries.count > 3 ? " and \(entries.count - 3) more" : "")
+    private static func tooLarge(_ part: [Replacement]) -> ImportProblem {
+        ImportProblem(
+            Phrase("The readings that it replaces do not fit into one transaction."),
+            remedy: .withdraw(entries: Set(part.flatMap(\.old).map(\.entry.rawValue)).sorted()))
+    }
+
+    private static func notWithdrawn(_ reason: FailureReason) -> ImportProblem {
+        let advice: Phrase? =
+            switch reason.code {
+            case .notOwner, .spent:
+                Phrase(
+                    """
+                    All of their D-RECs must be yours and not redeemed; a buyer can send them \
+                    back.
+                    """
+                )
+            case .submissionUnknown:
+                Phrase("Readings that are held or deferred must be rejected or issued first.")
+            default: nil
+            }
+        return ImportProblem(
+            reason, after: Phrase("The recorded readings cannot be withdrawn."), before: advice)
     }
 
     /// The entries and rows to withdraw, as a transaction names them.
@@ -99,39 +121,28 @@ extension ReadImport {
         }
         guard rows.count <= LedgerLimits.readsPerTransaction,
             size + ReadImport.spareBytes <= LedgerLimits.transactionBytes
-        else { return .refused("", isTooLarge: true) }
-        let answer = try await signer.client.tryOut(
-            rows, account: signer.account, replacing: replaced)
-        if let refusals = answer.object["refused"] as? [[String: Any]] { return .rows(refusals) }
-        // A node of 0.6.0 does not know the member, and cannot check the rows beforehand.
-        if answer.status == 400, try await !hasRules7() { return .rows([]) }
-        let failure = signer.client.failure(answer, "/v1/dry-run")
-        guard failure.isRefusal else { throw failure }
-        let number = NodeClient.number(answer.object["refusal"]).flatMap { UInt16(exactly: $0) }
-        let code = number.flatMap { RefusalCode(rawValue: $0) }
-        let remedy =
-            switch code {
-            case .notOwner, .spent:
-                " All of their D-RECs must be yours and unused; a buyer can send them back."
-            case .submissionUnknown:
-                " Readings that are held or deferred must be freed or minted first."
-            default: ""
-            }
-        return .refused(
-            "the recorded readings cannot be withdrawn: \(failure)\(remedy)",
-            isTooLarge: answer.status == 413 || code.map(ReadImport.sizeCodes.contains) ?? false)
+        else { return .refused(ImportProblem(), isTooLarge: true) }
+        do {
+            return .rows(
+                try await signer.client.refusedRows(
+                    rows, account: signer.account, replacing: replaced))
+        } catch ClientFailure.refused(let reason) {
+            // A node of 0.6.0 does not know the member, and cannot check the rows beforehand.
+            if reason.status == 400, try await !hasRules7() { return .rows([]) }
+            return .refused(
+                ReadImport.notWithdrawn(reason),
+                isTooLarge: reason.status == 413
+                    || ReadImport.sizeCodes.contains { $0 == reason.code })
+        }
     }
 
     /// Reports the replacements that have a refused row, and returns the others.
     private mutating func withoutRefused(
-        _ part: [Replacement], _ refusals: [[String: Any]], among reads: [WholeRead]
+        _ part: [Replacement], _ refusals: [V1.RefusedRow], among reads: [WholeRead]
     ) throws -> [Replacement] {
-        var causes: [Intake.ReadRecord: [String: Any]] = [:]
+        var causes: [Intake.ReadRecord: V1.RefusedRow] = [:]
         for refusal in refusals {
-            guard let row = NodeClient.number(refusal["row"]), row < UInt64(reads.count) else {
-                throw ClientFailure.failed("the node names a row that was not sent")
-            }
-            causes[reads[Int(row)].record] = refusal
+            causes[try refusal.item(in: reads).record] = refusal
         }
         var rest: [Replacement] = []
         for var replacement in part {
@@ -140,12 +151,17 @@ extension ReadImport {
                 continue
             }
             for record in replacement.records {
-                if let refusal = causes[record] { report.refuse(record, refusal, insteadOf: nil) }
+                if let refusal = causes[record] {
+                    report.refuse(record, RefusedRow(record, refusal))
+                }
             }
             replacement.records.removeAll { causes[$0] != nil }
             refuse(
                 [replacement],
-                because: "it replaces a reading together with line \(cause.line), which is refused")
+                because: ImportProblem(
+                    Phrase(
+                        "It replaces a reading together with line {line}, which is refused.",
+                        ["line": cause.line])))
         }
         return rest
     }
@@ -180,7 +196,7 @@ extension ReadImport {
             return
         }
         report.withdraw(receipt)
-        if receipt.event("evidenceReviewed") != nil {
+        if receipt.events.first(V1.EvidenceReviewed.self) != nil {
             return report.hold(reads, receipt, for: .review)
         }
         if mayBeHeld, !plan.isDeferred {
@@ -206,12 +222,12 @@ extension ReadImport {
         }
         do {
             let receipt = try await signer.submit(action, reads: all, channel: recorded.channel) {
-                try carryFile.expect([($0, carries)])
+                try carryFile?.expect([($0, carries)])
             }
-            try carryFile.save(carries)
+            try carryFile?.save(carries)
             return (reads, receipt)
         } catch ClientFailure.refused(let reason) {
-            refuse(part, because: reason.description)
+            refuse(part, because: ImportProblem(reason))
             return nil
         }
     }
@@ -235,8 +251,8 @@ extension ReadImport {
                 withdrawn.insert(source.entry)
             }
         } catch ClientFailure.refused(let reason) {
-            let problem = "the recorded readings cannot be withdrawn: \(reason)"
-            signer.client.note(problem)
+            let problem = ReadImport.notWithdrawn(reason)
+            signer.client.note(problem.description)
             // After a handover the ledger would take such a counter as the start of a new count.
             let isKept = { (one: Replacement) in
                 one.records.contains { $0.kind == .aggregate }

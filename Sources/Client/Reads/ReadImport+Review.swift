@@ -1,3 +1,4 @@
+import Catalogue
 import Intake
 import Ledger
 import Primitives
@@ -5,22 +6,8 @@ import Wire
 
 /// Readings that are recorded now and become certificates when others have looked at them.
 extension ReadImport {
-    /// Most held entries of an account that are looked through.
-    package static let heldLimit = 10_000
     /// Four columns of numbers: so many rows always fit into evidence (L22).
     static let evidenceRows = 3_000
-
-    static func isAboveExpected(_ refusal: [String: Any]) -> Bool {
-        NodeClient.number(refusal["refusal"]) == UInt64(RefusalCode.aboveExpected.rawValue)
-    }
-
-    static func isAttested(_ refusal: [String: Any]) -> Bool {
-        NodeClient.number(refusal["refusal"]) == UInt64(RefusalCode.deviceAssigned.rawValue)
-    }
-
-    static func lacksStart(_ refusal: [String: Any]) -> Bool {
-        NodeClient.number(refusal["refusal"]) == UInt64(RefusalCode.startMissing.rawValue)
-    }
 
     /// A row of an attested device: known, at odds with what is recorded, or new evidence.
     mutating func takeAttested(_ record: Intake.ReadRecord, _ match: RecordedReads.Match?) {
@@ -29,7 +16,7 @@ extension ReadImport {
             report.recognise(record, match)
             hasKnownEvidence = true
         } else if let read = match.read, record.kind != .aggregate {
-            report.refuse(record, insteadOfEvidence: read)
+            report.refuse(record, RefusedRow(record, insteadOfEvidence: read))
         } else {
             evidence.append(record)
         }
@@ -50,7 +37,7 @@ extension ReadImport {
         var failure: (any Error)?
         do {
             try await submit(apart: devices, as: .submitReads(action)) { report, recorded in
-                if recorded.receipt.event("evidenceReviewed") != nil {
+                if recorded.receipt.events.first(V1.EvidenceReviewed.self) != nil {
                     report.hold(recorded.reads, recorded.receipt, for: .review)
                 } else {
                     passed.append(recorded)
@@ -72,22 +59,21 @@ extension ReadImport {
     /// “Already recorded” alone would let one believe that such rows are certificates.
     mutating func countKnownThatWait() async throws {
         guard !report.knownOfBatch.isEmpty else { return }
-        let held = try await entries(of: "/v1/reviews?status=held")
-        let open = hasKnownEvidence ? try await entries(of: "/v1/verifications?status=open") : []
+        let (client, account) = (signer.client, signer.account)
+        let held = try await client.all(.reviews(account: account, status: .held))
+        let open =
+            hasKnownEvidence
+            ? try await client.all(.verifications(account: account, status: .open)) : []
         hasKnownEvidence = false
-        report.countKnown(waitingIn: held, unattestedIn: open)
-    }
-
-    private func entries(of list: String) async throws -> Set<LogIndex> {
-        let items = try await signer.client.all(
-            "\(list)&account=\(signer.account)", limit: ReadImport.heldLimit)
-        return Set(items.compactMap { $0.number("entry") }.map { LogIndex($0) })
+        report.countKnown(waitingIn: Set(held.map(\.entry)), unattestedIn: Set(open.map(\.entry)))
     }
 
     /// Attestors compare each device's readings with their own.
     mutating func submitEvidence() async throws {
         defer { evidence = [] }
-        if plan.isDryRun { return report.permit(whole(evidence).reads) }
+        if plan.isDryRun {
+            return report.permit(whole(evidence).reads, as: .acceptableForAttestors)
+        }
         var devices = ReadImport.byDevice(evidence)
         // A device's next part goes on from the fraction that the one before has left.
         while !devices.isEmpty {

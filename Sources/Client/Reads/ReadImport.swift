@@ -1,6 +1,7 @@
 import Catalogue
 package import Intake
 import Ledger
+import Localization
 package import Primitives
 import Wire
 
@@ -9,12 +10,12 @@ import Wire
 ///
 /// Memory is bounded by a batch, and by the number of devices.
 package struct ReadImport {
-    /// What is to become of the rows.
+    /// The options of an import.
     package struct Plan {
         /// Whether the reads are recorded now and minted later (L5).
         let isDeferred: Bool
         let isDryRun: Bool
-        /// Whether other reads of the same time are taken back.
+        /// Whether recorded readings of the same time are withdrawn.
         let replaces: Bool
         /// Whether to say nothing of rows that were accepted or recorded before.
         let isQuiet: Bool
@@ -36,26 +37,27 @@ package struct ReadImport {
     private static let tries = 5
 
     /// Refusals of a row that may have been recorded before.
-    private static let repetitions = Set(
-        [RefusalCode.alreadyRecorded, .windowsOverlap, .counterNotLater, .windowEmpty]
-            .map { UInt64($0.rawValue) })
+    private static let repetitions: Set<RefusalCode?> = [
+        .alreadyRecorded, .windowsOverlap, .counterNotLater, .windowEmpty,
+    ]
 
-    let signer: Signer
+    var signer: Signer
     let plan: Plan
-    var carryFile: CarryFile
+    let carryPath: ((AccountID) -> String)?
+    var carryFile: CarryFile?
     var recorded: RecordedReads
     /// Shows what a replacement withdraws, and throws if the user does not want that.
     package var confirm: ((String) throws -> Void)?
     var meters = ForgottenMeters()
-    package internal(set) var report: ReadReport
-    /// Records that the sun does not explain.
+    var report: ReadReport
+    /// Readings above the expected generation.
     var exceptional: [Intake.ReadRecord] = []
     /// Records of devices that an attested project has.
     var evidence: [Intake.ReadRecord] = []
     /// Whether rows of this batch were recorded as evidence before.
     var hasKnownEvidence = false
     /// Rows that replace only a part of a reading's time; the next batch may have the rest.
-    var waiting: [Intake.ReadRecord] = []
+    var waiting: [AccountID: [Intake.ReadRecord]] = [:]
     /// Whether entries are attested evidence, as far as corrections have asked.
     var evidenceEntries: [LogIndex: Bool] = [:]
     /// The number of the rules in force, once a correction has asked for it.
@@ -66,42 +68,74 @@ package struct ReadImport {
     private var replaced: Set<Intake.ReadRecord.Place> = []
 
     /// Waits for another import that uses the same carry file.
+    ///
+    /// - Parameter carries: the path of an account's carry file; nil for a dry run without one.
     package init(
-        _ signer: Signer, recorded: RecordedReads, plan: Plan, carries path: String,
-        tell: RowReport
+        _ signer: Signer, recorded: RecordedReads, plan: Plan, carries: ((AccountID) -> String)?,
+        notify: @escaping (ReadEvent) -> Void
     ) async throws {
         self.signer = signer
         self.plan = plan
         self.recorded = recorded
-        report = ReadReport(tell, quiet: plan.isQuiet)
-        // Of no account every meter is unknown.
-        guard try await signer.client.find("/v1/accounts/\(signer.account)") != nil else {
-            let code = RefusalCode.accountUnknown
+        carryPath = carries
+        report = ReadReport(isQuiet: plan.isQuiet, notify: notify)
+        // Check the account first, or every row would report an unknown device.
+        guard try await signer.client.find(.account(signer.account)) != nil else {
             throw ClientFailure.refused(
-                "\(code.rawValue) \(code.sentence) There is no account \(signer.account).")
+                FailureReason(
+                    .accountUnknown,
+                    Phrase(
+                        "There is no account {account}.", ["account": signer.account.description])))
         }
-        if let entry = plan.corrects,
-            try await signer.client.find("/v1/verifications/\(entry.rawValue)") == nil
-        {
+        if let entry = plan.corrects, try await signer.client.find(.verification(entry)) == nil {
             throw ClientFailure.refused(
-                "entry \(entry) has no readings for attestors: --corrects takes an entry of drec "
-                    + "verification list, and --replace corrects other readings")
+                Phrase(
+                    "Entry {entry} has no readings for attestors.", ["entry": entry.description]),
+                advice:
+                    """
+                    --corrects takes an entry of drec verification list, and --replace corrects \
+                    other readings.
+                    """
+            )
         }
-        carryFile = try await CarryFile(
-            path: path, network: try await signer.client.network(), note: signer.client.note)
+        try await openCarryFile()
     }
+
+    package var totals: ReadTotals { report.totals }
+
+    /// Entries with rows of the file that are pending a review, for every owner so far.
+    package private(set) var entriesUnderReview: [AccountID: Set<LogIndex>] = [:]
 
     package mutating func submit(_ items: [ReadRows.Item]) async throws {
         defer { report.flush() }
         (replaced, restarted) = ([], [])
-        let (distinct, repeated) = ReadImport.apart(try await ofKnownDevices(items))
-        try await submitAll(try await withoutCorrections(distinct))
+        recorded.forgetDevices()
+        for (owner, records) in byOwner(try await ofKnownDevices(items)) {
+            try await submit(records, of: owner, isLast: false)
+        }
+    }
+
+    /// Submits the rows that waited for a further batch. Call it after the last one.
+    package mutating func submitRest() async throws {
+        defer { report.flush() }
+        for owner in waiting.keys.sorted() { try await submit([], of: owner, isLast: true) }
+    }
+
+    private mutating func submit(_ records: [Intake.ReadRecord], of owner: AccountID, isLast: Bool)
+        async throws
+    {
+        try await act(for: owner)
+        let earlier = report.entriesUnderReview
+        let (distinct, repeated) = ReadImport.apart(records)
+        try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
         // Recorded by now, unless they were refused.
         try await submitAll(repeated)
         try await countKnownThatWait()
+        entriesUnderReview[owner, default: []].formUnion(
+            report.entriesUnderReview.subtracting(earlier))
     }
 
-    /// Those too that others have to look at.
+    /// Includes the rows that need a review or attestation.
     mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
         try await submit(try await withoutKnownCounters(records))
         try await submitExceptional()
@@ -114,7 +148,7 @@ package struct ReadImport {
         var records = records
         let signer = signer
         for _ in 0..<ReadImport.tries {
-            try await carryFile.settle(signer.client)
+            try await carryFile?.settle(signer.client)
             records = try await withoutMisplacedStarts(try await withoutRefused(records))
             if records.isEmpty { return }
             let (whole, carries) = whole(records)
@@ -125,77 +159,48 @@ package struct ReadImport {
                 let receipt = try await signer.submit(
                     .submitReads(action), reads: try rows(whole), channel: recorded.channel,
                     itemsOf: "reads"
-                ) { try carryFile.expect([($0, carries)]) }
+                ) { try carryFile?.expect([($0, carries)]) }
                 report.accept(whole, receipt, isDeferred: plan.isDeferred)
-                try carryFile.save(carries)
+                try carryFile?.save(carries)
                 return
             } catch is ItemRefused {
                 // The state moved between dry run and submission: look again.
             }
         }
-        throw ClientFailure.refused("the same rows were refused again and again")
+        throw ClientFailure.refused(Phrase("The same rows were refused again and again."))
     }
 
-    /// The records without those that say the same as one before them, and these.
-    private static func apart(
-        _ records: [Intake.ReadRecord]
-    ) -> (records: [Intake.ReadRecord], repeated: [Intake.ReadRecord]) {
-        struct Said: Hashable {
-            let device: ExternalID
-            let start: Timestamp?
-            let end: Timestamp
-            let energy: NanoWattHours
-            let kind: ProtoReadKind
+    /// A reading regardless of its line.
+    struct Content: Hashable {
+        private let device: ExternalID
+        private let start: Timestamp?
+        private let end: Timestamp
+        private let energy: NanoWattHours
+        private let kind: ProtoReadKind
+
+        init(_ record: Intake.ReadRecord) {
+            (device, start, end) = (record.externalID, record.start, record.end)
+            (energy, kind) = (record.nanoWattHours, record.kind)
         }
-        var said: Set<Said> = []
+    }
+
+    /// Separates the records that repeat an earlier one.
+    static func apart(_ records: [Intake.ReadRecord]) -> (
+        records: [Intake.ReadRecord], repeated: [Intake.ReadRecord]
+    ) {
+        var seen: Set<Content> = []
         var (first, repeated): ([Intake.ReadRecord], [Intake.ReadRecord]) = ([], [])
         for record in records {
-            let isNew = said.insert(
-                Said(
-                    device: record.externalID, start: record.start, end: record.end,
-                    energy: record.nanoWattHours, kind: record.kind)
-            ).inserted
-            if isNew { first.append(record) } else { repeated.append(record) }
+            if seen.insert(Content(record)).inserted {
+                first.append(record)
+            } else {
+                repeated.append(record)
+            }
         }
         return (first, repeated)
     }
 
-    /// Tells the sum of it; whether every row with a value is recorded.
-    package func finish(_ file: ReadFile) -> Bool { report.finish(file, replaces: plan.replaces) }
-
-    // MARK: Which rows can be accepted
-
-    /// The records that can be asked about; the others are reported.
-    private mutating func ofKnownDevices(
-        _ items: [ReadRows.Item]
-    ) async throws -> [Intake.ReadRecord] {
-        recorded.forgetDevices()
-        var records: [Intake.ReadRecord] = []
-        for item in items {
-            switch item {
-            case .failure(let problem): report.refuse(problem.line, nil, "\(problem)")
-            case .success(let record):
-                guard let record = try await recorded.placed(record) else {
-                    report.refuse(
-                        record.line, record.externalID,
-                        "line \(record.line): unknown meter \(record.externalID)")
-                    continue
-                }
-                if try await refusesAsClaimed(record) { continue }
-                if plan.isDeferred, record.start == nil {
-                    // The dry run does not know that the mint is deferred.
-                    let code = RefusalCode.deferredWindowOpen
-                    report.refuse(
-                        record.line, record.externalID,
-                        "line \(record.line), \(record.externalID): \(code.rawValue) "
-                            + code.sentence, ["refusal": .integer(Int64(code.rawValue))])
-                } else {
-                    records.append(record)
-                }
-            }
-        }
-        return records
-    }
+    // MARK: Rows that can be accepted
 
     /// Counters that are recorded must not begin to count anew behind a change of the meter.
     private mutating func withoutKnownCounters(
@@ -221,25 +226,21 @@ package struct ReadImport {
         var records = records
         while !records.isEmpty {
             let (whole, _) = whole(records)
-            let refusals = try await signer.client.dryRun(
+            let refusals = try await signer.client.refusedRows(
                 try rows(whole), account: signer.account
-            ).filter { !plan.isDeferred || !ReadImport.isAboveExpected($0) }
+            ).filter { !plan.isDeferred || $0.refusalCode != .aboveExpected }
             if refusals.isEmpty { break }
-            var refused: [(record: Intake.ReadRecord, refusal: [String: Any])] = []
-            for refusal in refusals {
-                guard let row = NodeClient.number(refusal["row"]), row < UInt64(whole.count)
-                else { throw ClientFailure.failed("the node names a row that was not sent") }
-                refused.append((whole[Int(row)].record, refusal))
-            }
+            let refused = try refusals.map { (record: try $0.item(in: whole).record, refusal: $0) }
             let repeated = refused.compactMap { record, refusal in
-                let code = NodeClient.number(refusal["refusal"]) ?? 0
+                let code = refusal.refusalCode
                 // Under a lower yield that is said of a recorded payment before its overlap is.
                 let isOldPayment =
-                    recorded.payments != nil && code == RefusalCode.aboveDerived.rawValue
+                    recorded.payments != nil && code == .aboveDerived
                 return ReadImport.repetitions.contains(code) || isOldPayment ? record : nil
             }
             // That a device is attested is said before anything of its rows, recorded or not.
-            let attested = refused.filter { ReadImport.isAttested($0.refusal) }.map(\.record)
+            let attested = refused.filter { $0.refusal.refusalCode == .deviceAssigned }.map(
+                \.record)
             let matches = try await recorded.find(repeated + attested)
             let empty = repeated.filter { record in
                 guard let match = matches[record.place], !match.isSame else { return false }
@@ -252,17 +253,20 @@ package struct ReadImport {
             for (record, refusal) in refused
             where !freed.contains(record.place) && !done.contains(record.place) {
                 let match = matches[record.place]
-                if ReadImport.isAttested(refusal) {
+                if refusal.refusalCode == .deviceAssigned {
                     takeAttested(record, match)
                 } else if let match, match.isSame {
                     report.recognise(record, match)
-                } else if ReadImport.isAboveExpected(refusal), !plan.isDryRun {
+                } else if refusal.refusalCode == .aboveExpected, !plan.isDryRun {
                     exceptional.append(record)
-                } else if ReadImport.lacksStart(refusal), watched.contains(record.externalID) {
+                } else if refusal.refusalCode == .startMissing, watched.contains(record.externalID)
+                {
                     // It goes on from a row that only evidence can bring.
                     evidence.append(record)
                 } else {
-                    report.refuse(record, refusal, insteadOf: match, at: windows[record.place])
+                    report.refuse(
+                        record,
+                        RefusedRow(record, refusal, insteadOf: match, at: windows[record.place]))
                 }
             }
             let places = Set(refused.map(\.record.place)).subtracting(freed)
@@ -280,7 +284,7 @@ package struct ReadImport {
         var carries: [ExternalID: FractionCarry] = [:]
         for record in records {
             guard let device = recorded.known(record.externalID) else { continue }
-            carries[record.externalID] = carryFile.carries[device]
+            carries[record.externalID] = carryFile?.carries[device]
         }
         let (reads, after) = WholeRead.reads(of: records, carries: carries)
         var changed: [DeviceID: FractionCarry] = [:]

@@ -1,4 +1,5 @@
 package import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -6,14 +7,14 @@ package import Wire
 package struct ReadReview: Sendable {
     package let entry: LogIndex
     private let client: NodeClient
-    private let root: String
+    private let root: Digest
     package let count: UInt64
 
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
         self.entry = entry
         self.client = client
-        let evidence = try await client.json("/v1/evidence/\(entry.rawValue)")
-        (root, count) = (evidence.text("readsRoot"), evidence.number("readsCount") ?? 0)
+        let evidence = try await client.get(.deferredEvidence(entry))
+        (root, count) = (evidence.readsRoot, UInt64(clamping: evidence.readsCount))
     }
 
     /// Those that the entry recorded, as they have to travel again.
@@ -23,14 +24,17 @@ package struct ReadReview: Sendable {
         // Counters, and rows that go on where the last one ended: the ledger knows their windows.
         let windows = try await ReadWithdrawal(entry, client).recorded
         guard holds(windows) else {
-            throw ClientFailure.refused("the node does not have the reads of entry \(entry)")
+            throw ClientFailure.refused(
+                Phrase(
+                    "The node does not have the readings of entry {entry}.",
+                    ["entry": entry.description]))
         }
         return windows
     }
 
     /// Whether rows are all that the entry recorded, and no other.
     package func holds(_ rows: [ReadRow]) -> Bool {
-        UInt64(rows.count) == count && Transaction.readsRoot(of: rows).hex == root
+        UInt64(rows.count) == count && Transaction.readsRoot(of: rows) == root
     }
 
     package func submit(
@@ -53,8 +57,8 @@ package struct ReadReview: Sendable {
         var action = ProtoMint()
         action.evidence = entry.rawValue
         let reads = if let known { known } else { try await rows() }
-        let sent = try await client.json("/v1/entries/\(entry.rawValue)").text("channel")
+        let sent = try await client.get(.entry(entry)).channel
         return try await signer.submit(
-            .mint(action), reads: reads, channel: sent == "paymentEvent" ? .paymentEvent : channel)
+            .mint(action), reads: reads, channel: sent == .paymentEvent ? .paymentEvent : channel)
     }
 }

@@ -1,28 +1,27 @@
 import Catalogue
 package import Ledger
+import Localization
 package import Primitives
 package import Wire
 
-/// Takes rows of an entry back: all of its rows travel again, as the ledger recorded them.
+/// Withdraws rows of an entry: all of its rows travel again, as the ledger recorded them.
 package struct ReadWithdrawal {
     let entry: LogIndex
     package let recorded: [ReadRow]
 
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
         self.entry = entry
-        recorded = try await client.all("/v1/entries/\(entry.rawValue)/reads")
-            .compactMap { ReadRow($0, of: DeviceID(argument: $0.text("device"))) }
+        recorded = try await client.all(.readings(recordedBy: entry)).map(ReadRow.init)
         guard !recorded.isEmpty else {
-            throw ClientFailure.refused("entry \(entry) recorded no reads")
+            throw ClientFailure.refused(
+                Phrase("Entry {entry} recorded no readings.", ["entry": entry.description]))
         }
     }
 
     /// The rows of a submission under the entry that placed their energy: its mint, if it was
     /// deferred.
     package init(placedFor entry: LogIndex, _ client: NodeClient) async throws {
-        let path = "/v1/evidence/\(entry.rawValue)"
-        let evidence = try await client.find(path).map { try NodeClient.json($0, path) }
-        let mint = evidence?.number("mintedByEntry").map { LogIndex($0) }
+        let mint = try await client.find(.deferredEvidence(entry))?.mintedByEntry
         try await self.init(mint ?? entry, client)
     }
 
@@ -48,27 +47,28 @@ package struct ReadWithdrawal {
         for (device, rows) in counters.sorted(by: { $0.key < $1.key }) {
             let start = rows.map(\.start).min() ?? .maximum
             // The latest first.
-            let revisions = try await client.all("/v1/devices/\(device)/revisions")
+            let revisions = try await client.all(.revisions(of: device))
             for (later, earlier) in zip(revisions, revisions.dropFirst())
-            where later["meterHash"] != earlier["meterHash"]
-                || later["meterKey"] != earlier["meterKey"]
+            where later.meterHash != earlier.meterHash
+                || later.meterKey != earlier.meterKey
             {
-                guard let time = later.time("effective"), time > start else { continue }
+                guard later.effective > start else { continue }
                 throw ClientFailure.refused(
-                    "\(device) got another meter at \(time). The old meter's counters can be "
-                        + "corrected once the network has switched to rules 7")
+                    Phrase(
+                        """
+                        {device} got another meter at {time}. The old meter's counters can be \
+                        corrected once the network has switched to rules 7.
+                        """,
+                        ["device": device.description, "time": later.effective]))
             }
         }
     }
 }
 
 extension ReadRow {
-    /// A read as the public endpoint tells it.
-    init?(_ json: CanonicalJSON, of device: DeviceID?) {
-        guard let device, let start = json.time("start"), let end = json.time("end"),
-            let energy = json.number("wattHours"),
-            let kind: ProtoReadKind = .init(word: json.text("kind"))
-        else { return nil }
-        self.init(device: device, start: start, end: end, energy: WattHours(energy), kind: kind)
+    init(_ reading: V1.Reading) {
+        self.init(
+            device: reading.device, start: reading.start, end: reading.end,
+            energy: WattHours(reading.wattHours), kind: reading.kind)
     }
 }

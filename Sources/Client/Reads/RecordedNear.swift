@@ -6,9 +6,6 @@ import Wire
 
 /// The recorded reads of one device that start or end where some rows do.
 struct RecordedNear {
-    /// Most reads that a node gives at once.
-    private static let pageLimit = 200
-
     private(set) var starting: [Timestamp: RecordedReads.Read] = [:]
     private(set) var ending: [Timestamp: RecordedReads.Read] = [:]
 
@@ -23,18 +20,17 @@ struct RecordedNear {
         var reach = Timestamp.maximum.rawValue
         while let (moment, _) = wanted.first {
             let before = min(reach, moment.rawValue + 1)
-            let limit = min(RecordedNear.pageLimit, max(10, wanted.count + 1))
-            let answer = try await client.json(
-                "/v1/devices/\(device)/reads?before=\(before)&limit=\(limit)")
+            let limit = min(V1.pageLimit, max(10, wanted.count + 1))
+            let answer = try await client.page(
+                .readings(of: device, before: Timestamp(before)), limit: limit)
             var oldest: Timestamp?
-            for item in answer["items"]?.array ?? [] {
-                let read = try RecordedNear.read(item, of: device)
+            for read in answer.items.map(RecordedReads.Read.init) {
                 let (start, end) = (read.row.start, read.row.end)
                 if starts.contains(start) || ends.contains(start) { starting[start] = read }
                 if ends.contains(end) { ending[end] = read }
                 oldest = start
             }
-            guard answer["next"]?.string != nil, let oldest, oldest.rawValue < before else {
+            guard answer.next != nil, let oldest, oldest.rawValue < before else {
                 return
             }
             reach = oldest.rawValue
@@ -55,8 +51,7 @@ struct RecordedNear {
     static func latest(
         of device: DeviceID, _ client: NodeClient
     ) async throws -> RecordedReads.Read? {
-        let answer = try await client.json("/v1/devices/\(device)/reads?limit=1")
-        return try answer["items"]?.array?.first.map { try read($0, of: device) }
+        try await client.first(.readings(of: device)).map(RecordedReads.Read.init)
     }
 
     /// The reads that have a part between two moments, latest first.
@@ -64,27 +59,18 @@ struct RecordedNear {
         of device: DeviceID, between start: Timestamp, and end: Timestamp, _ client: NodeClient
     ) async throws -> [RecordedReads.Read] {
         var found: [RecordedReads.Read] = []
-        var before = end.rawValue
-        while true {
-            let answer = try await client.json(
-                "/v1/devices/\(device)/reads?before=\(before)&limit=\(pageLimit)")
-            for item in answer["items"]?.array ?? [] {
-                let read = try RecordedNear.read(item, of: device)
-                // Windows never overlap, so all that follow end earlier still.
-                guard read.row.end > start else { return found }
-                found.append(read)
-                before = read.row.start.rawValue
-            }
-            guard answer["next"]?.string != nil else { return found }
+        try await client.forEach(.readings(of: device, before: end)) { reading in
+            // Windows never overlap, so all that follow end earlier still.
+            guard reading.end > start else { return false }
+            found.append(RecordedReads.Read(reading))
+            return true
         }
+        return found
     }
+}
 
-    private static func read(
-        _ item: CanonicalJSON, of device: DeviceID
-    ) throws -> RecordedReads.Read {
-        guard let row = ReadRow(item, of: device), let entry = item.number("entry"),
-            let place = item.number("row")
-        else { throw ClientFailure.failed("the node's list of reads has a malformed row") }
-        return RecordedReads.Read(row: row, entry: LogIndex(entry), place: place)
+extension RecordedReads.Read {
+    fileprivate init(_ reading: V1.Reading) {
+        self.init(row: ReadRow(reading), entry: reading.entry, place: UInt64(clamping: reading.row))
     }
 }

@@ -3,7 +3,7 @@ import Foundation
 package import Intake
 package import Ledger
 package import Primitives
-import Wire
+package import Wire
 
 /// An owner's devices by their own ids, and what the ledger has recorded of them.
 ///
@@ -35,7 +35,7 @@ package struct RecordedReads {
 
     let client: NodeClient
     let owner: AccountID
-    private var devices: [ExternalID: OwnedDevice?] = [:]
+    private var devices: [ExternalID: V1.Device?] = [:]
     private var entries: [LogIndex: [ReadRow]] = [:]
     /// The batch's counters of devices that it corrects: see ``corrected(_:_:among:)``.
     private var fileCounters: [DeviceID: [Timestamp: UInt64]] = [:]
@@ -43,7 +43,13 @@ package struct RecordedReads {
     var payments: [ExternalID: Set<Timestamp>]?
     /// Whose the rows are where a file names no device at all.
     package var unnamed: ExternalID?
-    var channel: ProtoChannel { payments == nil ? .csv : .paymentEvent }
+    /// The way in which the file arrived.
+    package var source = ProtoChannel.csv
+    var channel: ProtoChannel { payments == nil ? source : .paymentEvent }
+    /// Set if the file may have devices of the owner's clients too.
+    package var clients: ClientDirectory?
+    /// The reasons why some ids could not be assigned to a client.
+    private(set) var unclearOwners: [ExternalID: ImportProblem] = [:]
 
     package init(client: NodeClient, owner: AccountID) {
         self.client = client
@@ -54,17 +60,34 @@ package struct RecordedReads {
 
     /// Makes room where too many devices are remembered; none of a batch must be in use.
     package mutating func forgetDevices() {
-        if devices.count > RecordedReads.deviceLimit { devices = [:] }
+        if devices.count > RecordedReads.deviceLimit { (devices, unclearOwners) = ([:], [:]) }
         fileCounters = [:]
     }
 
     /// The device that the owner calls so, nil where there is none.
-    package mutating func device(_ id: ExternalID) async throws -> OwnedDevice? {
+    package mutating func device(_ id: ExternalID) async throws -> V1.Device? {
         if let known = devices[id] { return known }
-        let device = try await DeviceNaming.device(DeviceNaming.hash(of: id, owner: owner), client)
+        var device: V1.Device?
+        if let owner = try await owner(of: id) {
+            device = try await DeviceNaming.device(DeviceNaming.hash(of: id, owner: owner), client)
+        }
         devices[id] = .some(device)
         return device
     }
+
+    /// The account among whose devices an id is looked up; nil if no single client fits.
+    package mutating func owner(of id: ExternalID) async throws -> AccountID? {
+        guard clients != nil else { return owner }
+        do {
+            return try await clients?.owner(of: id)
+        } catch let problem as ImportProblem {
+            unclearOwners[id] = problem
+            return nil
+        }
+    }
+
+    /// The owner of a device that was looked up.
+    func knownOwner(_ id: ExternalID) -> AccountID { devices[id]??.owner ?? owner }
 
     /// As ``device(_:)``, of those that were asked for.
     func known(_ id: ExternalID) -> DeviceID? { devices[id]??.id }
@@ -210,19 +233,14 @@ package struct RecordedReads {
             ReadRow(
                 device: device, start: Timestamp(0), end: moment, energy: .zero, kind: .aggregate)
         }
-        var limits: [UInt64: (code: UInt64?, limit: UInt64?)] = [:]
-        for refusal in try await client.dryRun(rows, account: owner) {
-            guard let row = NodeClient.number(refusal["row"]) else { continue }
-            limits[row] = (
-                NodeClient.number(refusal["refusal"]), NodeClient.number(refusal["limit"])
-            )
-        }
-        guard let first = limits[0], first.limit == end.rawValue,
-            first.code == UInt64(RefusalCode.counterNotLater.rawValue)
+        let refusals = try await client.refusedRows(
+            rows, account: knownOwner(records[0].externalID))
+        guard let first = refusals.first(where: { $0.row == 0 }), first.limit == end.rawValue,
+            first.refusalCode == .counterNotLater
         else { return [:] }
         // Only a counter of zero has none below it.
-        let isLower = limits[1]?.code == UInt64(RefusalCode.counterLower.rawValue)
-        let energy = WattHours(isLower ? limits[1]?.limit ?? 0 : 0)
+        let lower = refusals.first { $0.row == 1 && $0.refusalCode == .counterLower }
+        let energy = WattHours(lower?.limit ?? 0)
         var matches: [Intake.ReadRecord.Place: Match] = [:]
         for record in records where record.end == end {
             matches[record.place] = Match(
@@ -243,8 +261,8 @@ package struct RecordedReads {
 
     /// The reads of an entry as they were submitted.
     package static func rows(of entry: LogIndex, _ client: NodeClient) async throws -> [ReadRow] {
-        let id = try await client.json("/v1/entries/\(entry.rawValue)").text("id")
-        let bytes = Data(try await client.get("/v1/transactions/\(id)/bytes"))
+        let id = try await client.get(.entry(entry)).id
+        let bytes = Data(try await client.bytes(.transactionBytes(id)))
         guard
             let envelope = try? ProtoSignedTransaction(
                 canonical: bytes, limit: LedgerLimits.transactionBytes),

@@ -33,7 +33,7 @@ struct MintCommand: AsyncParsableCommand {
         }
         let receipt = try await evidence.mint(try signing.signer(), rows: rows, channel: .cli)
         if signing.node.json { return Output.raw(receipt.bytes) }
-        RowReport(isJSON: false).issues(of: receipt)
+        ReadPrinter(isJSON: false).showIssues(of: receipt)
         signing.report(receipt, "\(rows.count.counted("reading")) of entry \(entry) issued")
     }
 

@@ -73,13 +73,14 @@ struct DeviceCommand: AsyncParsableCommand {
                 ("deemedCertificates", deemedCertificates ?? ""), ("timeZone", zone.timeZone ?? ""),
             ])
             let signer = try signing.signer()
+            let printer = DevicePrinter(isJSON: signing.node.json, hasLines: false)
             var importer = DeviceImport(
                 signer, channel: .cli, acceptsDoubts: acceptDoubts,
-                tell: RowReport(isJSON: signing.node.json))
+                notify: printer.show)
             importer.confirm = { try Question.show($0, isAnswered: false) }
             try await KeptProfiles.deliverEarlier(signer)
             try await importer.register([.success(row)])
-            guard importer.finish() else { throw ExitCode(1) }
+            guard printer.finish() else { throw ExitCode(1) }
         }
     }
 
@@ -111,9 +112,10 @@ struct DeviceCommand: AsyncParsableCommand {
 
         func run() async throws {
             let signer = try signing.signer()
+            let printer = DevicePrinter(isJSON: signing.node.json, hasLines: true)
             var importer = DeviceImport(
                 signer, channel: .csv, acceptsDoubts: acceptDoubts, updates: update,
-                tell: RowReport(isJSON: signing.node.json))
+                notify: printer.show)
             var rows = try RowFile.devices(TableFile(path: file, sheet: sheet), batchSize: 500)
             try await KeptProfiles.deliverEarlier(signer)
             var batch = try rows.nextBatch()
@@ -124,7 +126,7 @@ struct DeviceCommand: AsyncParsableCommand {
                 try await importer.register(items)
                 batch = try rows.nextBatch()
             }
-            guard importer.finish() else { throw ExitCode(1) }
+            guard printer.finish() else { throw ExitCode(1) }
         }
     }
 }

@@ -1,6 +1,7 @@
 import Client
 import Intake
 package import Ledger
+import Localization
 import Primitives
 
 /// A table of `country,kwh_per_kwp,source`, and optionally `jan_ppm` to `dec_ppm`.
@@ -19,7 +20,8 @@ package enum YieldTable {
             for row in rows {
                 let yield = try yield(row)
                 guard yields.updateValue(yield, forKey: yield.country) == nil else {
-                    throw RowProblem(line: row.line, message: "\(yield.country) appears twice")
+                    throw RowProblem(
+                        line: row.line, message: Phrase(verbatim: "\(yield.country) appears twice"))
                 }
             }
         } catch let problem as RowProblem {
@@ -33,14 +35,17 @@ package enum YieldTable {
     private static func yield(_ row: NamedTable.Row) throws -> GenesisDocument.CountryYield {
         let (name, source) = (row["country"] ?? "", row["source"] ?? "")
         guard let country = CountryCode(name) ?? Country.named(name)?.code else {
-            throw RowProblem(line: row.line, column: "country", message: "no such country")
+            throw RowProblem(
+                line: row.line, column: "country", message: Phrase(verbatim: "no such country"))
         }
         guard let value = try row.whole("kwh_per_kwp"), !source.isEmpty else {
-            throw RowProblem(line: row.line, message: "country,kwh_per_kwp,source expected")
+            throw RowProblem(
+                line: row.line, message: Phrase(verbatim: "country,kwh_per_kwp,source expected"))
         }
         let factors = try months.compactMap(row.whole)
         guard factors.isEmpty || factors.count == months.count else {
-            throw RowProblem(line: row.line, message: "twelve month factors or none expected")
+            throw RowProblem(
+                line: row.line, message: Phrase(verbatim: "twelve month factors or none expected"))
         }
         return GenesisDocument.CountryYield(
             country: country, kwhPerKwp: value, monthFactorsPpm: factors, source: source)

@@ -8,7 +8,7 @@ import Primitives
 
 struct PreviewReadsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "preview", abstract: "Preview how a file of reads will be imported.",
+        commandName: "preview", abstract: "Preview how a file of readings will be imported.",
         discussion: """
             Nothing is recorded, and no key is needed. For each device: the first and the last \
             time, the energy, and the best day in hours at full power, typically 3 to 8.
@@ -37,10 +37,10 @@ struct PreviewReadsCommand: AsyncParsableCommand {
         let summary = ReadSummary(reads)
         if let save {
             // Its length and its device are the file's own, not those of its kind.
-            let own = ["--device", "--interval"]
+            let own: [ReadChoice] = [.device, .interval]
             try SavedOptions.save(
-                reads.settledOptions.filter { !own.contains($0.name) }
-                    .flatMap { [$0.name, $0.value] }, as: save)
+                reads.settledOptions.filter { !own.contains($0.choice) }
+                    .flatMap { [$0.choice.option, $0.value] }, as: save)
         }
         let devices = reads.series.sorted { $0.key < $1.key }
         var told: [CanonicalJSON] = []
@@ -51,8 +51,7 @@ struct PreviewReadsCommand: AsyncParsableCommand {
         for (id, series) in devices.prefix(member.node.json ? .max : Self.shownDevices) {
             let device = try await recorded.device(id)
             let line = DevicePreview(
-                id: id, series: series, kind: reads.kind, device: device,
-                isUTC: reads.isUTC, double: reads.doubles[id])
+                id, series, in: reads, device: device)
             if member.node.json { told.append(line.json) } else { Output.line(line.sentence) }
         }
         if member.node.json { Output.json(summary.json(devices: told)) }

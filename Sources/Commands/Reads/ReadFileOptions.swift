@@ -42,8 +42,8 @@ struct ReadFileOptions: ParsableArguments {
     func options() throws -> ReadOptions {
         do {
             return try choices().options()
-        } catch let problem as ReadChoices.Problem {
-            throw ValidationError(problem.description)
+        } catch IntakeError.invalidOption(let choice, let reason) {
+            throw ValidationError("\(choice.option): \(reason)")
         }
     }
 
@@ -66,7 +66,9 @@ struct ReadFileOptions: ParsableArguments {
             return try await recorded.open(table, try options())
         } catch let error as IntakeError where error.isQuestion {
             // A question is a refusal: an option settles it.
-            throw ClientFailure.refused("nothing was recorded: \(error)")
+            throw ClientFailure.refused("nothing was recorded: \(error.terminalText)")
+        } catch let error as IntakeError {
+            throw ClientFailure.failed(error.terminalText)
         }
     }
 }
@@ -75,6 +77,6 @@ extension ReadFile {
     /// The command that submits a file which is read as this one was.
     func submitCommand(for path: String) -> String {
         "drec reads submit \(path.shellWord)"
-            + settledOptions.map { " \($0.name) \($0.value.shellWord)" }.joined()
+            + settledOptions.map { " \($0.choice.option) \($0.value.shellWord)" }.joined()
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
+import Foundation
 import Intake
 import Primitives
 import Wire
@@ -11,12 +12,12 @@ struct ReadsCommand: AsyncParsableCommand {
         subcommands: [
             PreviewReadsCommand.self, Submit.self, Deferred.self, WithdrawReadsCommand.self,
             ReviewReadsCommand.self,
-        ])
+        ], aliases: ["readings"])
 
     struct Submit: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "submit",
-            abstract: "Submit the reads of a file; D-RECs are minted for what is accepted.",
+            abstract: "Submit a file of readings, and issue D-RECs for the accepted ones.",
             discussion: """
                 Takes what portals, loggers and spreadsheets save: CSV in any of the usual forms, \
                 .xlsx, .gz, .zip. Where a file can be read in two ways nothing is recorded, and \
@@ -26,8 +27,8 @@ struct ReadsCommand: AsyncParsableCommand {
                 id,timestamp,value,unit · \
                 deviceExternalId,timezone,type,unit,value,startDate,endDate · device,start,end,wh.
 
-                What a device's reads leave over below 1 Wh is kept in the carry file. With \
-                --defer the reads are recorded and claimed now and minted later by drec mint. \
+                Each device's fraction below 1 Wh is stored in the carry file. With --defer the \
+                readings are recorded now, and drec mint issues their D-RECs later. \
                 With --json each row is an object on a line of its own, the last one a summary.
 
                 Exit code 0: every row that has a value is recorded now or was before.
@@ -39,14 +40,16 @@ struct ReadsCommand: AsyncParsableCommand {
         @OptionGroup var reading: ReadFileOptions
         @Option(help: "File of fractions below 1 Wh; default beside the key.")
         var carry: String?
-        @Flag(name: .customLong("defer"), help: "Record the reads now, mint them later.")
+        @Flag(
+            name: .customLong("defer"),
+            help: "Record the readings now, and issue their D-RECs later.")
         var isDeferred = false
         @Flag(help: "Check each row with the node, and record nothing.")
         var dryRun = false
         @Flag(
             help: """
-                Take back other reads of the same time, as long as none of their D-RECs was sold \
-                or used.
+                Withdraw other readings of the same time, unless any of their D-RECs was \
+                transferred or redeemed.
                 """)
         var replace = false
         @Option(help: "The evidence that the rows replace, #1234 or 1234.")
@@ -67,13 +70,20 @@ struct ReadsCommand: AsyncParsableCommand {
                 for doubt in try await summary.doubts(&recorded) { Output.line(doubt) }
             }
             var rows = try ReadRows(reads, batchSize: 5_000)
+            let printer = ReadPrinter(isJSON: signing.node.json)
+            var reasons: [Int: String] = [:]
             var importer = try await ReadImport(
                 signer, recorded: recorded,
                 plan: ReadImport.Plan(
                     isDeferred: isDeferred, isDryRun: dryRun, replaces: replace,
                     isQuiet: quiet, corrects: corrects),
-                carries: carry ?? signing.key + ".carry",
-                tell: RowReport(isJSON: signing.node.json))
+                carries: { _ in carry ?? signing.key + ".carry" }
+            ) { event in
+                printer.show(event)
+                if refused != nil, case .refused(let row, _) = event {
+                    reasons[row.line] = row.terminalReason
+                }
+            }
             importer.confirm = { [question] sentence in
                 do { try question.show(sentence) } catch {
                     // Earlier batches may be recorded by now.
@@ -86,11 +96,13 @@ struct ReadsCommand: AsyncParsableCommand {
                 bar.show(rows.position, of: reads.table.byteCount)
             }
             try await importer.submitRest()
-            if let refused {
-                let count = try importer.report.write(refused, of: reads)
-                if count > 0, !signing.node.json { sayWhatIsLeft(count, refused, reads) }
+            if let refused, !reasons.isEmpty {
+                try Data(reads.text(of: reasons).utf8).write(
+                    to: URL(fileURLWithPath: refused), options: .atomic)
+                if !signing.node.json { sayWhatIsLeft(reasons.count, refused, reads) }
             }
-            guard importer.finish(reads) else { throw ExitCode(1) }
+            printer.summarise(importer.totals, of: reads, replaces: replace)
+            guard importer.totals.refused == 0 else { throw ExitCode(1) }
         }
 
         private func sayWhatIsLeft(_ count: Int, _ path: String, _ reads: ReadFile) {
@@ -106,11 +118,11 @@ struct ReadsCommand: AsyncParsableCommand {
     struct Deferred: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "deferred",
-            abstract: "List reads that were submitted with --defer and are not minted yet.",
+            abstract: "List readings that were submitted with --defer and are not issued yet.",
             discussion: "Example: drec reads deferred --account A4")
         @OptionGroup var options: ListOptions
         @Option(help: "Only this account's.") var account: AccountID?
-        @Flag(help: "Include those already minted.") var all = false
+        @Flag(help: "Include those already issued.") var all = false
 
         func run() async throws {
             // Those that were taken back wait for nothing. Older nodes know no reviews.

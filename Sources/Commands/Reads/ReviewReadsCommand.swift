@@ -10,33 +10,34 @@ struct ReviewReadsCommand: AsyncParsableCommand {
         discussion: """
             Without a verdict it lists pending reviews. --release needs a key of an auditor, a \
             metering operator or the initiative that is independent of the owner; then the owner \
-            mints them with drec mint. --free reopens their period for corrected readings, which \
-            the owner may do too.
+            issues them with drec mint. --reject reopens their period for corrected readings, \
+            which the owner may do too.
 
             Example: drec reads review '#1234' --release --key auditor.key --account A9
             """)
     @OptionGroup var signing: SigningOptions
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
     @Flag(help: "They are right.") var release = false
-    @Flag(help: "They are wrong, and taken back.") var free = false
+    @Flag(name: [.long, .customLong("free")], help: "They are wrong, and are withdrawn.")
+    var reject = false
 
     func run() async throws {
         guard let entry else {
-            guard !release, !free else { throw ValidationError("which entry, such as #1234?") }
+            guard !release, !reject else { throw ValidationError("which entry, such as #1234?") }
             return try await list()
         }
-        guard release != free else { throw ValidationError("say --release or --free") }
+        guard release != reject else { throw ValidationError("say --release or --reject") }
         let receipt = try await ReadReview(entry, signing.client)
             .submit(release ? .release : .free, signing.signer(), channel: .cli)
-        signing.report(receipt, "readings \(entry) \(release ? "released" : "taken back")")
+        signing.report(receipt, "readings \(entry) \(release ? "released" : "rejected")")
     }
 
     private func list() async throws {
-        for item in try await signing.client.all("/v1/reviews?status=held") {
+        for item in try await signing.client.all(ListResource.reviews(status: .held).withJSON) {
             signing.node.answer(
-                item,
-                or: "#\(item.text("entry"))  \(item.text("account"))  "
-                    + "\(item.counted("readsCount", "read"))  \(item.text("submitted"))")
+                item.json,
+                or: "\(item.entry)  \(item.account)  "
+                    + "\(item.readsCount.counted("reading"))  \(item.submitted)")
         }
     }
 }

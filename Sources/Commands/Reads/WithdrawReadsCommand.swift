@@ -6,16 +6,16 @@ import Wire
 
 struct WithdrawReadsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "withdraw", abstract: "Take back reads that were wrong.",
+        commandName: "withdraw", abstract: "Withdraw readings that were wrong.",
         discussion: """
-            The D-RECs that their energy is in are retired as a correction, and the period is \
-            reopened for corrected reads. All of these D-RECs must still be the owner's. Without \
+            The D-RECs that their energy is in are withdrawn too, and the period is \
+            reopened for corrected readings. All these D-RECs must still be the owner's. Without \
             --yes it first shows what would happen and asks for confirmation.
 
             Example: drec reads withdraw '#1234' --rows 3,7-9 --key developer.key --account A2
             """)
     @OptionGroup var signing: SigningOptions
-    @Argument(help: "The entry that recorded the reads, #1234 or 1234.") var entry: LogIndex
+    @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
     @Option(help: "Rows of the entry, from 0, such as 3,7-9; all if omitted.")
     var rows: RowNumbers?
     @OptionGroup var question: Question
@@ -30,13 +30,13 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
         }
         let energy = chosen.reduce(UInt64(0)) { $0 + recorded[$1].energy.rawValue }
         try question.ask(
-            "\(chosen.count.counted("read")) with \(energy) Wh of entry \(entry) "
-                + "\(chosen.count == 1 ? "is" : "are") taken back, and the "
-                + "D-RECs that this energy is in are retired.", mustBeAnswered: true)
+            "\(chosen.count.counted("reading")) with \(energy) Wh of entry \(entry) "
+                + "\(chosen.count == 1 ? "is" : "are") withdrawn, and the "
+                + "D-RECs that this energy is in are withdrawn too.", mustBeAnswered: true)
         let receipt = try await withdrawal.submit(rows: rows?.numbers, signer, channel: .cli)
-        let lost = receipt.event("readsWithdrawn")?.text("lostWattHours") ?? "0"
-        let rest = lost == "0" ? "" : "; \(lost) Wh of other reads went with them"
-        signing.report(receipt, "\(chosen.count.counted("read")) taken back\(rest)")
+        let lost = receipt.events.first(V1.ReadsWithdrawn.self)?.lostWattHours ?? 0
+        let rest = lost == 0 ? "" : "; \(lost) Wh of other readings went with them"
+        signing.report(receipt, "\(chosen.count.counted("reading")) withdrawn\(rest)")
     }
 }
 

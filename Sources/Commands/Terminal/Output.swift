@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Foundation
+import Intake
 import Ledger
 import Markup
 import Primitives
@@ -127,6 +128,9 @@ enum Output {
         } catch let error as ValidationError {
             note("Error: \(shortened(error.message))")
             throw ExitCode.validationFailure
+        } catch let problem as ImportProblem {
+            note("drec: \(problem.terminalText)")
+            throw ExitCode(2)
         } catch let error as CocoaError {
             let path = error.filePath.map { "\($0): " } ?? ""
             note("drec: \(path)\(SystemReason.of(error))")

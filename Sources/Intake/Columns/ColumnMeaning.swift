@@ -1,3 +1,5 @@
+package import Localization
+
 /// What a column of numbers holds, judged by all words of its name.
 package enum ColumnMeaning: Hashable, Sendable {
     case generation
@@ -31,36 +33,36 @@ package enum ColumnMeaning: Hashable, Sendable {
     var isOtherFlow: Bool { [.consumption, .grid, .battery, .otherSource, .heat].contains(self) }
 }
 
-extension ColumnMeaning: CustomStringConvertible {
-    package var description: String {
+extension ColumnMeaning {
+    package var label: Phrase {
         switch self {
-        case .generation: "generation"
-        case .partOfGeneration: "a part of the generation"
-        case .energy: "energy of an unnamed kind"
-        case .unknown: "unknown"
-        case .consumption: "consumption"
-        case .grid: "energy from or to the grid"
-        case .battery: "energy from or to a battery"
-        case .otherSource: "another source"
-        case .heat: "heat"
-        case .reactive: "reactive or apparent energy"
-        case .plan: "a plan or an estimate"
-        case .relative: "energy per m² or per kWp"
-        case .power: "power"
-        case .noEnergy: "not energy"
+        case .generation: Phrase("generation", context: "column")
+        case .partOfGeneration: Phrase("a part of the generation", context: "column")
+        case .energy: Phrase("energy of an unnamed kind", context: "column")
+        case .unknown: Phrase("unknown", context: "column")
+        case .consumption: Phrase("consumption", context: "column")
+        case .grid: Phrase("energy from or to the grid", context: "column")
+        case .battery: Phrase("energy from or to a battery", context: "column")
+        case .otherSource: Phrase("another source", context: "column")
+        case .heat: Phrase("heat", context: "column")
+        case .reactive: Phrase("reactive or apparent energy", context: "column")
+        case .plan: Phrase("a plan or an estimate", context: "column")
+        case .relative: Phrase("energy per m² or per kWp", context: "column")
+        case .power: Phrase("power", context: "column")
+        case .noEnergy: Phrase("not energy", context: "column")
         }
     }
 }
 
 /// A column of numbers, and what it was taken for.
 package struct ColumnUse: Hashable, Sendable {
-    /// Its name, or its number from 1 if it has no name of its own. `--column` takes either.
+    /// Its name, or its number from 1 if it has no name of its own.
     package let name: String
     package let meaning: ColumnMeaning
-}
 
-extension ColumnUse: CustomStringConvertible {
-    package var description: String { "\(ValueProblem.shown(name)): \(meaning)" }
+    package var phrase: Phrase {
+        Phrase("“{column}”: {meaning}", ["column": name.cell, "meaning": meaning.label])
+    }
 }
 
 extension ColumnName {

@@ -2,7 +2,7 @@ import Foundation
 
 /// Chooses the column of energy. A column is taken only on evidence that it is solar generation.
 extension ReadColumns {
-    /// Joins several columns, or several texts of `--only`, in one option.
+    /// Joins several columns, or several texts of the row filter, in one option.
     static let plus = " + "
 
     private struct Candidate {
@@ -18,7 +18,10 @@ extension ReadColumns {
     ) throws(IntakeError) {
         var candidates = candidates(in: head, options, besides: taken)
         uses = candidates.map(\.use)
-        guard options.columns.isEmpty else { return try takeNamed(options.columns, head) }
+        let chosen =
+            try columns(named: options.columns).filter { options.roles[$0] == nil }
+            + options.columns(as: .generation)
+        guard chosen.isEmpty else { return try take(chosen, head) }
         needsEvidence = true
         let label = try meaningOfRows(head, besides: taken, candidates)
         if let slots = DaySlots(candidates.map(\.column.name.text)) {
@@ -178,13 +181,16 @@ extension ReadColumns {
 
     // MARK: Columns that the user names
 
-    private mutating func takeNamed(_ given: [String], _ head: TableHead) throws(IntakeError) {
+    private func columns(named given: [String]) throws(IntakeError) -> [Int] {
         let parts = given.flatMap { name in
             names.contains { $0.nameKey == name.nameKey }
                 ? [name] : name.components(separatedBy: ReadColumns.plus)
         }
-        for name in parts {
-            let place = try column(named: name)
+        return try parts.map(column(named:))
+    }
+
+    private mutating func take(_ chosen: [Int], _ head: TableHead) throws(IntakeError) {
+        for place in chosen {
             let column = head.columns[place]
             let meaning = column.name.meaning(hasEnergyUnit: true)
             guard meaning != .relative, meaning != .reactive else {

@@ -7,7 +7,9 @@ extension ReadColumns {
     init(_ head: TableHead, options: ReadOptions) throws(IntakeError) {
         names = head.columns.map(\.name.text)
         headerLine = head.firstLine - 1
-        try findTimes(head)
+        try findTimes(head, options)
+        try assignTimes(options)
+        try findClient(options)
         try findConditions(options)
         unit = head.columns.firstIndex { column in
             column.name.has(ColumnName.unit)
@@ -19,14 +21,19 @@ extension ReadColumns {
                     (try? Zone.named(text)) != nil
                 }
         }
-        let taken = Set([start?.column, start?.clock, end?.column, end?.clock, unit, zone])
+        if let place = unit, options.roles[place] != nil { unit = nil }
+        if let place = zone, options.roles[place] != nil { zone = nil }
+        let taken = Set([start?.column, start?.clock, end?.column, end?.clock, unit, zone, client])
+            .union(options.roles.keys.map(Optional.some))
         let names = head.columns.indices.filter { place in
             let column = head.columns[place]
             return !taken.contains(place) && column.energyUnit == nil && !column.texts.isEmpty
                 && !conditions.contains { $0.column == place }
         }
         device =
-            names.first { head.columns[$0].name.has(ColumnName.device) }
+            try options.column(as: .device) ?? names.first {
+                head.columns[$0].name.has(ColumnName.device)
+            }
             ?? names.first {
                 head.columns[$0].name.has(ColumnName.name) && head.columns[$0].numbers == 0
             }
@@ -34,7 +41,7 @@ extension ReadColumns {
         try findEnergies(head, options, besides: taken.union([device]))
     }
 
-    /// Rows count if they have one of the texts that `--only` gives for a column, in each column.
+    /// A row counts if each filtered column has one of the texts that the user chose.
     mutating func findConditions(_ options: ReadOptions) throws(IntakeError) {
         var texts: [Int: [String: String]] = [:]
         for (name, text) in options.only {
@@ -46,15 +53,16 @@ extension ReadColumns {
         conditions = texts.sorted { $0.key < $1.key }.map { Condition(column: $0, texts: $1) }
     }
 
-    private mutating func findTimes(_ head: TableHead) throws(IntakeError) {
+    private mutating func findTimes(_ head: TableHead, _ options: ReadOptions) throws(IntakeError) {
         let columns = head.columns
         func all(_ count: (TableHead.Column) -> Int) -> [Int] {
             columns.indices.filter { columns[$0].isMostly(count(columns[$0]), of: head.rowCount) }
+                .filter { [nil, .start, .end, .clock].contains(options.roles[$0]) }
         }
         let times = all(\.times)
         // A column with one time in all rows is when the file was made.
         guard let first = times.first(where: { columns[$0].texts.count > 1 }) ?? times.first else {
-            throw .unknownLayout(found: names)
+            throw options.roles.isEmpty ? .unknownLayout(found: names) : .question(.timeMissing)
         }
         // In a row that stands for a day, a time of day is that of the peak or of the sunrise.
         let clocks = all(\.clocks).filter { place in

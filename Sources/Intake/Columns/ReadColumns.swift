@@ -30,8 +30,11 @@ struct ReadColumns: Sendable {
     var end: Time?
     /// Whether a row says its window by itself.
     var hasWindows = false
+    /// Whether the user marked a row's only time as the end of its window.
+    var isStampedAtEnd = false
     var energies: [Energy] = []
     var device: Int?
+    var client: Int?
     var unit: Int?
     var kind: Int?
     var zone: Int?

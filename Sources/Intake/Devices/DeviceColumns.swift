@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Primitives
 import Wire
 
@@ -11,21 +12,22 @@ enum DeviceColumns {
     static func externalID(_ text: String) throws(ValueProblem) -> ExternalID {
         guard let id = ExternalID(written: text) else {
             throw ValueProblem(
-                text.isEmpty
-                    ? "no external id"
-                    : "\(ValueProblem.shown(text)) is not 1 to 64 letters, digits, _, - or blanks"
-            )
+                text.isEmpty ? Phrase("no external id") : ExternalID.problem(with: text))
         }
         return id
     }
 
     static func country(_ text: String) throws(ValueProblem) -> String {
         guard let country = Country.named(text) else {
-            let near = Country.suggestions(for: text).prefix(3).map { "\($0.name) is \($0.code)" }
+            let near = Country.suggestions(for: text).prefix(3).map {
+                Phrase("{country} is {code}", ["country": $0.code, "code": $0.code.description])
+            }
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) is not a country"
-                    + (near.isEmpty
-                        ? ", such as KEN or Kenya" : ": \(near.joined(separator: ", "))"))
+                near.isEmpty
+                    ? Phrase("“{text}” is not a country, such as KEN or Kenya", ["text": text.cell])
+                    : Phrase(
+                        "“{text}” is not a country: {suggestions}",
+                        ["text": text.cell, "suggestions": PhraseValue.abridged(near)]))
         }
         return country.code.description
     }
@@ -36,7 +38,9 @@ enum DeviceColumns {
             let number = UInt64(decimal: text.dropFirst(2)), let code = UInt32(exactly: number)
         else {
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) is not \(prefix) with three digits")
+                Phrase(
+                    "“{text}” is not {prefix} with three digits",
+                    ["text": text.cell, "prefix": prefix]))
         }
         return code
     }
@@ -44,12 +48,12 @@ enum DeviceColumns {
     /// Kilowatts to watts, exactly. Any number of watts passes: the range is the ledger's (L1).
     static func watts(_ text: String) throws(ValueProblem) -> Watts {
         let decimal = try DecimalText(text)
-        guard !decimal.isNegative else { throw ValueProblem("negative capacity") }
+        guard !decimal.isNegative else { throw ValueProblem(Phrase("negative capacity")) }
         guard decimal.isExact(places: 3) else {
-            throw ValueProblem("\(ValueProblem.shown(text)) kW is finer than a watt")
+            throw ValueProblem(Phrase("“{text}” kW is finer than a watt", ["text": text.cell]))
         }
         guard let watts = decimal.truncated(places: 3).flatMap({ UInt64(exactly: $0) }) else {
-            throw ValueProblem("\(ValueProblem.shown(text)) kW is beyond 2⁶⁴ W")
+            throw ValueProblem(Phrase("“{text}” kW is beyond 2⁶⁴ W", ["text": text.cell]))
         }
         return Watts(watts)
     }
@@ -68,10 +72,11 @@ enum DeviceColumns {
                 throw error
             }
             guard let order else {
-                let days = [first, second].map { $0.start.description.prefix(10) }
+                let days = [first, second].map { String($0.start.description.prefix(10)) }
                 throw ValueProblem(
-                    "\(ValueProblem.shown(text)) can be \(days[0]) or \(days[1]): write it in "
-                        + "that way")
+                    Phrase(
+                        "“{text}” can be {first} or {second}: write it in that way",
+                        ["text": text.cell, "first": days[0], "second": days[1]]))
             }
             time = try WrittenTime(text, order: order)
         }
@@ -82,7 +87,7 @@ enum DeviceColumns {
         do {
             return try TypedValue.flag(text) ? .captive : .offGrid
         } catch {
-            throw ValueProblem("\(ValueProblem.shown(text)) \(error)")
+            throw ValueProblem(error.phrase(text))
         }
     }
 
@@ -92,7 +97,9 @@ enum DeviceColumns {
         let name = ColumnName([text])
         guard text.isEmpty || name.isSolar && !Vocabulary.otherSource.matches(name) else {
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) is not solar: D-RECs are issued for solar energy only")
+                Phrase(
+                    "“{text}” is not solar: D-RECs are issued for solar energy only",
+                    ["text": text.cell]))
         }
         return 100
     }
@@ -109,8 +116,7 @@ enum DeviceColumns {
         guard !text.isEmpty else { return .community }
         guard let offTaker = offTakerKeys[text.nameKey] else {
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) must be one of "
-                    + offTakers.keys.sorted().joined(separator: ", "))
+                text, isNotAmong: offTakers.keys.sorted())
         }
         return offTaker
     }
@@ -125,10 +131,11 @@ enum DeviceColumns {
         ]
         guard let source = names[text.nameKey] else {
             throw ValueProblem(
-                """
-                \(ValueProblem.shown(text)) must be one of platform, smart meter, inverter, charge \
-                controller, manual, payment events
-                """)
+                text,
+                isNotAmong: [
+                    "platform", "smart meter", "inverter", "charge controller", "manual",
+                    "payment events",
+                ])
         }
         return source
     }
@@ -154,8 +161,7 @@ enum DeviceColumns {
         if key == groundMount.nameKey { return grid == .offGrid ? .miniGrid : .behindTheMeter }
         guard let kind = kindKeys[key] else {
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) must be one of "
-                    + (kinds.keys + [groundMount]).sorted().joined(separator: ", "))
+                text, isNotAmong: (kinds.keys + [groundMount]).sorted())
         }
         return kind
     }
@@ -181,7 +187,11 @@ enum DeviceColumns {
         // Cut to thousandths: the digit behind the hundredths decides the rounding.
         guard let thousandths = decimal.truncated(places: 3), thousandths <= limit * 1_000,
             thousandths < limit * 1_000 || decimal.isExact(places: 3)
-        else { throw ValueProblem("\(ValueProblem.shown(text)) is beyond \(limit) degrees") }
+        else {
+            throw ValueProblem(
+                Phrase(
+                    "“{text}” is beyond {limit} degrees", ["text": text.cell, "limit": Int(limit)]))
+        }
         let rounded = isCoarse ? (thousandths + 250) / 500 * 50 : (thousandths + 5) / 10
         let value = Int32(truncatingIfNeeded: rounded)
         return decimal.isNegative ? -value : value

@@ -1,3 +1,4 @@
+import Localization
 import Primitives
 import Wire
 
@@ -9,28 +10,32 @@ enum DeviceDoubts {
     ]
 
     static func doubts(_ details: ProtoDeviceDetails, latitude: String, longitude: String)
-        -> [String]
+        -> [Phrase]
     {
-        var doubts: [String] = []
+        var doubts: [Phrase] = []
         if let most = largest[details.kind], details.capacityWatts > most {
-            let name = details.kind == .lantern ? "lantern" : "home system"
-            let written = details.capacityWatts.thousandth
+            let written = PhraseValue.number(details.capacityWatts.thousandth)
             doubts.append(
-                "a \(name) of \(written) kW: if it has \(written) W, write "
-                    + (details.capacityWatts / 1_000).thousandth)
+                details.kind == .lantern
+                    ? Phrase("A lantern of {size} kW is unlikely.", ["size": written])
+                    : Phrase("A home system of {size} kW is unlikely.", ["size": written]))
+            doubts.append(
+                Phrase(
+                    "If it has {size} W, write {kilowatts}.",
+                    ["size": written, "kilowatts": (details.capacityWatts / 1_000).thousandth]))
         }
         let (north, east) = (Int(details.latitudeE2), Int(details.longitudeE2))
         guard let country = Country.named(details.country),
             !country.contains(latitude: north, longitude: east)
         else { return doubts }
+        doubts.append(
+            Phrase(
+                "The position {latitude}, {longitude} is outside the country ({country}).",
+                ["latitude": latitude.cell, "longitude": longitude.cell, "country": country.code]))
         if north == 0, east == 0 {
-            doubts.append("0, 0 is in the sea, not in \(country.name)")
+            doubts.append(Phrase("It is in the sea."))
         } else if country.contains(latitude: east, longitude: north) {
-            doubts.append(
-                "\(latitude), \(longitude) is not in \(country.name): latitude and longitude may "
-                    + "be swapped")
-        } else {
-            doubts.append("\(latitude), \(longitude) is not in \(country.name)")
+            doubts.append(Phrase("Latitude and longitude may be swapped."))
         }
         return doubts
     }

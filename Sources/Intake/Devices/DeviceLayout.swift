@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Primitives
 import Wire
 
@@ -13,7 +14,7 @@ package struct DeviceLayout: RowLayout {
         case impactStory, qualityLabels, deviceDescription, energyStorage, energyStorageCapacity
         case sdgBenefits = "SDGBenefits"
         case meterSerial, dataSource, countsFrom, deemedThrough, deemedCertificates, timeZone
-        case organizationId
+        case organizationId, client
 
         static let mandatory: [Column] = [
             .externalId, .latitude, .longitude, .countryCode, .capacity, .commissioningDate,
@@ -44,7 +45,7 @@ package struct DeviceLayout: RowLayout {
                 "customertype", "sector", "segment",
             ],
             .fuelCode: ["fuel", "fueltype", "energysource", "fuelsource"],
-            .organizationId: ["organisationid"],
+            .organizationId: ["organisationid"], .client: ColumnRole.clientNames,
             .gridInterconnection: ["connectedtothegrid", "grid", "ongrid"],
             .meterSerial: [
                 "serialnumberofitsmeter", "serialnumber", "meter", "meterno", "meternumber",
@@ -77,11 +78,13 @@ package struct DeviceLayout: RowLayout {
     /// - Parameter dates: which number is the day where a date alone cannot tell.
     /// - Throws: ``IntakeError/missingColumns(_:layout:)`` with all that are missing,
     ///   ``IntakeError/duplicateColumn(_:)``.
-    package init(header record: TableRecord, dates: DateOrder? = nil) throws(IntakeError) {
+    package init(header record: TableRecord, dates: DateOrder? = nil, readsClients: Bool = false)
+        throws(IntakeError)
+    {
         header = Header(record)
         self.dates = dates
         let keys = header.names.map(\.nameKey)
-        for column in Column.allCases {
+        for column in Column.allCases where column != .client || readsClients {
             places[column] = try header.place(of: column.rawValue)
             guard places[column] == nil else { continue }
             let others = Column.otherNames[column] ?? []
@@ -167,7 +170,8 @@ package struct DeviceLayout: RowLayout {
             doubts: DeviceDoubts.doubts(
                 details, latitude: text(.latitude, of: record),
                 longitude: text(.longitude, of: record)),
-            countsFrom: try countsFrom(record), organisation: text(.organizationId, of: record))
+            countsFrom: try countsFrom(record), organisation: text(.organizationId, of: record),
+            client: places[.client] == nil ? nil : text(.client, of: record))
     }
 
     /// The later of the stated start and the end of the deemed years, in seconds; 0 for neither.
@@ -176,7 +180,7 @@ package struct DeviceLayout: RowLayout {
         var column = Column.deemedCertificates
         do throws(ValueProblem) {
             guard !deemed.isEmpty || text(.deemedCertificates, of: record).isEmpty else {
-                throw ValueProblem("deemed certificates need the last year that they cover")
+                throw ValueProblem(Phrase("deemed certificates need the last year that they cover"))
             }
             guard !stated.isEmpty || !deemed.isEmpty else { return 0 }
             column = .timeZone
@@ -186,7 +190,8 @@ package struct DeviceLayout: RowLayout {
             guard !deemed.isEmpty else { return start }
             column = .deemedThrough
             guard let year = UInt64(decimal: deemed), (1_970...9_998).contains(year) else {
-                throw ValueProblem("\(ValueProblem.shown(deemed)) is not a year, such as 2030")
+                throw ValueProblem(
+                    Phrase("“{text}” is not a year, such as 2030", ["text": deemed.cell]))
             }
             return max(start, try DeviceColumns.day("\(year + 1)-01-01", nil, in: zone).rawValue)
         } catch {

@@ -1,3 +1,4 @@
+package import Localization
 package import Wire
 
 /// A value for the off-chain profile of a device.
@@ -29,9 +30,11 @@ package struct DeviceRow: Hashable, Sendable {
     /// The meter's serial number, where the file has it; its hash goes on the chain.
     package let meterSerial: String?
     /// What is most likely a slip.
-    package let doubts: [String]
+    package let doubts: [Phrase]
     /// Seconds; earlier energy is claimed elsewhere. 0 if all of it counts.
     package var countsFrom: UInt64 = 0
     /// The owner that the platform's column names. The submitting account owns the device anyway.
     package var organisation = ""
+    /// The client that is to own the device; nil unless the file has a column for clients.
+    package var client: String?
 }

@@ -1,4 +1,5 @@
 import Foundation
+package import Localization
 
 /// The submitter's own name of a device: 1 to 64 of `[A-Za-z0-9_- ]` and the letters of scripts
 /// other than Latin, no blank at either end.
@@ -9,6 +10,8 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
     package let text: String
     /// In lower case: what is compared, hashed and kept as a key.
     package let folded: String
+    /// The client that the row names, in a file for several. Two clients can use the same id.
+    package var client = ""
 
     /// Longest id, in characters.
     package static let maximumLength = 64
@@ -60,14 +63,17 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
     package var description: String { text }
 
     package static func == (left: ExternalID, right: ExternalID) -> Bool {
-        left.folded == right.folded
+        left.folded == right.folded && left.client == right.client
     }
 
     package static func < (left: ExternalID, right: ExternalID) -> Bool {
-        left.folded < right.folded
+        (left.folded, left.client) < (right.folded, right.client)
     }
 
-    package func hash(into hasher: inout Hasher) { hasher.combine(folded) }
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(folded)
+        if !client.isEmpty { hasher.combine(client) }
+    }
 
     /// Greek follows the Latin letters and their accents.
     private static let firstOtherScript: UInt32 = 0x370
@@ -95,5 +101,14 @@ package struct ExternalID: Hashable, Comparable, Sendable, CustomStringConvertib
             true
         default: false
         }
+    }
+}
+
+extension ExternalID: PhraseArgument {
+    package var phraseValue: PhraseValue { .user(text) }
+
+    /// The message about a text that is not a valid id.
+    package static func problem(with text: String) -> Phrase {
+        Phrase("“{text}” is not 1 to 64 letters, digits, _, - or blanks", ["text": text.cell])
     }
 }

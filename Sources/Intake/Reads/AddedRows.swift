@@ -1,3 +1,5 @@
+import Localization
+
 /// Adds up the rows of one window, such as a meter's day and night registers.
 struct AddedRows {
     private struct Sum {
@@ -25,7 +27,8 @@ struct AddedRows {
                     continue
                 }
                 guard sum.labels.insert(label).inserted else {
-                    throw RowProblem(line: record.line, message: "an earlier row has the same time")
+                    throw RowProblem(
+                        line: record.line, message: Phrase("an earlier row has the same time"))
                 }
                 try sum.value.add(value, line: record.line)
                 sum.lines.append(record.line)

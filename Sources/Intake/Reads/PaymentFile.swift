@@ -1,3 +1,4 @@
+package import Localization
 package import Primitives
 
 /// Payments for devices that measure nothing (L19): `deviceExternalId,paidAt,paidDays`.
@@ -43,6 +44,7 @@ package struct PaymentFile: Sendable {
             headerLine: header.line, names: Header(header).names, start: .init(column: time),
             hasWindows: true, isOwn: true)
         columns.device = names.firstIndex(of: "deviceexternalid") ?? names.firstIndex(of: "device")
+        try columns.findClient(options)
         guard columns.device != nil || options.deviceExternalID != nil else { throw .noDevice }
         try columns.findConditions(options)
         self.table = table
@@ -86,7 +88,8 @@ package struct PaymentFile: Sendable {
             }
             guard rows.count <= rowLimit else {
                 throw .unsuitable(
-                    path: table.name, reason: "has over a million payments: split it by devices")
+                    path: table.name,
+                    reason: Phrase("This file has over a million payments: split it by devices."))
             }
         }
         return header.map { ($0, rows) }
@@ -103,7 +106,9 @@ package struct PaymentFile: Sendable {
             let digits = text.withPlainDigits.prefix(while: \.isNumber)
             guard ["", ".0", ",0", ".00", ",00"].contains(text.dropFirst(digits.count)),
                 let count = UInt64(digits), (1...366).contains(count)
-            else { throw ValueProblem("\(ValueProblem.shown(text)) is not 1 to 366 days") }
+            else {
+                throw ValueProblem(Phrase("“{text}” is not 1 to 366 days", ["text": text.cell]))
+            }
             return count
         }
         return Payment(
@@ -120,7 +125,10 @@ package struct PaymentFile: Sendable {
             if let last = kept.last, last.device == payment.device {
                 guard last.start < payment.start else {
                     refuse(
-                        payment, "line \(last.line) is paid at the same time: add the days there")
+                        payment,
+                        Phrase(
+                            "line {line} is paid at the same time: add the days there",
+                            ["line": last.line]))
                     continue
                 }
                 if last.namesDays, last.end > payment.start {
@@ -133,7 +141,7 @@ package struct PaymentFile: Sendable {
         payments = kept
     }
 
-    package mutating func refuse(_ payment: Payment, _ reason: String) {
+    package mutating func refuse(_ payment: Payment, _ reason: Phrase) {
         reader.prepared?[payment.line] = .failure(RowProblem(line: payment.line, message: reason))
     }
 

@@ -10,7 +10,7 @@ struct PaymentStatus {
         "declined", "rejected", "pending", "expired", "error", "void", "voided", "unpaid",
     ]
 
-    /// The columns of status that `--only` does not settle.
+    /// The columns of status that the row filter does not settle.
     private let places: [Int]
 
     /// - Throws: a question if a row has a status that is neither a success nor a failure.

@@ -1,9 +1,26 @@
+package import Localization
 import Primitives
+import Wire
 
 /// What was understood of a file, for summaries and for repeating an import.
 extension ReadFile {
     /// Whether times without an offset are read as UTC.
     package var isUTC: Bool { reader.options.timeZone == .utc }
+
+    /// The order of day and month; nil if no date is ambiguous.
+    package var dateOrder: DateOrder? { reader.order }
+
+    /// Whether a row has a value for each device, or for each hour.
+    package var hasSeveralReadingsPerRow: Bool { columns.energies.count > 1 && !columns.isSum }
+
+    /// The same rows with the values of another column, for a comparison.
+    package func reading(column: Int, asCounter: Bool) throws(IntakeError) -> ReadFile {
+        var options = reader.options
+        options.roles = options.roles.filter { $0.value != .generation && $0.key != column }
+        options.columns = [String(column + 1)]
+        if asCounter { options.kind = .aggregate }
+        return try ReadFile(table, options)
+    }
 
     /// The names of the columns that have the energy.
     package var energyColumns: [String] {
@@ -17,16 +34,18 @@ extension ReadFile {
     package var columnUses: [ColumnUse] { columns.uses }
 
     /// How long the window of a row is, where its own cells do not say it.
-    package var windowLength: String? {
+    package var windowLength: Phrase? {
         guard !columns.hasWindows, let step = settledStep else { return nil }
         return switch step {
-        case .months(1): "a month"
-        case .months(let months): "\(months) months"
-        case .seconds(86_400): "a day"
-        case .seconds(3_600): "an hour"
-        case .seconds(let seconds) where seconds.isMultiple(of: 86_400): "\(seconds / 86_400) days"
-        case .seconds(let seconds) where seconds.isMultiple(of: 60): "\(seconds / 60) minutes"
-        case .seconds(let seconds): "\(seconds) s"
+        case .months(1): Phrase("a month")
+        case .months(let months): Phrase("{count} month", plural: "{count} months", count: months)
+        case .seconds(86_400): Phrase("a day")
+        case .seconds(3_600): Phrase("an hour")
+        case .seconds(let seconds) where seconds.isMultiple(of: 86_400):
+            Phrase("{count} day", plural: "{count} days", count: seconds / 86_400)
+        case .seconds(let seconds) where seconds.isMultiple(of: 60):
+            Phrase("{count} minute", plural: "{count} minutes", count: seconds / 60)
+        case .seconds(let seconds): Phrase("{seconds} s", ["seconds": seconds])
         }
     }
 
@@ -35,24 +54,24 @@ extension ReadFile {
     }
 
     /// Options that make the same of a part of the file as of all of it.
-    package var settledOptions: [(name: String, value: String)] {
+    package var settledOptions: [(choice: ReadChoice, value: String)] {
         let options = reader.options
-        var settled: [(name: String, value: String)] = []
-        if let device = options.deviceExternalID { settled.append(("--device", device.text)) }
-        for name in options.columns { settled.append(("--column", name)) }
+        var settled: [(choice: ReadChoice, value: String)] = []
+        if let device = options.deviceExternalID { settled.append((.device, device.text)) }
+        for name in options.columns { settled.append((.column, name)) }
         for condition in options.only {
-            settled.append(("--only", "\(condition.column)=\(condition.text)"))
+            settled.append((.only, "\(condition.column)=\(condition.text)"))
         }
-        if let unit = options.unit { settled.append(("--unit", unit.symbol)) }
-        if let order = reader.order { settled.append(("--dates", order.rawValue)) }
-        if case .known(let mark) = reader.decimal { settled.append(("--decimal", mark.rawValue)) }
-        if options.timeZone != .utc { settled.append(("--time-zone", options.timeZone.name)) }
+        if let unit = options.unit { settled.append((.unit, unit.symbol)) }
+        if let order = reader.order { settled.append((.dates, order.rawValue)) }
+        if case .known(let mark) = reader.decimal { settled.append((.decimal, mark.rawValue)) }
+        if options.timeZone != .utc { settled.append((.timeZone, options.timeZone.name)) }
         guard !columns.hasWindows else { return settled }
-        if options.timestampMeans == .end { settled.append(("--timestamp", "end")) }
+        if options.timestampMeans == .end { settled.append((.timestamp, "end")) }
         if kind == .energy, case .seconds(let seconds)? = settledStep, seconds != 86_400 {
-            settled.append(("--interval", "\(seconds)"))
+            settled.append((.interval, "\(seconds)"))
         }
-        if kind != .energy { settled.append(("--kind", "aggregate")) }
+        if kind != .energy { settled.append((.kind, "aggregate")) }
         return settled
     }
 

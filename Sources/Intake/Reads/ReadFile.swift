@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Primitives
 import Wire
 
@@ -27,12 +28,13 @@ package struct ReadFile: Sendable {
     /// The lines that were added up, by the first one.
     private(set) var addedLines: [Int: [Int]] = [:]
 
-    /// - Throws: ``IntakeError``; ``IntakeError/open(question:)`` names the option that settles
-    ///   what the file leaves open.
+    /// - Throws: ``IntakeError``; ``IntakeError/question(_:)`` if the file is ambiguous.
     package init(_ table: TableFile, _ options: ReadOptions = ReadOptions()) throws(IntakeError) {
         try options.check()
         self.table = table
-        columns = try ReadFile.columns(of: table, options)
+        columns = try ReadColumns(table.head(), options)
+        var options = options
+        if columns.isStampedAtEnd { options.timestampMeans = .end }
         guard
             columns.device != nil || options.deviceExternalID != nil
                 || columns.energies.allSatisfy({ $0.device != nil })
@@ -46,9 +48,7 @@ package struct ReadFile: Sendable {
                 || columns.energies.allSatisfy({ $0.unit != nil })
         else {
             if let doubt = columns.doubt { throw .question(doubt) }
-            let name = energyColumns.first ?? "the value"
-            throw .open(
-                question: "The file does not say the unit of \(name): give --unit kWh or Wh")
+            throw .question(.unitMissing(column: energyColumns.first ?? ""))
         }
         try findForms(options)
         try findEnds()
@@ -86,39 +86,6 @@ package struct ReadFile: Sendable {
     /// portals like to begin with today.
     var isSorted: Bool { kind != .energy && series.values.contains(where: \.isUnordered) }
 
-    // MARK: Columns
-
-    private static func columns(
-        of table: TableFile, _ options: ReadOptions
-    ) throws(IntakeError) -> ReadColumns {
-        var records = try table.records()
-        var head: [TableRecord] = []
-        var firstProblem: RowProblem?
-        while head.count < TableHead.limit, let found = try records.next() {
-            for result in found {
-                switch result {
-                case .success(let record): if !record.isEmpty { head.append(record) }
-                case .failure(let problem): firstProblem = firstProblem ?? problem
-                }
-            }
-        }
-        if let firstProblem, firstProblem.line < head.first?.line ?? .max {
-            throw .brokenHeader(firstProblem)
-        }
-        guard let first = head.first else { throw .empty }
-        // A title may stand above, a second table does not.
-        if options.columns.isEmpty, options.only.isEmpty {
-            for record in head.prefix(20) {
-                if let own = try ReadColumns(own: record) { return own }
-            }
-        }
-        guard let sample = TableHead(Array(head.prefix(TableHead.limit))) else {
-            if let number = TableHead.dayNumber(in: head) { throw .dayNumbers(number) }
-            throw .unknownLayout(found: first.fields.map(\.trimmed))
-        }
-        return try ReadColumns(sample, options: options)
-    }
-
     // MARK: Forms
 
     /// What the whole column says of dates and decimal marks that some of its rows leave open.
@@ -146,9 +113,7 @@ package struct ReadFile: Sendable {
             if let mark = marks.first, marks.count == 1 {
                 reader.decimal = .known(mark)
             } else if marks.isEmpty, (try? DecimalText(openNumber, reader.decimal)) == nil {
-                throw .open(
-                    question: "“\(openNumber)” is ambiguous: specify the decimal "
-                        + "separator, as --decimal comma or --decimal point")
+                throw .question(.decimalMark(example: openNumber))
             }
         }
         reader.order = try dates.order(unless: reader.order)
@@ -207,7 +172,7 @@ package struct ReadFile: Sendable {
         reader.isNegated = true
     }
 
-    /// Adds up rows of one window, if `--only` names several texts of a column.
+    /// Adds up rows of one window, if the row filter names several texts of a column.
     private mutating func addRows() throws(IntakeError) {
         guard columns.conditions.contains(where: { $0.texts.count > 1 }) else { return }
         var rows = AddedRows(reader)
@@ -217,7 +182,8 @@ package struct ReadFile: Sendable {
         }
         guard rows.count <= ReadRows.sortedLimit else {
             throw .unsuitable(
-                path: table.name, reason: "has over a million rows to add up: split it")
+                path: table.name,
+                reason: Phrase("This file has over a million rows to add up: split it."))
         }
         (reader.prepared, addedLines) = rows.result()
     }
@@ -277,15 +243,7 @@ package struct ReadFile: Sendable {
         }
         guard meters.count < 2 else {
             let name = columns.name(columns.device) ?? "device"
-            let names = meters.sorted()
-            let meanings = names.map { ($0, ColumnName([$0]).meaningOfLabel) }
-            let choice =
-                (meanings.first { $0.1 == .generation } ?? meanings.first { $0.1 == nil })?.0
-                ?? "TEXT"
-            throw .open(
-                question: "The file has reads of \(names.prefix(4).joined(separator: ", ")), which "
-                    + "cannot all be one device: leave --device out, or choose, as --only "
-                    + "\"\(name)=\(choice)\"")
+            throw .question(.severalDevices(column: name, names: meters.sorted()))
         }
         if let question = repeats.question(columns) { throw .question(question) }
         if let question = texts?.question { throw .question(question) }
@@ -353,21 +311,17 @@ package struct ReadFile: Sendable {
         guard kind == .energy else {
             let rows = series.values.reduce(0) { $0 + $1.rows }
             guard isSorted, rows > ReadRows.sortedLimit else { return }
-            throw .open(question: "A counter of so many rows must begin with the oldest: sort it")
+            throw .question(.unsortedCounter)
         }
         if let interval = options.intervalSeconds {
             let shortest = series.values.compactMap(\.spacing.shortest).min {
                 $0.seconds < $1.seconds
             }
             guard let shortest, shortest.seconds < Int(interval) else { return }
-            throw .open(
-                question: "The rows are \(shortest.seconds) s apart, not \(interval) s: leave "
-                    + "--interval out, or give --interval \(shortest.seconds)")
+            throw .question(.intervalTooLong(specified: interval, found: shortest.seconds))
         }
         if series.values.contains(where: \.spacing.isIrregular) {
-            throw .open(
-                question: "The rows are not evenly spaced: give the seconds that each one is "
-                    + "for, as --interval 900, or --kind aggregate for a counter")
+            throw .question(.unevenRows)
         }
         guard commonStep == nil else { return }
         let open = series.filter { id, survey in

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 package import Primitives
 package import Wire
 
@@ -57,6 +58,11 @@ package struct ReadRecord: Hashable, Sendable {
         return read
     }
 
+    /// States the start of a delta that has none, which is the end of the reading before it.
+    package mutating func follow(_ previous: ReadRecord) {
+        if start == nil, kind == .delta, previous.end < end { start = previous.end }
+    }
+
     /// Whether the read can have counted so many watt-hours: its own, rounded down, or one more
     /// where it has a fraction, to which a carried one may have been added. A counter carries none.
     package func mayCount(as energy: WattHours) -> Bool {
@@ -99,6 +105,10 @@ package struct ReadOptions: Sendable {
     package var only: [(column: String, text: String)] = []
     package var dateOrder: DateOrder?
     package var decimalMark: DecimalMark?
+    /// The roles that the user gave to columns, by index. The other columns are detected.
+    package var roles: [Int: ColumnRole] = [:]
+    /// Whether a column may name the client that owns each row's device.
+    package var readsClients = false
 
     /// Longest interval: the 366 days that a read may last (L2).
     package static let maximumIntervalSeconds: UInt64 = 366 * Timestamp.secondsPerDay
@@ -122,21 +132,22 @@ package struct ReadOptions: Sendable {
         do {
             return try Zone.named(name.trimmed) ?? .utc
         } catch {
-            throw .invalidOption("timeZone", reason: error.message)
+            throw .invalidOption(.timeZone, reason: error.message)
         }
     }
 
-    func check() throws(IntakeError) {
+    package func check() throws(IntakeError) {
         if let intervalSeconds {
             guard (1...ReadOptions.maximumIntervalSeconds).contains(intervalSeconds) else {
                 throw .invalidOption(
-                    "interval",
-                    reason: "\(intervalSeconds) is not 1 to \(ReadOptions.maximumIntervalSeconds) s"
-                )
+                    .interval,
+                    reason: Phrase(
+                        "The interval is 1 to {limit} seconds.",
+                        ["limit": ReadOptions.maximumIntervalSeconds]))
             }
         }
         guard kind.map({ [.history, .delta, .aggregate].contains($0) }) ?? true else {
-            throw .invalidOption("kind", reason: "must be one of history, delta, aggregate")
+            throw .invalidChoice(.kind, "", among: ["history", "delta", "aggregate"])
         }
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Primitives
 import Wire
 
@@ -106,7 +107,7 @@ package struct ReadRows {
             {
                 throw file.reader.problem(
                     columns.energies.first?.column, record,
-                    ValueProblem("the first counter is far above all later ones"))
+                    ValueProblem(Phrase("the first counter is far above all later ones")))
             }
             // An inverter that sleeps shows 0, from which nothing is counted.
             let isAsleep =
@@ -115,7 +116,7 @@ package struct ReadRows {
             return isAsleep && counters[value.device] == nil ? nil : read
         }
         guard let stamp = value.start else {
-            throw file.reader.problem(columns.start?.column, record, ValueProblem("no time"))
+            throw file.reader.problem(columns.start?.column, record, ValueProblem.noTime)
         }
         let moment = try moment(stamp, columns.start, value, record)
         if file.kind == .counterOfDay { return try ofDay(value, stamp, moment, record) }
@@ -200,7 +201,10 @@ package struct ReadRows {
         guard start < end else {
             throw file.reader.problem(
                 columns.end?.column, record,
-                ValueProblem("the window ends at \(end), not after \(start)"))
+                ValueProblem(
+                    Phrase(
+                        "the window ends at {end}, not after {start}", ["end": end, "start": start])
+                ))
         }
         return record.read(value, start, end, value.energy)
     }
@@ -244,7 +248,7 @@ package struct ReadRows {
         _ record: TableRecord, after previous: Timestamp? = nil
     ) throws(RowProblem) -> Timestamp {
         do throws(ValueProblem) {
-            guard let time else { throw ValueProblem("no time") }
+            guard let time else { throw ValueProblem.noTime }
             let isUTC = place.map { file.columns.utcTimes.contains($0.column) } ?? false
             return try time.moment(
                 in: isUTC ? .utc : value.zone, after: previous ?? latest[value.device])

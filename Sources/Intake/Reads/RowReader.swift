@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Primitives
 import Wire
 
@@ -23,7 +24,7 @@ struct RowReader: Sendable {
 
         mutating func add(_ other: Value, line: Int) throws(RowProblem) {
             guard let sum = NanoWattHours(energy.rawValue + other.energy.rawValue) else {
-                throw RowProblem(line: line, message: "the sum is beyond 2⁶⁴ Wh")
+                throw RowProblem(line: line, message: Phrase("the sum is beyond 2⁶⁴ Wh"))
             }
             (energy, lastDigit) = (sum, min(lastDigit, other.lastDigit))
         }
@@ -41,7 +42,7 @@ struct RowReader: Sendable {
         case value(Value)
         /// The row has a time and no value.
         case blank
-        /// Totals, remarks, and rows that `--only` leaves out.
+        /// Totals, remarks, and rows that the row filter leaves out.
         case skipped
     }
 
@@ -70,7 +71,7 @@ struct RowReader: Sendable {
         }
     }
 
-    /// Whether `--only` keeps a row.
+    /// Whether the row filter keeps a row.
     func isChosen(_ record: TableRecord) -> Bool {
         columns.conditions.allSatisfy { $0.texts[text($0.column, record).nameKey] != nil }
     }
@@ -121,7 +122,8 @@ struct RowReader: Sendable {
         do throws(ValueProblem) {
             (energy, lastDigit) = try unit.measurement(text, decimal)
             guard text.utf8.count < 10 || !RowReader.errorValues.contains(text.nameKey) else {
-                throw ValueProblem("\(ValueProblem.shown(text)) is a logger's code for no value")
+                throw ValueProblem(
+                    Phrase("“{text}” is a logger's code for no value", ["text": text.cell]))
             }
         } catch {
             throw problem(column.column, record, error)
@@ -143,7 +145,7 @@ struct RowReader: Sendable {
             return try told(place, record, EnergyUnit.init(name:))
         }
         guard let unit = options.unit ?? column.unit else {
-            throw problem(place, record, ValueProblem("no unit"))
+            throw problem(place, record, ValueProblem.noUnit)
         }
         return unit
     }
@@ -160,6 +162,14 @@ struct RowReader: Sendable {
     func device(
         of record: TableRecord, _ column: ReadColumns.Energy? = nil
     ) throws(RowProblem) -> ExternalID {
+        var id = try deviceName(in: record, column)
+        if let place = columns.client { id.client = text(place, record) }
+        return id
+    }
+
+    private func deviceName(in record: TableRecord, _ column: ReadColumns.Energy?)
+        throws(RowProblem) -> ExternalID
+    {
         if let device = column?.device { return device }
         // Somebody else's file names a plant by the portal's own name.
         if let given = options.deviceExternalID, !columns.isOwn { return given }
@@ -177,7 +187,7 @@ struct RowReader: Sendable {
         case "aggregate": return .aggregate
         default:
             throw ValueProblem(
-                "\(ValueProblem.shown(name)) must be one of history, delta, aggregate")
+                name, isNotAmong: ["history", "delta", "aggregate"])
         }
     }
 
@@ -259,6 +269,8 @@ struct RowReader: Sendable {
     }
 
     func problem(_ column: Int?, _ record: TableRecord, _ problem: ValueProblem) -> RowProblem {
-        RowProblem(line: record.line, column: columns.name(column), message: problem.message)
+        RowProblem(
+            line: record.line, column: columns.name(column), message: problem.message,
+            remedy: problem.remedy)
     }
 }

@@ -1,5 +1,6 @@
 import CMinizip
 import Foundation
+import Localization
 
 /// The bytes of a table from its beginning to its end.
 protocol ByteStream: AnyObject {
@@ -135,7 +136,8 @@ struct ExpansionLimit {
             expanded / max(1, compressed) <= ExpansionLimit.ratio
         else {
             throw .unsuitable(
-                path: name, reason: "unpacks to far more data than a table would")
+                path: name, reason: Phrase("This file unpacks to far more data than a table would.")
+            )
         }
     }
 }
@@ -163,7 +165,8 @@ final class GzipBytes: ByteStream {
         _ = gzerror(stream, &code)
         // A file that was cut off gives its beginning, and then this.
         guard count >= 0, code == Z_OK || code == Z_STREAM_END else {
-            throw .unsuitable(path: limit.name, reason: "is damaged: download it again")
+            throw .unsuitable(
+                path: limit.name, reason: Phrase("This file is damaged: download it again."))
         }
         expanded += UInt64(count)
         try limit.check(expanded)

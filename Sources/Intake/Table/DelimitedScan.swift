@@ -1,3 +1,5 @@
+import Localization
+
 /// One attempt to read one record out of bytes.
 ///
 /// Works on bytes because CSV does: a combining accent after a comma makes another `Character` of
@@ -5,7 +7,7 @@
 struct DelimitedScan {
     enum Outcome {
         case complete
-        case broken(String)
+        case broken(Phrase)
     }
 
     private struct Field {
@@ -42,7 +44,8 @@ struct DelimitedScan {
         let limit = start + DelimitedRecords.maximumRecordBytes
         let outcome = scan(to: min(bytes.count, limit))
         if outcome == nil, bytes.count >= limit {
-            return .broken("longer than \(DelimitedRecords.maximumRecordBytes) bytes")
+            return .broken(
+                Phrase("longer than {limit} bytes", ["limit": DelimitedRecords.maximumRecordBytes]))
         }
         return outcome
     }
@@ -54,7 +57,7 @@ struct DelimitedScan {
             let field: Field
             if position < end, bytes[position] == DelimitedScan.quote {
                 guard let quoted = quotedField(to: end) else {
-                    return isEnd ? .broken("a quotation mark is never closed") : nil
+                    return isEnd ? .broken(Phrase("a quotation mark is never closed")) : nil
                 }
                 field = quoted
             } else {
@@ -65,7 +68,8 @@ struct DelimitedScan {
             }
             fields.append(field)
             guard fields.count <= DelimitedRecords.maximumColumns else {
-                return .broken("more than \(DelimitedRecords.maximumColumns) columns")
+                return .broken(
+                    Phrase("more than {limit} columns", ["limit": DelimitedRecords.maximumColumns]))
             }
             guard position < end else { return isEnd ? .complete : nil }
             switch bytes[position] {
@@ -77,7 +81,7 @@ struct DelimitedScan {
                 guard position + 1 < end else { return isEnd ? endRecord(after: 1) : nil }
                 return endRecord(after: bytes[position + 1] == DelimitedScan.lineFeed ? 2 : 1)
             default:
-                return .broken("text after a closing quotation mark")
+                return .broken(Phrase("text after a closing quotation mark"))
             }
         }
     }

@@ -1,3 +1,5 @@
+import Localization
+
 /// A small table whose cells are found by the names of their columns, such as one of programmes.
 package struct NamedTable: RowLayout {
     /// The cells of one line.
@@ -17,7 +19,7 @@ package struct NamedTable: RowLayout {
                 return try read(text)
             } catch {
                 throw RowProblem(
-                    line: line, column: column, message: "\(ValueProblem.shown(text)) \(error)")
+                    line: line, column: column, message: error.phrase(text))
             }
         }
 
@@ -53,7 +55,9 @@ package struct NamedTable: RowLayout {
         }
         let items = try rows.nextBatch() ?? []
         guard items.count <= rowLimit else {
-            throw IntakeError.unsuitable(path: file.name, reason: "has over \(rowLimit) rows")
+            throw IntakeError.unsuitable(
+                path: file.name,
+                reason: Phrase("This file has over {limit} rows.", ["limit": rowLimit]))
         }
         return try items.map { try $0.get() }
     }

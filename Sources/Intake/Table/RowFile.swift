@@ -110,11 +110,11 @@ extension RowFile where Layout == DeviceLayout {
     /// A file of devices in the platform's bulk-upload columns, or in words that people have for
     /// them.
     package static func devices(
-        _ file: TableFile, batchSize: Int
+        _ file: TableFile, batchSize: Int, readsClients: Bool = false
     ) throws(IntakeError) -> RowFile {
         let order = try DateOrder.shown(inDevicesOf: file)
         return try RowFile(file, batchSize: batchSize) { header throws(IntakeError) in
-            try DeviceLayout(header: header, dates: order)
+            try DeviceLayout(header: header, dates: order, readsClients: readsClients)
         }
     }
 }

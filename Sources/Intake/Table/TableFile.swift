@@ -1,3 +1,5 @@
+import Localization
+
 /// A file with a table in it, whatever it was saved as: text in any of the usual forms, compressed
 /// or not, or a workbook.
 ///
@@ -80,7 +82,9 @@ package struct TableFile: Sendable {
         guard let only = tables.first, tables.count == 1 else {
             throw .unsuitable(
                 path: file.name,
-                reason: "is an archive with \(tables.count) files in it: unpack it, and give one")
+                reason: Phrase(
+                    "This file is an archive with {files} files in it: unpack it, and give one.",
+                    ["files": tables.count]))
         }
         return .member(file, only)
     }
@@ -133,7 +137,8 @@ package struct TableRecords {
         if isFinished { found += records.finish() }
         gap = found.isEmpty ? gap + chunk.count : 0
         guard gap <= TableRecords.gapLimit else {
-            throw .unsuitable(path: name, reason: "has 16 MB without a row: it may be damaged")
+            throw .unsuitable(
+                path: name, reason: Phrase("This file has 16 MB without a row: it may be damaged."))
         }
         if skippedLines > 0, !found.isEmpty {
             found.removeFirst(skippedLines)

@@ -1,3 +1,4 @@
+import Localization
 import Primitives
 
 /// One row of a table as its file has it.
@@ -25,7 +26,10 @@ package struct TableRecord: Hashable, Sendable {
         guard fields.count >= columns, extra.allSatisfy({ $0.trimmed.isEmpty }) else {
             throw RowProblem(
                 line: line,
-                message: "\(fields.count.counted("column")) where the header has \(columns)")
+                message: Phrase(
+                    "{count} column where the header has {expected}",
+                    plural: "{count} columns where the header has {expected}", count: fields.count,
+                    ["expected": columns]))
         }
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 
 /// A workbook of Excel's present format (ECMA-376): an archive of XML.
 struct Workbook {
@@ -12,9 +13,12 @@ struct Workbook {
     /// Most text of a sheet that is held: ten times what a year of hours of 100 devices has.
     private static let textLimit = 512 * 1_024 * 1_024
 
-    private static let tooLarge = "has more than 512 MB of text: save the sheet as CSV"
+    private static let tooLarge = Phrase(
+        "This file has more than 512 MB of text: save the sheet as CSV.")
     private static let longRow =
-        "has a row with more than \(DelimitedRecords.maximumRecordBytes) bytes of text"
+        Phrase(
+            "This file has a row with more than {limit} bytes of text.",
+            ["limit": DelimitedRecords.maximumRecordBytes])
 
     private let file: OpenFile
     private let members: [String: ZipArchive.Member]
@@ -55,7 +59,10 @@ struct Workbook {
             sheets = sheets.filter { $0.name.nameKey == wanted.nameKey }
             guard !sheets.isEmpty else {
                 throw .unsuitable(
-                    path: file.name, reason: "has no sheet “\(wanted)”; it has \(names)")
+                    path: file.name,
+                    reason: Phrase(
+                        "This file has no sheet “{sheet}”; it has {sheets}.",
+                        ["sheet": wanted.cell, "sheets": PhraseValue.user(names)]))
             }
         }
         let styles = try WorkbookStyles(self, isFrom1904: isFrom1904)
@@ -66,7 +73,8 @@ struct Workbook {
             let text = try rows(of: path, strings: strings, styles: styles)
             if text.isTable { return (sheet.name, text.bytes) }
         }
-        throw .unsuitable(path: file.name, reason: "has no visible sheet with a table in it")
+        throw .unsuitable(
+            path: file.name, reason: Phrase("This file has no visible sheet with a table in it."))
     }
 
     /// Calls `begin` for each element of a part; one that is missing has none.
@@ -81,7 +89,8 @@ struct Workbook {
     private func read(_ part: String, by reader: XMLReader) throws(IntakeError) {
         guard let member = members[part] else { return }
         guard try reader.read(ZipMemberBytes(file, member)) else {
-            throw .unsuitable(path: file.name, reason: "is damaged: save it again")
+            throw .unsuitable(
+                path: file.name, reason: Phrase("This file is damaged: save it again."))
         }
     }
 
@@ -126,7 +135,7 @@ struct Workbook {
     ) throws(IntakeError) -> WorkbookText {
         var text = WorkbookText()
         var cell = WorkbookCell()
-        var problem: String?
+        var problem: Phrase?
         let reader = XMLReader()
         reader.begin = { name, attributes in
             switch name {
@@ -152,7 +161,9 @@ struct Workbook {
             case "c":
                 let column = cell.column ?? text.nextColumn
                 guard column < DelimitedRecords.maximumColumns else {
-                    problem = "has more than \(DelimitedRecords.maximumColumns) columns"
+                    problem = Phrase(
+                        "This file has more than {limit} columns.",
+                        ["limit": DelimitedRecords.maximumColumns])
                     return reader.stop()
                 }
                 text.put(cell.value(strings, styles), in: column)

@@ -1,4 +1,5 @@
 import CMinizip
+import Localization
 
 /// A ZIP archive by minizip, the reader that zlib's authors keep.
 final class ZipArchive {
@@ -21,7 +22,8 @@ final class ZipArchive {
     init(_ file: OpenFile) throws(IntakeError) {
         name = file.name
         guard let handle = unzOpen64(file.path) else {
-            throw .unsuitable(path: file.name, reason: "is a damaged archive: get it again")
+            throw .unsuitable(
+                path: file.name, reason: Phrase("This file is a damaged archive: get it again."))
         }
         self.handle = handle
     }
@@ -35,7 +37,10 @@ final class ZipArchive {
         while code == UNZ_OK {
             guard members.count < ZipArchive.memberLimit else {
                 throw .unsuitable(
-                    path: name, reason: "has more than \(ZipArchive.memberLimit) files in it")
+                    path: name,
+                    reason: Phrase(
+                        "This file has more than {limit} files in it.",
+                        ["limit": ZipArchive.memberLimit]))
             }
             var facts = unz_file_info64()
             var title = [CChar](repeating: 0, count: 1_024)
@@ -62,7 +67,9 @@ final class ZipArchive {
     /// Makes a file the one that ``read()`` reads.
     func open(_ member: Member) throws(IntakeError) {
         guard !member.isEncrypted else {
-            throw .unsuitable(path: name, reason: "is protected by a password: save it without one")
+            throw .unsuitable(
+                path: name,
+                reason: Phrase("This file is protected by a password: save it without one."))
         }
         var position = unz64_file_pos(
             pos_in_zip_directory: ZPOS64_T(member.position.offset),
@@ -84,6 +91,6 @@ final class ZipArchive {
     }
 
     private var damaged: IntakeError {
-        .unsuitable(path: name, reason: "is a damaged archive: get it again")
+        .unsuitable(path: name, reason: Phrase("This file is a damaged archive: get it again."))
     }
 }

@@ -16,13 +16,11 @@ struct DateSurvey {
 
     /// Nil where no date needs one.
     ///
-    /// - Throws: ``IntakeError/open(question:)``.
+    /// - Throws: ``IntakeError/question(_:)``.
     func order(unless given: DateOrder?) throws(IntakeError) -> DateOrder? {
         guard given == nil, let open else { return given }
         guard orders.count == 1 else {
-            throw .open(
-                question: "“\(open)” can have the day or the month first: say which, as "
-                    + "--dates dmy or --dates mdy")
+            throw .question(.dateOrder(example: open))
         }
         return orders.first
     }

@@ -1,3 +1,5 @@
+import Localization
+
 /// A decimal number as people and programs write it in a file, kept digit by digit so that nothing
 /// is rounded unless the caller asks.
 ///
@@ -18,10 +20,13 @@ struct DecimalText: Equatable {
     /// - Throws: ``ValueProblem`` when the text is no number, or can be two.
     init(_ text: String, _ rule: DecimalRule = .plain) throws(ValueProblem) {
         var bytes = Array(text.withPlainDigits.utf8)
-        guard !bytes.isEmpty else { throw ValueProblem("no value") }
-        let shown = ValueProblem.shown(text)
+        guard !bytes.isEmpty else { throw ValueProblem(Phrase("no value")) }
+        var notANumber: ValueProblem { ValueProblem(TypedValue.Problem.notANumber.phrase(text)) }
         guard bytes.count <= DecimalText.maximumLength else {
-            throw ValueProblem("\(shown) is longer than \(DecimalText.maximumLength) characters")
+            throw ValueProblem(
+                Phrase(
+                    "“{text}” is longer than {limit} characters",
+                    ["text": text.cell, "limit": DecimalText.maximumLength]))
         }
         isNegative = bytes[0] == UInt8(ascii: "-")
         if isNegative || bytes[0] == UInt8(ascii: "+") { bytes.removeFirst() }
@@ -33,16 +38,18 @@ struct DecimalText: Equatable {
             || (parts.count == 2 && (rule == .plain || rule == .known(.point)))
         if !isPlain || !parts.allSatisfy({ $0.allSatisfy(DecimalText.isDigit) }) {
             guard let form = NumberForm(bytes) else {
-                throw ValueProblem("\(shown) is not a number")
+                throw notANumber
             }
             guard let written = form.parts(rule) else {
-                guard form.isOpen else { throw ValueProblem("\(shown) is not a number") }
+                guard form.isOpen else { throw notANumber }
                 let digits = text.filter { $0 != "," && $0 != "." }
                 throw ValueProblem(
-                    """
-                    \(shown) can be \(digits) or have a fraction: write it without thousands \
-                    separators
-                    """)
+                    Phrase(
+                        """
+                        “{text}” can be {digits} or have a fraction: write it without thousands \
+                        separators
+                        """,
+                        ["text": text.cell, "digits": digits]))
             }
             parts = written.map { $0[...] }
             exponent = form.exponent
@@ -50,7 +57,7 @@ struct DecimalText: Equatable {
         var whole = Array(parts[0])
         var fraction = parts.count == 2 ? Array(parts[1]) : []
         guard !whole.isEmpty || !fraction.isEmpty else {
-            throw ValueProblem("\(shown) is not a number")
+            throw notANumber
         }
         if exponent > 0 {
             fraction += Array(

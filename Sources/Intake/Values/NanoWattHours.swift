@@ -1,3 +1,4 @@
+import Localization
 package import Primitives
 
 /// Energy in units of 10⁻⁹ Wh: fine enough for every decimal that a meter's file has been seen to
@@ -40,9 +41,9 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
 
     /// - Throws: ``ValueProblem`` for any other unit.
     init(name: String) throws(ValueProblem) {
-        guard !name.isEmpty else { throw ValueProblem("no unit") }
+        guard !name.isEmpty else { throw ValueProblem.noUnit }
         guard let unit = EnergyUnit(name) else {
-            throw ValueProblem("\(ValueProblem.shown(name)) must be one of Wh, kWh, MWh, GWh")
+            throw ValueProblem(name, isNotAmong: EnergyUnit.allCases.map(\.symbol))
         }
         self = unit
     }
@@ -86,10 +87,10 @@ package enum EnergyUnit: String, CaseIterable, Sendable {
     ) throws(ValueProblem) -> (energy: NanoWattHours, lastDigit: Int) {
         let decimal = try DecimalText(text, rule)
         guard let energy = decimal.rounded(places: places).flatMap(NanoWattHours.init) else {
-            throw ValueProblem("\(ValueProblem.shown(text)) is beyond 2⁶⁴ Wh")
+            throw ValueProblem(Phrase("“{text}” is beyond 2⁶⁴ Wh", ["text": text.cell]))
         }
         guard !decimal.isNegative || energy.rawValue == 0 else {
-            throw ValueProblem("negative energy")
+            throw ValueProblem(Phrase("negative energy"))
         }
         return (energy, places - decimal.writtenPlaces)
     }

@@ -1,3 +1,5 @@
+package import Localization
+
 /// Reads a single value from a form or a small table, by the same rules as a file of readings.
 package enum TypedValue {
     /// Why a text is not the value that is wanted.
@@ -38,18 +40,27 @@ package enum TypedValue {
     }
 }
 
-extension TypedValue.Problem: CustomStringConvertible {
-    /// What follows the text in a sentence.
-    package var description: String {
+extension TypedValue.Problem {
+    /// The message about the text that has this problem.
+    package func phrase(_ text: String) -> Phrase {
         switch self {
-        case .notANumber: "is not a number"
+        case .notANumber: Phrase("“{text}” is not a number", ["text": text.cell])
         case .ambiguous:
-            "can be thousands or have a fraction: write it without thousands separators"
-        case .negative: "is negative"
-        case .tooFine(0): "is not a whole number"
-        case .tooFine(let places): "has more than \(places) decimal places"
-        case .tooLarge: "is too large"
-        case .notTrueOrFalse: "is neither true nor false"
+            Phrase(
+                """
+                “{text}” can be thousands or have a fraction: write it without thousands \
+                separators
+                """,
+                ["text": text.cell])
+        case .negative: Phrase("“{text}” is negative", ["text": text.cell])
+        case .tooFine(0): Phrase("“{text}” is not a whole number", ["text": text.cell])
+        case .tooFine(let places):
+            Phrase(
+                "“{text}” has more than {count} decimal place",
+                plural: "“{text}” has more than {count} decimal places", count: places,
+                ["text": text.cell])
+        case .tooLarge: Phrase("“{text}” is too large", ["text": text.cell])
+        case .notTrueOrFalse: Phrase("“{text}” is neither true nor false", ["text": text.cell])
         }
     }
 }

@@ -1,3 +1,4 @@
+import Localization
 import Primitives
 
 /// A moment as a file writes it, not yet placed on the UTC axis.
@@ -45,7 +46,7 @@ struct WrittenTime {
     /// - Parameter order: which number is the day where a date alone cannot tell.
     /// - Throws: ``ValueProblem`` when the text is not of the form or no such moment exists.
     init(_ text: String, order: DateOrder? = nil) throws(ValueProblem) {
-        guard !text.isEmpty else { throw ValueProblem("no time") }
+        guard !text.isEmpty else { throw ValueProblem.noTime }
         let text = text.withPlainDigits
         var reader = DigitReader(text)
         if let year = reader.number(4), reader.skip("-"), let month = reader.number(2),
@@ -53,7 +54,7 @@ struct WrittenTime {
         {
             guard let date = CivilDay(year: year, month: month, day: day) else {
                 throw ValueProblem(
-                    "\(ValueProblem.shown(text)) is not a date in the years 1970 to 9999")
+                    Phrase("“{text}” is not a date in the years 1970 to 9999", ["text": text.cell]))
             }
             let start = Int(date.start.rawValue)
             if reader.isAtEnd {
@@ -81,8 +82,10 @@ struct WrittenTime {
             start = day.start
         case .open(let first, let second):
             throw ValueProblem(
-                "\(ValueProblem.shown(text)) can be \(first.start.description.prefix(10)) or "
-                    + "\(second.start.description.prefix(10)): say which with --dates dmy or mdy")
+                Phrase(
+                    "“{text}” can be {first} or {second}.",
+                    ["text": text.cell, "first": first, "second": second]),
+                remedy: .set(.dates, to: "dmy", "mdy"))
         }
         wallSeconds = Int(start.rawValue) + (loose.seconds ?? 0)
         offset = loose.offset
@@ -116,7 +119,8 @@ struct WrittenTime {
             let jump = wallSeconds - around[0]
             guard zone.offset(at: jump - 1) == around[0], zone.offset(at: jump) == around[1]
             else {
-                throw ValueProblem("a time that the clocks of \(zone.name) skip")
+                throw ValueProblem(
+                    Phrase("a time that the clocks of {zone} skip", ["zone": zone.name]))
             }
             return try WrittenTime.timestamp(jump)
         }
@@ -126,19 +130,22 @@ struct WrittenTime {
             (first - 7_200...second).contains(Int(previous.rawValue))
         else {
             throw ValueProblem(
-                "a time that the clocks of \(zone.name) show twice: write its offset")
+                Phrase(
+                    "a time that the clocks of {zone} show twice: write its offset",
+                    ["zone": zone.name]))
         }
         return try WrittenTime.timestamp(Int(previous.rawValue) < first ? first : second)
     }
 
     static func timestamp(_ seconds: Int) throws(ValueProblem) -> Timestamp {
         guard let value = UInt64(exactly: seconds), Timestamp(value) <= .maximum else {
-            throw ValueProblem("a time outside of 1970 to 9999")
+            throw ValueProblem(Phrase("a time outside of 1970 to 9999"))
         }
         return Timestamp(value)
     }
 
     private static func malformed(_ text: String) -> ValueProblem {
-        ValueProblem("\(ValueProblem.shown(text)) is not a date or time, such as 2021-12-17 08:15")
+        ValueProblem(
+            Phrase("“{text}” is not a date or time, such as 2021-12-17 08:15", ["text": text.cell]))
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 package import Primitives
 
 /// The clocks of a place: by the system's tzdata, which is kept up to date, else by Foundation's
@@ -34,7 +35,9 @@ package struct Zone: Hashable, Sendable {
         }
         guard name.contains("/"), let zone = TimeZone(identifier: name) else {
             throw ValueProblem(
-                "\(ValueProblem.shown(name)) is not a time zone, such as Africa/Lagos or +05:30")
+                Phrase(
+                    "“{text}” is not a time zone, such as Africa/Lagos or +05:30",
+                    ["text": name.cell]))
         }
         return Zone(name: name, rules: .foundation(zone))
     }

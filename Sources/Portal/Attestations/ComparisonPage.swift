@@ -1,5 +1,6 @@
 import Client
 import Foundation
+import Intake
 import Ledger
 import Markup
 import Primitives
@@ -24,7 +25,7 @@ struct ComparisonPage: Sendable {
     func page(_ values: FormValues) async throws -> PortalAnswer {
         guard job.state == .preview else { return .redirect(back) }
         let choices = ReadChoices(values, else: job.choices)
-        let preview = ReadsPreview(routes: routes, visitor: visitor, job: job, choices: choices)
+        let preview = ReadingOptionsView(job: job, choices: choices)
         let body: HTML
         do {
             let (reads, compared) = try await compare(choices)
@@ -35,11 +36,11 @@ struct ComparisonPage: Sendable {
                     ? isOwner ? ComparisonPage.same : agreement(choices, of: compared.names)
                     : differences(in: compared, isOwner ? choices : nil))\
                 <section><details><summary>Was your file misread?</summary>
-                \(preview.ways())</details></section>
+                \(preview.form)</details></section>
 
                 """
-        } catch let problem as FileProblem {
-            body = preview.unread(problem, back: HTML(back))
+        } catch let problem as ImportProblem {
+            body = preview.unread(problem, back: back)
         }
         return .page(
             title: "Both readings", heading: HTML(user: job.name), place: AttestationsPage.place,
@@ -151,12 +152,12 @@ struct ComparisonPage: Sendable {
                 _ = try await reads.attest(
                     routes.jobs.signer(visitor.account, visitor.key), channel: .web)
                 try? FileManager.default.removeItem(atPath: routes.jobs.files.file(job.id))
-                try await routes.store.end(job.id, .done, reason: "", at: Entrance.now)
+                try await routes.store.end(job.id, .done, at: Entrance.now)
                 return .done("You vouch for these readings now.")
             }
         } catch ClientFailure.refused(let reason) {
             notice = PortalPage.refusal(reason.localized)
-        } catch let problem as FileProblem {
+        } catch let problem as ImportProblem {
             notice = PortalPage.refusal(problem.description)
         }
         return try await AttestationsPage(routes, visitor)

@@ -1,67 +1,75 @@
 import Catalogue
+import Client
 import Intake
+import Localization
 import Primitives
 import Wire
 
-/// The contents of a table of devices, for its preview.
+/// The contents of a table of devices, for its review.
 struct DeviceFindings: Codable, Sendable {
-    /// A row that is refused or doubted.
-    struct Problem: Codable, Sendable {
-        let line: Int
-        let name: String
-        let text: String
-    }
-
     /// A row as it was understood.
     struct Sample: Codable, Sendable {
         let name: String
-        let kind: String
-        let offTaker: String
+        let kind: Phrase
+        let offTaker: Phrase
         let country: String
         let watts: UInt64
         let commissioned: UInt64
         let meter: String?
     }
 
-    /// Rows after these are checked only when they are registered.
-    static let rowLimit = 5_000
-    private static let shownProblems = 20
-    private static let shownRows = 5
-
-    let rowCount: Int
-    let problemCount: Int
-    let problems: [Problem]
-    let samples: [Sample]
-    let unusedColumns: [String]
-    let assumedColumns: [String]
-
-    init(_ path: String) throws(IntakeError) {
-        var file = try RowFile.devices(
-            try TableFile(path: path), batchSize: DeviceFindings.rowLimit)
-        let items = try file.nextBatch() ?? []
-        let all = items.compactMap { DeviceFindings.problem(of: $0) }
-        (rowCount, problemCount) = (items.count, all.count)
-        problems = Array(all.prefix(DeviceFindings.shownProblems))
-        samples = items.compactMap { try? $0.get() }.prefix(DeviceFindings.shownRows).map { row in
-            let details = row.details
-            return Sample(
-                name: row.writtenName, kind: details.kind.label, offTaker: details.offTaker.label,
-                country: Country.named(details.country)?.name ?? details.country,
-                watts: details.capacityWatts, commissioned: details.commissioned,
-                meter: row.meterSerial)
-        }
-        (unusedColumns, assumedColumns) = (file.unusedColumns, file.assumedColumns)
+    /// The rows that belong to one account.
+    struct Owner: Codable, Sendable {
+        let id: AccountID
+        let name: String
+        let devices: Int
+        let watts: UInt64
     }
 
-    private static func problem(of item: Result<DeviceRow, RowProblem>) -> Problem? {
-        switch item {
-        case .failure(let problem):
-            let text = [problem.column, problem.message].compactMap(\.self).joined(separator: ": ")
-            return Problem(line: problem.line, name: "", text: text)
-        case .success(let row):
-            guard !row.doubts.isEmpty else { return nil }
-            return Problem(
-                line: row.line, name: row.externalID.text, text: row.doubts.joined(separator: "; "))
+    /// Rows after these are checked only when they are registered.
+    private static let rowLimit = 20_000
+    private static let shownRows = 5
+
+    var validRows = 0
+    var isComplete = true
+    /// Includes the rows that look implausible, which the user can still confirm.
+    var refusals = RefusalSummary()
+    var owners: [Owner] = []
+    var samples: [Sample] = []
+    var unusedColumns: [String] = []
+    var assumedColumns: [String] = []
+}
+
+extension DeviceFindings {
+    init(_ upload: UploadedFile, export: ReviewExport?, _ client: NodeClient) async throws {
+        self.init()
+        var table = try await OwnedDeviceRows(upload, batchSize: Self.rowLimit, client)
+        var refused: [RefusedRow] = []
+        let owned = try await table.next { refused.append($0) } ?? []
+        let rows = owned.flatMap(\.rows).sorted { $0.line < $1.line }
+        isComplete = rows.count + refused.count < Self.rowLimit
+        validRows = rows.count(where: \.doubts.isEmpty)
+        refused += rows.filter { !$0.doubts.isEmpty }.map {
+            RefusedRow(
+                line: $0.line, device: $0.externalID.text,
+                problem: ImportProblem(Phrase(sentences: $0.doubts), remedy: .acceptDoubts))
         }
+        for row in refused { refusals.add(row) }
+        let names = try await client.names(of: owned.map(\.owner))
+        owners = owned.map { id, rows in
+            // The ledger refuses capacities that could overflow a sum, but only later.
+            let watts = rows.reduce(0) { $0 + min($1.details.capacityWatts, UInt64(UInt32.max)) }
+            return Owner(id: id, name: names[id], devices: rows.count, watts: watts)
+        }
+        samples = rows.prefix(Self.shownRows).map { row in
+            let details = row.details
+            return Sample(
+                name: row.writtenName, kind: details.kind.phrase, offTaker: details.offTaker.phrase,
+                country: details.country, watts: details.capacityWatts,
+                commissioned: details.commissioned, meter: row.meterSerial)
+        }
+        (unusedColumns, assumedColumns) = (table.file.unusedColumns, table.file.assumedColumns)
+        try export?.write(
+            table.text(of: Dictionary(refused.map { ($0.line, $0.reasonCell) }) { $1 }))
     }
 }

@@ -1,5 +1,7 @@
 import Client
 import Foundation
+import Intake
+import Localization
 import Primitives
 import Subprocess
 import Synchronization
@@ -8,8 +10,8 @@ import SystemPackage
 /// Runs ``FileTask``s in child processes, a few at a time, and caches previews.
 final class FileReader: Sendable {
     /// The child ended without an answer, most likely at one of its limits.
-    struct Crash: Error, CustomStringConvertible {
-        let description: String
+    struct Crash: Error {
+        let problem: ImportProblem
     }
 
     private struct State {
@@ -33,22 +35,31 @@ final class FileReader: Sendable {
         self.client = client
     }
 
-    /// The three previews throw a ``FileProblem`` for a file that cannot be read.
-    func readings(
-        at path: String, of owner: AccountID, _ choices: ReadChoices
-    ) async throws -> ReadingsFindings {
-        let work = FileTask.Work.readings(path: path, owner: owner.rawValue, choices: choices)
-        guard case .readings(let found) = try await preview(work, for: owner, about: owner) else {
+    /// The previews throw an ``Intake/ImportProblem`` for a file that cannot be read.
+    func readings(_ file: UploadedFile, export: ReviewExport? = nil) async throws
+        -> ReadingsFindings
+    {
+        guard case .readings(let found) = try await preview(.readings(file, export), of: file)
+        else { throw FileReader.otherAnswer }
+        return found
+    }
+
+    func devices(_ file: UploadedFile, export: ReviewExport? = nil) async throws -> DeviceFindings {
+        guard case .devices(let found) = try await preview(.devices(file, export), of: file) else {
             throw FileReader.otherAnswer
         }
         return found
     }
 
-    func devices(at path: String, of owner: AccountID) async throws -> DeviceFindings {
-        guard case .devices(let found) = try await preview(.devices(path: path), for: owner) else {
-            throw FileReader.otherAnswer
-        }
+    /// Nil if the file is not a table.
+    func outline(at path: String, for account: AccountID) async throws -> ColumnOutline? {
+        let outcome = try await inTurn(of: account) { try await attempt(.outline(path: path)) }
+        guard case .outline(let found) = outcome else { return nil }
         return found
+    }
+
+    func validate(_ file: UploadedFile) async throws {
+        _ = try await inTurn(of: file.account) { try await attempt(.validate(file)) }.checked()
     }
 
     func comparison(
@@ -77,7 +88,7 @@ final class FileReader: Sendable {
 
     /// Jobs are recorded one at a time, so this does not wait for a turn.
     ///
-    /// - Throws: ``Crash``, ``FileProblem``, ``Client/ClientFailure``.
+    /// - Throws: ``Crash``, ``Intake/ImportProblem``, ``Client/ClientFailure``.
     func record(job: Int64) async throws {
         _ = try await run(.record(job: job)).checked()
     }
@@ -86,9 +97,16 @@ final class FileReader: Sendable {
 
     private static let otherAnswer = ClientFailure.failed("the file's reader gave another answer")
 
-    /// - Parameter subject: the account on whose entries the result depends.
+    private func preview(_ work: FileTask.Work, of file: UploadedFile) async throws
+        -> FileTask.Outcome
+    {
+        try await preview(
+            work, for: file.account, about: file.choices.servesClients == true ? nil : file.account)
+    }
+
+    /// - Parameter subject: the account on whose entries the result depends; nil for all accounts.
     private func preview(
-        _ work: FileTask.Work, for account: AccountID, about subject: AccountID? = nil
+        _ work: FileTask.Work, for account: AccountID, about subject: AccountID?
     ) async throws -> FileTask.Outcome {
         let key = try await cacheKey(work, subject)
         let cached = { self.state.withLock { $0.cache.last { $0.key == key }?.outcome } }
@@ -105,11 +123,9 @@ final class FileReader: Sendable {
     }
 
     private func cacheKey(_ work: FileTask.Work, _ subject: AccountID?) async throws -> Digest {
-        var version = ""
-        if let subject {
-            let latest = try await client.json("/v1/transactions?account=\(subject)&limit=1")
-            version = latest.items.first?.text("entry") ?? ""
-        }
+        let latest = try await client.first(.transactions(account: subject))?.entry
+        // A reading whose period has not ended becomes valid as time passes.
+        let version = "\(latest?.rawValue ?? 0) \(SystemClock.now.rawValue / 600)"
         // The number of a discarded upload, and so its path, is used again.
         let path = FileTask(work, folder: folder, client).path
         let written = try? FileManager.default.attributesOfItem(atPath: path)[.modificationDate]
@@ -125,7 +141,7 @@ final class FileReader: Sendable {
             $0.reading.count < FileReader.concurrentPreviews && $0.reading.insert(account).inserted
         }) {
             guard ContinuousClock.now < deadline else {
-                throw ClientFailure.failed("The portal is busy with other large files.")
+                throw ClientFailure.failed(Phrase("The portal is busy with other large files."))
             }
             try await Task.sleep(for: .milliseconds(20))
         }
@@ -137,7 +153,7 @@ final class FileReader: Sendable {
         do {
             return try await run(work)
         } catch let crash as Crash {
-            return .problem(.unreadable(crash.description))
+            return .problem(crash.problem)
         }
     }
 
@@ -165,12 +181,15 @@ final class FileReader: Sendable {
         guard status != .signaled(SIGTERM), status != .signaled(SIGINT) else {
             throw ClientFailure.failed("the file's reader was stopped")
         }
-        let limit =
+        let cause =
             status == .signaled(SIGXCPU)
-            ? "\(task.processorSeconds / 60) minutes" : "\(FileTask.memoryBytes >> 30) GB of memory"
-        throw Crash(
-            description:
-                "The file could not be read within \(limit). Split it, or save it as CSV.")
+            ? Phrase(
+                "The file could not be read within {minutes} minutes.",
+                ["minutes": task.processorSeconds / 60])
+            : Phrase(
+                "The file could not be read within {size} GB of memory.",
+                ["size": FileTask.memoryBytes >> 30])
+        throw Crash(problem: ImportProblem(cause, Phrase("Split it, or save it as CSV.")))
     }
 }
 

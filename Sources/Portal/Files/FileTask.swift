@@ -1,6 +1,7 @@
 import Client
 package import Foundation
 import Intake
+import Localization
 import Primitives
 
 /// Work on an uploaded file. A child process does it, so that no file can exhaust the node's memory
@@ -11,8 +12,12 @@ package struct FileTask: Codable, Sendable {
     package static let memoryBytes: UInt64 = 1 << 30
 
     enum Work: Codable, Sendable {
-        case readings(path: String, owner: UInt64, choices: ReadChoices)
-        case devices(path: String)
+        case readings(UploadedFile, ReviewExport?)
+        case devices(UploadedFile, ReviewExport?)
+        /// Reads only the first rows.
+        case outline(path: String)
+        /// Checks that a file has readings, without a dry run.
+        case validate(UploadedFile)
         case comparison(path: String, evidence: UInt64, choices: ReadChoices)
         case convertJSON(path: String)
         case record(job: Int64)
@@ -24,11 +29,12 @@ package struct FileTask: Codable, Sendable {
         case devices(DeviceFindings)
         case comparison(ComparisonFindings)
         case converted(hash: [UInt8])
-        case recorded
-        case problem(FileProblem)
-        case refused(String)
+        case outline(ColumnOutline)
+        case done
+        case problem(ImportProblem)
+        case refused(FailureReason)
         /// The node did not answer; another try may work.
-        case failed(String)
+        case failed(FailureReason)
     }
 
     let work: Work
@@ -60,18 +66,25 @@ package struct FileTask: Codable, Sendable {
         do {
             outcome = try await result()
         } catch let failure as ClientFailure {
-            outcome = failure.isRefusal ? .refused("\(failure)") : .failed("\(failure)")
+            outcome = failure.isRefusal ? .refused(failure.reason) : .failed(failure.reason)
         } catch let error where FullDisk.isCause(of: error) {
-            outcome = .failed(FullDisk.advice)
+            outcome = .failed(FailureReason(FullDisk.phrase))
+        } catch let error as IntakeError {
+            outcome = .problem(error.problem)
+        } catch let problem as ImportProblem {
+            outcome = .problem(problem)
         } catch {
-            outcome = .problem(FileProblem(error, path: path))
+            // A library's message may contain the server's folder.
+            outcome = .problem(
+                ImportProblem(Phrase(verbatim: "\(error)".replacing(folder, with: ""))))
         }
         return try JSONEncoder().encode(outcome)
     }
 
     var path: String {
         switch work {
-        case .readings(let path, _, _), .devices(let path), .comparison(let path, _, _),
+        case .readings(let file, _), .devices(let file, _), .validate(let file): file.path
+        case .outline(let path), .comparison(let path, _, _),
             .convertJSON(let path):
             path
         case .record(let job): UploadFiles(folder: folder).file(job)
@@ -79,12 +92,16 @@ package struct FileTask: Codable, Sendable {
     }
 
     private func result() async throws -> Outcome {
-        let client = NodeClient(publicURL: publicURL, memberURL: memberURL, namesCodes: false)
+        let client = NodeClient(publicURL: publicURL, memberURL: memberURL)
         switch work {
-        case .readings(let path, let owner, let choices):
-            return .readings(
-                try await ReadingsFindings(path, of: AccountID(owner), choices, client))
-        case .devices(let path): return .devices(try DeviceFindings(path))
+        case .readings(let file, let export):
+            return .readings(try await ReadingsFindings(file, export: export, client))
+        case .devices(let file, let export):
+            return .devices(try await DeviceFindings(file, export: export, client))
+        case .outline(let path): return .outline(try ColumnOutline(TableFile(path: path)))
+        case .validate(let file):
+            _ = try await file.readings(client)
+            return .done
         case .comparison(let path, let evidence, let choices):
             return .comparison(
                 try await ComparisonFindings(path, with: LogIndex(evidence), choices, client))
@@ -93,37 +110,7 @@ package struct FileTask: Codable, Sendable {
             let store = try PortalStore(path: folder + "/portal.sqlite")
             let entrance = try Entrance(store: store, client: client, folder: folder)
             try await JobImport(entrance: entrance, files: UploadFiles(folder: folder)).record(id)
-            return .recorded
-        }
-    }
-}
-
-/// The reason why a file was not read.
-enum FileProblem: Error, Codable, Sendable, CustomStringConvertible {
-    /// An option settles it.
-    case question(String)
-    case noDevice(String)
-    case missingColumns([String], String)
-    case unreadable(String)
-
-    /// - Parameter path: the server's path, which is hidden from the user.
-    init(_ error: any Error, path: String) {
-        let text = "\(error)".replacing(path, with: "This file")
-        switch error {
-        case let problem as FileProblem: self = problem
-        case is ReadChoices.Problem: self = .question(text)
-        case IntakeError.noDevice: self = .noDevice(text)
-        case IntakeError.missingColumns(let columns, _): self = .missingColumns(columns, text)
-        case let error as IntakeError where error.isQuestion: self = .question(text)
-        default: self = .unreadable(text)
-        }
-    }
-
-    var description: String {
-        switch self {
-        case .question(let text), .noDevice(let text), .missingColumns(_, let text),
-            .unreadable(let text):
-            text
+            return .done
         }
     }
 }

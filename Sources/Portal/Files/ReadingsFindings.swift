@@ -1,49 +1,199 @@
 import Client
+import Foundation
 import Intake
+import Ledger
+import Localization
 import Primitives
 
-/// The contents of a file of readings, for its preview.
+/// The contents of a file of readings and the expected result of its import. Energy is in Wh.
 struct ReadingsFindings: Codable, Sendable {
     /// One device of the file.
     struct Device: Codable, Sendable {
         let name: String
-        /// The ledger's id; nil if the account has no device of this name.
-        let id: String?
+        /// Nil if no device has this name.
+        let owner: AccountID?
         let rows: Int
-        let firstDay: String
-        let lastDay: String
-        let kilowattHours: UInt64
-        let doubt: String?
+        let wattHours: UInt64
+        let period: ClosedRange<Timestamp>?
+        var doubt: ImportProblem?
+    }
+
+    /// The part of the file that belongs to one account.
+    struct Owner: Codable, Sendable {
+        let id: AccountID
+        let name: String
+        var devices = 0
+        var rows = 0
+        var issuance = ExpectedIssuance()
+    }
+
+    /// The changes to recorded readings.
+    struct Corrections: Codable, Sendable {
+        var count = 0
+        var before: UInt64 = 0
+        /// Nil if one of the changes does not state it.
+        var after: UInt64? = 0
+        /// The largest changes.
+        var shown: [ReadCorrection] = []
     }
 
     private static let shownDevices = 20
+    private static let shownCorrections = 50
 
-    let summary: String
-    let columnUses: String?
-    let deviceCount: Int
-    /// The first ones by name.
-    private(set) var devices: [Device] = []
+    var outline: ColumnOutline
+    var isDerived = false
+    var isCounter = false
+    /// Whether the counts are of readings, because a row has several.
+    var isWide = false
+    /// Remarks on how the times and the file as a whole were read.
+    var timeNotes: [Phrase] = []
+    var notes: [Phrase] = []
+    var evidence = GenerationEvidence()
+    var counts: [ReadForecast.Outcome: Int] = [:]
+    var refusals = RefusalSummary()
+    var corrections = Corrections()
+    var period: ClosedRange<Timestamp>?
+    var owners: [Owner] = []
+    var deviceCount = 0
+    var doubtCount = 0
+    /// The first ones, starting with those in doubt.
+    var devices: [Device] = []
 
-    init(_ path: String, of owner: AccountID, _ choices: ReadChoices, _ client: NodeClient)
-        async throws
-    {
-        var recorded = RecordedReads(client: client, owner: owner)
-        let reads = try await recorded.open(TableFile(path: path), try choices.options())
-        summary = ReadSummary(reads).sentence
-        columnUses = ReadSummary(reads).columnUses
-        deviceCount = reads.series.count
-        let series = reads.series.sorted { $0.key < $1.key }
-        for (id, survey) in series.prefix(ReadingsFindings.shownDevices) {
-            let preview = DevicePreview(
-                id: id, series: survey, kind: reads.kind, device: try await recorded.device(id),
-                isUTC: reads.isUTC, double: reads.doubles[id])
-            devices.append(
-                Device(
-                    name: id.text, id: preview.device?.id.description, rows: survey.rows,
-                    firstDay: survey.covered.map { String("\($0.lowerBound)".prefix(10)) } ?? "",
-                    lastDay: survey.covered.map { String("\($0.upperBound)".prefix(10)) } ?? "",
-                    kilowattHours: survey.energy(reads.kind).rawValue / 1_000,
-                    doubt: preview.doubt))
+    var total: Int { counts.values.reduce(0, +) }
+    var issuance: ExpectedIssuance { owners.map(\.issuance).reduce(ExpectedIssuance(), +) }
+    var matchedDevices: Int { owners.reduce(0) { $0 + $1.devices } }
+}
+
+extension ReadingsFindings {
+    /// - Parameter export: receives the complete form of a list that the review abridges.
+    init(_ upload: UploadedFile, export: ReviewExport?, _ client: NodeClient) async throws {
+        let (file, recorded) = try await upload.readings(client)
+        self.init(outline: try ColumnOutline(file))
+        var reasons: [Int: String] = [:]
+        let forecast = try await ReadForecast(file, recorded, replaces: upload.replaces) { row in
+            refusals.add(row)
+            if export?.list == .refused { reasons[row.line] = row.reasonCell }
         }
+        describe(file)
+        (counts, evidence) = (forecast.counts, GenerationEvidence(forecast, outline))
+        let changes = forecast.corrections.map(\.change)
+        summarise(changes)
+        let all = try await findDevices(forecast)
+        try await findOwners(of: all, forecast, client)
+        switch export?.list {
+        case .refused: try export?.write(file.text(of: reasons))
+        case .devices: try export?.write(all)
+        case .changes: try export?.write(changes)
+        case nil: break
+        }
+    }
+
+    private mutating func summarise(_ changes: [ReadCorrection]) {
+        corrections.count = changes.count
+        for change in changes {
+            corrections.before += change.before
+            corrections.after = change.after.flatMap { new in corrections.after.map { $0 + new } }
+        }
+        let size = { (change: ReadCorrection) in
+            abs(Int128(change.after ?? 0) - Int128(change.before))
+        }
+        corrections.shown = Array(
+            changes.sorted { size($0) > size($1) }.prefix(Self.shownCorrections))
+    }
+
+    private mutating func findDevices(_ forecast: ReadForecast) async throws -> [Device] {
+        var all: [Device] = []
+        var recorded = forecast.recorded
+        for (id, survey) in forecast.file.series.sorted(by: { $0.key < $1.key }) {
+            let checked = forecast.series[id]
+            let preview = DevicePreview(id, survey, in: forecast.file, device: checked?.device)
+            var owner = checked?.device.owner
+            if owner == nil, counts[.unchecked] != nil { owner = try await recorded.owner(of: id) }
+            let gap = checked?.gaps.map { hours, first in
+                ImportProblem(
+                    Phrase(
+                        "{count} hour has no reading, starting on {day}.",
+                        plural: "{count} hours have no readings, starting on {day}.", count: hours,
+                        ["day": CivilDay(first)]))
+            }
+            all.append(
+                Device(
+                    name: id.text, owner: owner, rows: survey.rows, wattHours: preview.wattHours,
+                    period: survey.covered,
+                    doubt: checked == nil ? nil : preview.doubt ?? (isDerived ? nil : gap)))
+        }
+        let doubted = all.filter { $0.doubt != nil }
+        (deviceCount, doubtCount) = (all.count, doubted.count)
+        devices = Array((doubted + all.filter { $0.doubt == nil }).prefix(Self.shownDevices))
+        let periods = all.compactMap(\.period)
+        if let first = periods.map(\.lowerBound).min(), let last = periods.map(\.upperBound).max() {
+            period = first...last
+        }
+        return all
+    }
+
+    private mutating func findOwners(
+        of devices: [Device], _ forecast: ReadForecast, _ client: NodeClient
+    ) async throws {
+        let issuance = try await forecast.issuance()
+        let names = try await client.names(of: devices.compactMap(\.owner))
+        for case (let id?, let owned) in Dictionary(grouping: devices, by: \.owner) {
+            owners.append(
+                Owner(
+                    id: id, name: names[id], devices: owned.count,
+                    rows: owned.reduce(0) { $0 + $1.rows },
+                    issuance: issuance[id] ?? ExpectedIssuance()))
+        }
+        owners.sort { ($0.name, $0.id) < ($1.name, $1.id) }
+    }
+
+    private mutating func describe(_ file: ReadFile) {
+        (isDerived, isCounter, isWide) = (
+            file.isDerived, file.kind != .energy, file.hasSeveralReadingsPerRow
+        )
+        if let length = file.windowLength, !isCounter {
+            timeNotes.append(Phrase("Each row covers {length}.", ["length": length]))
+        }
+        if let order = file.dateOrder {
+            timeNotes.append(
+                order == .dayFirst
+                    ? Phrase("The day comes first.") : Phrase("The month comes first."))
+        }
+        let zone = file.settledOptions.first { $0.choice == .timeZone }?.value ?? "UTC"
+        timeNotes.append(Phrase("Times without a zone are read as {zone}.", ["zone": zone.cell]))
+        if let sheet = file.table.sheet {
+            notes.append(Phrase("The rows come from the sheet “{name}”.", ["name": sheet.cell]))
+        }
+        if isCounter {
+            notes.append(Phrase("The values are a counter, so only their increase counts."))
+        }
+        guard isDerived else { return }
+        let remarks: [(Int, Phrase)] = [
+            (
+                file.failedRows,
+                Phrase(
+                    "Failed or reversed payments that are left out: {rows}.",
+                    ["rows": file.failedRows])
+            ),
+            (
+                Int(clamping: file.overlapDays),
+                Phrase(
+                    "Paid days that do not count because the next payment came early: {days}.",
+                    ["days": file.overlapDays])
+            ),
+            (
+                file.assumedRows,
+                Phrase(
+                    "Payments that name no period and count for {days} days: {rows}.",
+                    ["days": PaymentFile.usualDays, "rows": file.assumedRows])
+            ),
+            (
+                file.blankRows,
+                Phrase(
+                    "Payments to send again when their period has ended: {rows}.",
+                    ["rows": file.blankRows])
+            ),
+        ]
+        notes += remarks.filter { $0.0 > 0 }.map(\.1)
     }
 }

@@ -2,17 +2,24 @@ import Client
 import Foundation
 import HTTPTypes
 import Hummingbird
+import Intake
 import Ledger
+import Localization
 import Markup
 import NIOCore
 import Primitives
+import Wire
 
 /// A file on its way from a browser to the disk, a piece at a time.
 struct Upload: VisitorPage {
     static let byteLimit = 100 * 1_024 * 1_024
-    static let forbidden = PortalAnswer.problem(
-        "Your role does not allow this file", "<p>Ask an administrator of your account.</p>",
-        .forbidden)
+
+    static var forbidden: PortalAnswer {
+        .page(
+            .problem(
+                Phrase("Your role does not allow this file"),
+                tr("Ask an administrator of your account."), .forbidden))
+    }
 
     let routes: PortalRoutes
     let visitor: Visitor
@@ -21,10 +28,11 @@ struct Upload: VisitorPage {
         do {
             return try await Upload.receive(request, in: routes.jobs.folder, keep)
         } catch is MultipartReader.Problem {
-            return .problem(
-                "The file did not arrive",
-                "<p>It is larger than 100 MB, or was cut off. As a .zip it may fit.</p>",
-                .contentTooLarge)
+            return .page(
+                .problem(
+                    Phrase("The file did not arrive"),
+                    tr("It is larger than 100 MB, or was cut off. As a .zip it may fit."),
+                    .contentTooLarge))
         }
     }
 
@@ -32,9 +40,11 @@ struct Upload: VisitorPage {
         try FormOwner.check(values, visitor, to: .file)
         let evidence = UInt64(decimal: values["evidence"]).map { LogIndex($0) }
         guard let file, file.size > 0 else {
-            let problem = file == nil ? "Choose a file first." : "This file is empty."
+            let problem =
+                (file == nil ? Phrase("Choose a file first.") : Phrase("This file is empty."))
+                .localized
             guard let evidence else {
-                return try await ReadingsPage(routes, visitor).page(problem: problem)
+                return try await ReadingsPage(routes, visitor).page(problems: ["file": problem])
             }
             return try await AttestationsPage(routes, visitor)
                 .page(of: "\(evidence.rawValue)", problem: problem)
@@ -42,10 +52,20 @@ struct Upload: VisitorPage {
         let kind: Job.Kind =
             evidence != nil ? .comparison : values["kind"] == "devices" ? .devices : .reads
         guard !visitor.roles.isDisjoint(with: kind.roles) else { return Upload.forbidden }
+        var choices = kind == .reads ? try await rememberedChoices(for: file) : ReadChoices()
+        choices.device = values.filled("device")
+        choices.servesClients = visitor.uploadsForClients && kind != .comparison ? true : nil
         let id = try await routes.jobs.add(
             file.path, named: String(file.name.prefix(200)), kind, for: visitor.account,
-            visitor.key.publicKey, ReadChoices(device: values.filled("device")), evidence: evidence)
+            visitor.key.publicKey, choices, evidence: evidence)
         return .redirect("/my/jobs/\(id)")
+    }
+
+    private func rememberedChoices(for file: File) async throws -> ReadChoices {
+        let mappings = try await routes.store.columnMappings(of: visitor.account)
+        guard !mappings.isEmpty else { return ReadChoices() }
+        let outline = try await routes.jobs.reader.outline(at: file.path, for: visitor.account)
+        return outline?.signature.flatMap { mappings[$0] } ?? ReadChoices()
     }
 
     /// A file of a form, where it lies until the form is answered.
@@ -104,4 +124,9 @@ struct Upload: VisitorPage {
         try reader.finish()
         return try await answer(values, file)
     }
+}
+
+extension Visitor {
+    /// Whether the user's files serve the account's clients unless the user says otherwise.
+    var uploadsForClients: Bool { !isClient && ownKind == .aggregator }
 }

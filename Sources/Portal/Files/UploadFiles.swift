@@ -1,4 +1,6 @@
+import Client
 import Foundation
+import Localization
 import Primitives
 
 /// The names of uploads and of their refused rows in the portal's folder.
@@ -11,6 +13,7 @@ struct UploadFiles: Sendable {
 
     func file(_ id: Int64) -> String { "\(folder)/\(UploadFiles.jobPrefix)\(id)" }
     func refusals(_ id: Int64) -> String { file(id) + ".refused.csv" }
+    private func summary(_ id: Int64) -> String { file(id) + ".refused.json" }
     func temporary() -> String { "\(folder)/upload-\(Seal.random(16).hex)" }
 
     /// The path beside which an account's imports keep fractions and profiles.
@@ -26,7 +29,24 @@ struct UploadFiles: Sendable {
     func remove(job id: Int64) {
         unlink(file(id))
         unlink(refusals(id))
+        unlink(summary(id))
     }
+
+    func save(_ refused: RefusalSummary, rows: String, ofJob id: Int64) throws {
+        try JSONEncoder().encode(refused).write(
+            to: URL(fileURLWithPath: summary(id)), options: .atomic)
+        try Data(rows.utf8).write(to: URL(fileURLWithPath: refusals(id)), options: .atomic)
+    }
+
+    /// Nil if there are no refused rows, or they have expired. Jobs of 0.6.0 have only the CSV.
+    func refusalSummary(_ id: Int64) -> RefusalSummary? {
+        guard FileManager.default.fileExists(atPath: refusals(id)) else { return nil }
+        let bytes = FileManager.default.contents(atPath: summary(id)) ?? Data()
+        return (try? JSONDecoder().decode(RefusalSummary.self, from: bytes)) ?? RefusalSummary()
+    }
+
+    /// The first 100 refused rows of a job.
+    func refusedRows(_ id: Int64) -> [RefusedRow] { refusalSummary(id)?.firstRows ?? [] }
 
     /// The jobs that have a file.
     func jobs() -> Set<Int64> {
@@ -63,9 +83,15 @@ enum UploadQuota {
 
     /// An upload would pass the limit.
     struct Exceeded: Error, CustomStringConvertible {
-        var description: String {
-            "An account may keep \(UploadQuota.bytes >> 30) GB in \(UploadQuota.files) uploads "
-                + "that are not recorded yet. Record or discard some, or wait until they expire."
+        var description: String { phrase.description }
+
+        var phrase: Phrase {
+            Phrase(
+                """
+                An account may keep {size} GB in {files} uploads that are not recorded yet. \
+                Record or discard some, or wait until they expire.
+                """,
+                ["size": UploadQuota.bytes >> 30, "files": UploadQuota.files])
         }
     }
 }

@@ -1,8 +1,8 @@
 import Client
 import Foundation
 import Intake
+import Localization
 import Primitives
-import Synchronization
 import Wire
 
 /// Records the file of a job, in the child process of a ``FileTask``.
@@ -18,7 +18,13 @@ struct JobImport {
     func record(_ id: Int64) async throws {
         guard let job = try await entrance.store.job(id), let sealed = job.seed,
             let key = entrance.signingKey(sealed, at: Job.place(id))
-        else { throw ClientFailure.refused("the key of this job is no longer available") }
+        else { throw ClientFailure.refused(Phrase("The key of this job is no longer available.")) }
+        if job.choices.servesClients == true,
+            try await entrance.client.get(.key(key.publicKey)).account != job.account
+        {
+            throw ClientFailure.refused(
+                Phrase("Only an account's own users can send files for its clients."))
+        }
         let signer = Signer(
             client: entrance.client, account: job.account, keys: [key],
             path: files.path(of: job.account))
@@ -33,16 +39,22 @@ struct JobImport {
         }
     }
 
+    private func upload(of job: Job) -> UploadedFile {
+        UploadedFile(path: files.file(job.id), account: job.account, choices: job.choices)
+    }
+
     private func reads(_ job: Job, _ signer: Signer) async throws {
-        var recorded = RecordedReads(client: signer.client, owner: signer.account)
-        let file = try await recorded.open(
-            TableFile(path: files.file(job.id)), try job.choices.options())
-        var rows = try ReadRows(file, batchSize: JobImport.rowsAtOnce)
+        var (file, recorded) = try await upload(of: job).readings(signer.client)
+        recorded.source = job.channel
+        // A batch takes a transaction for each client in it, so it is larger for many.
+        let shares = min(recorded.clients?.members.count ?? 1, 10)
+        var rows = try ReadRows(file, batchSize: JobImport.rowsAtOnce * shares)
+        var refused = Refusals()
         var importer = try await ReadImport(
             signer, recorded: recorded,
-            plan: ReadImport.Plan(
-                replaces: job.replaces, isQuiet: true, corrects: job.evidence),
-            carries: "\(signer.path).carry", tell: RowReport())
+            plan: ReadImport.Plan(replaces: job.replaces, isQuiet: true, corrects: job.evidence),
+            carries: { files.path(of: $0) + ".carry" }
+        ) { if case .refused(let row, _) = $0 { refused.add(row) } }
         var awaited: Set<LogIndex> = []
         var isLast = false
         while !isLast {
@@ -53,66 +65,76 @@ struct JobImport {
                 try await importer.submitRest()
                 isLast = true
             }
-            if let key = signer.keys.first {
-                // Known ones too: they may have been recorded just before a restart.
-                let held = importer.report.entriesUnderReview.subtracting(awaited)
-                try await entrance.wait(for: held.sorted(), of: job.account, with: key)
+            // Known ones too: they may have been recorded just before a restart.
+            for (owner, held) in importer.entriesUnderReview {
+                try await entrance.wait(
+                    for: held.subtracting(awaited).sorted(), of: owner, with: signer.keys[0])
                 awaited.formUnion(held)
             }
-            let counts = importer.report.counts
+            try await entrance.store.note(
+                clients: Array(importer.entriesUnderReview.keys), ofJob: job.id)
             try await entrance.store.report(
-                job.id, done: Int64(clamping: rows.position),
-                Job.Counts(
-                    recorded: counts.accepted, known: counts.known, refused: counts.refused))
+                job.id, done: Int64(clamping: rows.position), Job.Counts(importer.totals))
         }
-        _ = try importer.report.write(files.refusals(job.id), of: file) {
-            ReadsPreview.inWords($0)
-        }
+        guard !refused.reasons.isEmpty else { return }
+        try files.save(refused.summary, rows: file.text(of: refused.reasons), ofJob: job.id)
     }
 
     private func devices(_ job: Job, _ signer: Signer) async throws {
-        // An interrupted run may have registered devices without handing over their profiles.
-        try await KeptProfiles.deliverEarlier(signer)
-        let told = Mutex((counts: Job.Counts(), reasons: [Int: String](), names: [String]()))
-        var importer = DeviceImport(
-            signer, channel: .csv, acceptsDoubts: job.replaces, updates: job.replaces,
-            tell: RowReport(object: { row in
-                told.withLock { told in
-                    switch row.text("status") {
-                    case "registered", "updated":
-                        told.counts.recorded += 1
-                        told.names.append(row.text("externalId"))
-                    case "known":
-                        told.counts.known += 1
-                        told.names.append(row.text("externalId"))
-                    case "refused":
-                        told.counts.refused += 1
-                        let line = Int(row.number("line") ?? 0)
-                        let reason = row.text("reason")
-                        told.reasons[line] = DeviceImport.question(in: reason) ?? reason
-                    default: break
-                    }
+        var table = try await OwnedDeviceRows(upload(of: job), batchSize: 500, signer.client)
+        var (counts, refused) = (Job.Counts(), Refusals())
+        var outcomes: [DeviceOutcome] = []
+        var importers: [AccountID: DeviceImport] = [:]
+        while let batch = try await table.next(refuse: { refused.add($0) }) {
+            try await entrance.store.note(clients: batch.map(\.owner), ofJob: job.id)
+            for (owner, rows) in batch {
+                try Task.checkCancellation()
+                if importers[owner] == nil {
+                    let signer = Signer(
+                        client: signer.client, account: owner, keys: signer.keys,
+                        path: files.path(of: owner))
+                    // An interrupted run may have registered devices without their profiles.
+                    try await KeptProfiles.deliverEarlier(signer)
+                    importers[owner] = DeviceImport(
+                        signer, channel: job.channel, acceptsDoubts: job.replaces,
+                        updates: job.replaces
+                    ) { outcomes.append($0) }
                 }
-            }))
-        let table = try TableFile(path: files.file(job.id))
-        var rows = try RowFile.devices(table, batchSize: 500)
-        while let batch = try rows.nextBatch() {
-            try Task.checkCancellation()
-            let spelled = batch.compactMap { try? $0.get() }
-                .map { ($0.externalID, $0.writtenName) }
-            try await importer.register(batch)
-            let (counts, names) = told.withLock { told in
-                defer { told.names = [] }
-                return (told.counts, told.names)
+                outcomes = []
+                try await importers[owner]?.register(rows.map { .success($0) })
+                for row in outcomes.compactMap(\.refusal) { refused.add(row) }
+                counts.known += outcomes.count { $0.status == .known }
+                counts.recorded += outcomes.count { $0.entry != nil }
+                let present = outcomes.filter { $0.device != nil }.compactMap(\.row)
+                try await entrance.store.remember(
+                    present.map { ($0.externalID, $0.writtenName) }, of: owner)
             }
-            let known = Set(names.compactMap { ExternalID(written: $0) })
-            try await entrance.store.remember(
-                spelled.filter { known.contains($0.0) }, of: job.account)
-            try await entrance.store.report(job.id, done: job.size, counts)
+            counts.refused = refused.summary.count
+            try await entrance.store.report(
+                job.id, done: Int64(clamping: table.file.position), counts)
         }
-        let reasons = told.withLock { $0.reasons }
-        guard !reasons.isEmpty else { return }
-        try Data(table.text(of: reasons, header: rows.header).utf8)
-            .write(to: URL(fileURLWithPath: files.refusals(job.id)), options: .atomic)
+        guard !refused.reasons.isEmpty else { return }
+        try files.save(refused.summary, rows: table.text(of: refused.reasons), ofJob: job.id)
+    }
+}
+
+private struct Refusals {
+    var summary = RefusalSummary()
+    /// By line. Text takes far less memory than the rows of a file that is refused completely.
+    var reasons: [Int: String] = [:]
+
+    mutating func add(_ row: RefusedRow) {
+        summary.add(row)
+        reasons[row.line] = row.reasonCell
+    }
+}
+
+extension Job.Counts {
+    fileprivate init(_ totals: ReadTotals) {
+        self.init(
+            recorded: totals.accepted, known: totals.known, refused: totals.refused,
+            held: totals.heldForReview,
+            unattested: totals.heldForAttestors + totals.stillUnattested,
+            stillHeld: totals.stillHeld.values.reduce(0) { $0 + $1.rows })
     }
 }

@@ -1,8 +1,11 @@
 import Client
 import Foundation
+import Intake
+import Localization
 package import Logging
 import Primitives
 import ServiceLifecycle
+import Wire
 
 /// Accepts uploaded files, and has them recorded one after the other.
 package final class JobService: Service {
@@ -43,14 +46,15 @@ package final class JobService: Service {
     /// - Throws: ``UploadQuota/Exceeded``.
     func add(
         _ path: String, named name: String, _ kind: Job.Kind, for account: AccountID,
-        _ key: PublicKey, _ choices: ReadChoices, evidence: LogIndex? = nil
+        _ key: PublicKey, _ choices: ReadChoices, evidence: LogIndex? = nil,
+        channel: ProtoChannel = .csv
     ) async throws -> Int64 {
         let handle = try FileHandle(forUpdating: URL(fileURLWithPath: path))
         defer { try? handle.close() }
         try handle.synchronize()
         let id = try await entrance.store.upload(
             name, kind, size: Int(try handle.seekToEnd()), for: account, key, choices,
-            evidence: evidence, at: Entrance.now)
+            evidence: evidence, channel: channel, at: Entrance.now)
         // An earlier job with this number may have left files.
         files.remove(job: id)
         try FileManager.default.moveItem(atPath: path, toPath: files.file(id))
@@ -62,7 +66,7 @@ package final class JobService: Service {
     func start(_ id: Int64, _ key: SigningKey, _ choices: ReadChoices, replaces: Bool) async throws
     {
         let least = try await entrance.uploadKey(for: key)
-        let seed = Seal.close(least.seed, entrance.nodeKey, at: Job.place(id))
+        let seed = Seal.encrypt(least.seed, entrance.nodeKey, at: Job.place(id))
         try await entrance.store.start(id, seed: seed, choices, replaces: replaces)
         news.continuation.yield()
     }
@@ -106,7 +110,7 @@ package final class JobService: Service {
                 logger.warning("reader ended", metadata: ["job": "\(job.id)"])
                 crashes += 1
                 guard crashes < JobService.crashLimit else {
-                    return try await end(job, .stopped, crash.description)
+                    return try await end(job, .stopped, crash.problem)
                 }
             } catch let failure as ClientFailure
                 where !failure.isRefusal && attempt < JobService.tries
@@ -114,19 +118,23 @@ package final class JobService: Service {
                 try await Task.sleep(for: .seconds(min(attempt, 10)))
             } catch {
                 try Task.checkCancellation()
+                let reason =
+                    (error as? ClientFailure)?.reason ?? FailureReason(Phrase(verbatim: "\(error)"))
                 return try await end(
-                    job, .stopped, "\(error)".replacing("This file", with: "The file"))
+                    job, .stopped, error as? ImportProblem ?? ImportProblem(reason))
             }
         }
-        try await end(job, .done, "")
+        try await end(job, .done, nil)
     }
 
-    private func end(_ job: Job, _ state: Job.State, _ reason: String) async throws {
-        try await entrance.store.end(job.id, state, reason: reason, at: Entrance.now)
+    private func end(_ job: Job, _ state: Job.State, _ problem: ImportProblem?) async throws {
+        try await entrance.store.end(job.id, state, problem: problem, at: Entrance.now)
         if state == .done { try? FileManager.default.removeItem(atPath: files.file(job.id)) }
         if let login = try await entrance.store.login(of: job.publicKey) {
-            let what = state == .done ? "Your file is recorded" : "Your file was not recorded"
-            mailer.tell(login, what, "/my/jobs/\(job.id)")
+            let subject =
+                state == .done
+                ? Phrase("Your file is recorded") : Phrase("Your file was not recorded")
+            await mailer.send(subject, to: login, path: job.url)
         }
     }
 }

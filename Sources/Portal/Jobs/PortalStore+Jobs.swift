@@ -3,75 +3,39 @@ import Foundation
 import GRDB
 import Intake
 import Ledger
+import Localization
 import Primitives
-
-/// A file on its way into the ledger; it goes on when the browser is closed and the node restarted.
-struct Job: Sendable {
-    enum Kind: Int64, Sendable {
-        case reads = 1
-        case devices = 2
-        /// An attestor's own readings, which are compared and never recorded.
-        case comparison = 3
-
-        /// One of these is needed to upload such a file.
-        var roles: KeyRoles {
-            switch self {
-            case .reads: .metering
-            case .devices: .devices
-            case .comparison: [.attesting, .metering]
-            }
-        }
-    }
-
-    enum State: Int64, Sendable {
-        /// Uploaded, and looked at by its owner.
-        case preview = 0
-        case waiting = 1
-        case done = 2
-        /// It stopped; the reason says why.
-        case stopped = 3
-    }
-
-    /// How many rows came to what.
-    struct Counts: Equatable, Sendable {
-        var recorded = 0
-        var known = 0
-        var refused = 0
-    }
-
-    let id: Int64
-    let account: AccountID
-    let publicKey: PublicKey
-    /// The signing key, closed by the node's own; nil before its owner has said yes.
-    let seed: [UInt8]?
-    let kind: Kind
-    /// The file's name where it came from.
-    let name: String
-    let choices: ReadChoices
-    let state: State
-    /// Bytes of the file.
-    let done: Int64
-    let size: Int64
-    let counts: Counts
-    let reason: String
-    let made: UInt64
-    /// Whether what is recorded gives way to what the file says.
-    let replaces: Bool
-    /// The readings that an attestor compares with the file.
-    let evidence: LogIndex?
-
-    /// Uploads hold private data, so only users who could have sent one may see or discard it.
-    func isOpen(to roles: KeyRoles) -> Bool { !roles.isDisjoint(with: kind.roles) }
-
-    static func place(_ id: Int64) -> Seal.Place { Seal.Place(table: "job", id: "\(id)") }
-}
+import Wire
 
 extension PortalStore {
+    static let uploadTables = [
+        // JSON; `reason` has the same in English, and is all that older jobs have.
+        "ALTER TABLE job ADD COLUMN problem TEXT", "ALTER TABLE job ADD COLUMN channel INTEGER",
+        "ALTER TABLE job ADD COLUMN held INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE job ADD COLUMN unattested INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE job ADD COLUMN still_held INTEGER NOT NULL DEFAULT 0",
+        // The clients whose private data an aggregator's file contains.
+        """
+        CREATE TABLE job_client (
+            job INTEGER NOT NULL REFERENCES job ON DELETE CASCADE, account INTEGER NOT NULL,
+            PRIMARY KEY (job, account)) STRICT, WITHOUT ROWID
+        """,
+        """
+        CREATE TABLE column_mapping (
+            account INTEGER NOT NULL, signature TEXT NOT NULL, choices TEXT NOT NULL,
+            UNIQUE (account, signature)) STRICT
+        """,
+    ]
+
+    /// The most column mappings that are remembered for an account.
+    private static let mappingLimit = 100
+
     /// - Returns: the new job's number.
     /// - Throws: ``UploadQuota/Exceeded``.
     func upload(
         _ name: String, _ kind: Job.Kind, size: Int, for account: AccountID, _ key: PublicKey,
-        _ choices: ReadChoices, evidence: LogIndex? = nil, at now: UInt64
+        _ choices: ReadChoices, evidence: LogIndex? = nil, channel: ProtoChannel = .csv,
+        at now: UInt64
     ) async throws -> Int64 {
         try await queue.write { db in
             let used = try Row.fetchOne(
@@ -88,7 +52,8 @@ extension PortalStore {
                 literal: """
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
                         \(name), \(try choices.text()), 0, 0, \(size), 0, 0, 0, '', \(now), NULL, 0,
-                        \(evidence.map { Int64(bitPattern: $0.rawValue) }))
+                        \(evidence.map { Int64(bitPattern: $0.rawValue) }), NULL,
+                        \(channel.rawValue), 0, 0, 0)
                     """)
             return db.lastInsertedRowID
         }
@@ -101,7 +66,7 @@ extension PortalStore {
         try await write(
             """
             UPDATE job SET seed = \(Data(seed)), choices = \(try choices.text()),
-                replaces = \(replaces), state = 1, done = 0, reason = ''
+                replaces = \(replaces), state = 1, done = 0, reason = '', problem = NULL
             WHERE id = \(id) AND state IN (0, 3)
             """)
     }
@@ -112,8 +77,17 @@ extension PortalStore {
 
     /// The latest ones that a user with these roles may see.
     func jobs(of account: AccountID, openTo roles: KeyRoles) async throws -> [Job] {
-        try await jobs("WHERE account = \(account) ORDER BY id DESC LIMIT 50")
-            .filter { $0.isOpen(to: roles) }
+        try await jobs(JobQuery(account: account, roles: roles), limit: 50)
+    }
+
+    func jobs(_ query: JobQuery, offset: Int = 0, limit: Int) async throws -> [Job] {
+        let order: SQL = query.isOldestFirst ? "ASC" : "DESC"
+        return try await jobs(
+            "\(query.condition) ORDER BY id \(order) LIMIT \(limit) OFFSET \(offset)")
+    }
+
+    func jobCount(_ query: JobQuery) async throws -> Int {
+        try await read("SELECT count(*) FROM job \(query.condition)") { $0[0] as Int }.first ?? 0
     }
 
     func nextJob() async throws -> Job? {
@@ -131,8 +105,11 @@ extension PortalStore {
                 choices: ReadChoices(text: row["choices"]), state: state, done: row["done"],
                 size: row["size"],
                 counts: Job.Counts(
-                    recorded: row["recorded"], known: row["known"], refused: row["refused"]),
-                reason: row["reason"], made: row.unsigned("made"), replaces: row["replaces"],
+                    recorded: row["recorded"], known: row["known"], refused: row["refused"],
+                    held: row["held"], unattested: row["unattested"], stillHeld: row["still_held"]),
+                problem: ImportProblem(stored: row["problem"], reason: row["reason"]),
+                channel: (row["channel"] as Int?).flatMap { ProtoChannel(rawValue: $0) } ?? .csv,
+                made: row.unsigned("made"), replaces: row["replaces"],
                 evidence: (row["evidence"] as Int64?).map { LogIndex(UInt64(bitPattern: $0)) })
         }
     }
@@ -141,7 +118,9 @@ extension PortalStore {
         try await write(
             """
             UPDATE job SET done = \(done), recorded = \(counts.recorded), known = \(counts.known),
-                refused = \(counts.refused) WHERE id = \(id)
+                refused = \(counts.refused), held = \(counts.held),
+                unattested = \(counts.unattested), still_held = \(counts.stillHeld)
+            WHERE id = \(id)
             """)
     }
 
@@ -162,11 +141,54 @@ extension PortalStore {
     }
 
     /// Ends a job; the key that signed for it is gone with that.
-    func end(_ id: Int64, _ state: Job.State, reason: String, at now: UInt64) async throws {
+    func end(_ id: Int64, _ state: Job.State, problem: ImportProblem? = nil, at now: UInt64)
+        async throws
+    {
         try await write(
             """
-            UPDATE job SET state = \(state.rawValue), reason = \(reason), ended = \(now),
-                seed = NULL WHERE id = \(id)
+            UPDATE job SET state = \(state.rawValue), reason = \(problem?.description ?? ""),
+                problem = \(try problem?.text()), ended = \(now), seed = NULL WHERE id = \(id)
+            """)
+    }
+
+    /// Notes whose devices a file mentions, so that their erasures reach it.
+    func note(clients: [AccountID], ofJob id: Int64) async throws {
+        try await queue.write { db in
+            for client in clients {
+                try db.execute(
+                    literal: """
+                        INSERT OR IGNORE INTO job_client
+                        SELECT id, \(client) FROM job WHERE id = \(id) AND account != \(client)
+                        """)
+            }
+        }
+    }
+
+    // MARK: Column mappings
+
+    /// The choices that an account last confirmed, by the signature of a file's columns.
+    func columnMappings(of account: AccountID) async throws -> [String: ReadChoices] {
+        let rows = try await read("SELECT * FROM column_mapping WHERE account = \(account)") {
+            ($0["signature"] as String, ReadChoices(text: $0["choices"]))
+        }
+        return Dictionary(rows) { $1 }
+    }
+
+    /// Confirming a file without any choice forgets the mapping.
+    func remember(_ choices: ReadChoices, forColumns signature: String, of account: AccountID)
+        async throws
+    {
+        try await write(
+            "DELETE FROM column_mapping WHERE account = \(account) AND signature = \(signature)",
+            """
+            INSERT INTO column_mapping
+            SELECT \(account), \(signature), \(try choices.mapping.text())
+            WHERE \(choices.mapping != ReadChoices())
+            """,
+            """
+            DELETE FROM column_mapping WHERE rowid IN (
+                SELECT rowid FROM column_mapping WHERE account = \(account)
+                ORDER BY rowid DESC LIMIT -1 OFFSET \(Self.mappingLimit))
             """)
     }
 
@@ -203,12 +225,35 @@ extension PortalStore {
     }
 }
 
-extension ReadChoices {
-    /// As the portal's file keeps them.
+extension JobQuery {
+    fileprivate var condition: SQL {
+        let kinds = Job.Kind.allCases.filter {
+            !roles.isDisjoint(with: $0.roles) && $0 == kind ?? $0
+        }
+        return """
+            WHERE account = \(account) AND kind IN \(kinds.map(\.rawValue))
+                AND state = coalesce(\(state?.rawValue), state)
+                AND instr(lower(name), lower(\(text))) > 0
+            """
+    }
+}
+
+extension ImportProblem {
+    fileprivate init?(stored json: String?, reason: String) {
+        guard !reason.isEmpty else { return nil }
+        self =
+            json.flatMap { try? JSONDecoder().decode(Self.self, from: Data($0.utf8)) }
+            ?? ImportProblem(Phrase(verbatim: reason))
+    }
+}
+
+extension Encodable {
     fileprivate func text() throws -> String {
         String(decoding: try JSONEncoder().encode(self), as: UTF8.self)
     }
+}
 
+extension ReadChoices {
     fileprivate init(text: String) {
         self = (try? JSONDecoder().decode(ReadChoices.self, from: Data(text.utf8))) ?? .init()
     }

@@ -1,5 +1,6 @@
 import Foundation
 import Intake
+import Localization
 import Primitives
 
 /// An array of objects as the table that importers read.
@@ -10,16 +11,21 @@ enum JSONTable {
     /// Replaces a file of JSON by its table.
     ///
     /// - Returns: the hash of the table.
-    /// - Throws: ``FileProblem`` if the file is not such an array.
+    /// - Throws: ``Intake/ImportProblem`` if the file is not such an array.
     static func convert(_ path: String) throws -> [UInt8] {
         let file = URL(fileURLWithPath: path)
         guard let table = text(try Data(contentsOf: file)).map({ Array($0.utf8) }) else {
-            throw FileProblem.unreadable(
-                "The body is not an array of objects with strings and numbers, under at most "
-                    + "\(nameLimit) different names.")
+            throw ImportProblem(
+                Phrase(
+                    verbatim:
+                        """
+                        The body is not an array of objects with strings and numbers, under at \
+                        most
+                        """
+                            + "\(nameLimit) different names."))
         }
         guard table.count <= Upload.byteLimit else {
-            throw FileProblem.unreadable("As a table the body is larger than 100 MB.")
+            throw ImportProblem(Phrase(verbatim: "As a table the body is larger than 100 MB."))
         }
         try Data(table).write(to: file)
         return Digest.sha256(table).bytes

@@ -3,6 +3,7 @@ import Crypto
 import Foundation
 import HTTPTypes
 import Hummingbird
+import Intake
 import NIOCore
 import Primitives
 
@@ -17,7 +18,7 @@ extension MachineRoutes {
         _ kind: Job.Kind, _ account: AccountID, _ machine: Machine, _ request: Request
     ) async throws -> MachineAnswer {
         let query = FormValues(encoded: request.uri.query ?? "")
-        let known = (kind == .reads ? ReadChoices.names : []) + ["replace"]
+        let known = (kind == .reads ? ReadChoices.names : [ReadChoices.clientsName]) + ["replace"]
         if let other = query.filled.first(where: { !known.contains($0.name) }) {
             throw MachineAnswer.problem(
                 .badRequest, "\(other.name) must be one of \(known.joined(separator: ", ")).")
@@ -72,7 +73,7 @@ extension MachineRoutes {
         }
         do {
             return try await routes.jobs.reader.convertJSON(at: path, size: size, for: account)
-        } catch let problem as FileProblem {
+        } catch let problem as ImportProblem {
             throw MachineAnswer.problem(.badRequest, problem.description)
         }
     }
@@ -89,9 +90,7 @@ extension MachineRoutes {
         let hasRows = FileManager.default.fileExists(atPath: routes.jobs.files.refusals(job.id))
         let isOver = job.state != .waiting
         if job.state == .stopped, job.counts == Job.Counts() {
-            // By the names that a program gives the choices.
-            let reason = job.reason.replacing(/--([a-z-]+) ([A-Za-z]+)/) { "?\($0.1)=\($0.2)" }
-                .replacing("--", with: "?")
+            let reason = job.problem?.parameterText ?? ""
             throw MachineAnswer.problem(.unprocessableContent, reason)
         }
         let states: [Job.State: CanonicalJSON] = [.done: "done", .stopped: "stopped"]
@@ -103,7 +102,7 @@ extension MachineRoutes {
                 "known": .integer(Int64(job.counts.known)),
                 "refused": .integer(Int64(job.counts.refused)),
                 "refusedRows": isOver && hasRows ? .string(path + "/refused.csv") : .null,
-                "reason": job.reason.isEmpty ? .null : .string(job.reason),
+                "reason": job.problem.map { .string($0.parameterText) } ?? .null,
             ], location: path)
     }
 }

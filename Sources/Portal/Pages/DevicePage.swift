@@ -4,6 +4,7 @@ import Foundation
 import HTTPTypes
 import Intake
 import Ledger
+import Localization
 import Markup
 import Primitives
 import SwiftProtobuf
@@ -149,7 +150,7 @@ struct DevicePage: VisitorPage {
             try await signed(action)
         } catch let problem as RowProblem {
             return try await page(
-                text, values, problems: [problem.column ?? field: problem.message])
+                text, values, problems: [problem.column ?? field: problem.message.localized])
         } catch ClientFailure.refused(let reason) {
             return try await page(text, values, problems: [field: reason.localized])
         }
@@ -162,7 +163,9 @@ struct DevicePage: VisitorPage {
     ) async throws -> ProtoTransactionBody.OneOf_Action {
         if values["do"] == "meter" {
             guard let hash = DeviceNaming.hash(ofMeter: values["meter"]) else {
-                throw RowProblem(line: 1, column: "meter", message: "That is not a serial number.")
+                throw RowProblem(
+                    line: 1, column: "meter",
+                    message: Phrase(verbatim: "That is not a serial number."))
             }
             return .handOverMeter(
                 .with {
@@ -172,14 +175,15 @@ struct DevicePage: VisitorPage {
         }
         let moment = values.filled(field).map { Moment(argument: $0) }
         if case .some(.none) = moment {
-            throw RowProblem(line: 1, column: field, message: "A day, such as 2026-07-01.")
+            throw RowProblem(
+                line: 1, column: field, message: Phrase(verbatim: "A day, such as 2026-07-01."))
         }
         let effective = moment??.timestamp.rawValue ?? 0
         // No change of an earlier day can follow it, and nobody can take it back.
         guard effective < Entrance.now + 366 * 86_400 else {
             throw RowProblem(
                 line: 1, column: field,
-                message: "That is more than a year ahead: is the year right?")
+                message: Phrase(verbatim: "That is more than a year ahead: is the year right?"))
         }
         guard values["do"] == "change" else {
             return .closeDevice(
@@ -193,13 +197,15 @@ struct DevicePage: VisitorPage {
         revision.kind = values.filled("deviceDescription")
         revision.offTaker = values.filled("offTaker")
         let last = try await routes.client.json("/v1/devices/\(id)/revisions?limit=1")
-        guard let last = last.items.first, let old = ProtoDeviceDetails(last) else {
+        guard let last = last.items.first, let old = try last.decoded(as: V1.Device.self).details
+        else {
             throw ClientFailure.failed(
                 "the node's device is not in a format that this program knows")
         }
         let details = try revision.applied(to: old)
         guard details != old else {
-            throw RowProblem(line: 1, column: "capacity", message: "Nothing is changed yet.")
+            throw RowProblem(
+                line: 1, column: "capacity", message: Phrase(verbatim: "Nothing is changed yet."))
         }
         return .updateDevice(
             .with {

@@ -3,6 +3,7 @@ import Client
 import Foundation
 import Intake
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Synchronization
@@ -82,7 +83,7 @@ struct DevicesPage: VisitorPage {
             body: """
                 \(notice)\(mayAdd && !registered.isEmpty ? toForms : .empty)\(registered)\
                 \(mayAdd ? forms(values, problems) : .empty)\
-                \(files.isEmpty ? .empty : HTML.section("Earlier files", JobPage.list(files)))
+                \(files.isEmpty ? .empty : HTML.section("Earlier files", JobListView.table(files)))
                 """)
     }
 
@@ -137,18 +138,18 @@ struct DevicesPage: VisitorPage {
                 cells + [("fuelCode", "ES100"), ("deviceTypeCode", "TC120")])
         } catch let problem as RowProblem {
             return try await page(
-                values, problems: [problem.column ?? "externalId": problem.message])
+                values, problems: [problem.column ?? "externalId": problem.message.localized])
         }
         guard LedgerLimits.capacityWatts.contains(row.details.capacityWatts) else {
             let most = LedgerLimits.capacityWatts.upperBound.thousandth
             return try await page(
                 values, problems: ["capacity": "More than 0, at most \(most) kW."])
         }
-        let told = Mutex<[CanonicalJSON]>([])
+        var outcome: DeviceOutcome?
         var importer = DeviceImport(
             signer, channel: .web, acceptsDoubts: values["accept"] == "yes",
             updates: values["accept"] == "yes",
-            tell: RowReport(object: { row in told.withLock { $0.append(row) } }))
+            notify: { outcome = $0 })
         do {
             try await importer.register([.success(row)])
         } catch let failure as ClientFailure {
@@ -159,29 +160,27 @@ struct DevicesPage: VisitorPage {
             }
             throw failure
         }
-        let isDone = importer.finish()
-        let answer = told.withLock { $0.first ?? .null }
-        guard isDone else {
-            // What is most likely a slip, or differs from what is there, is asked about.
-            let reason = answer.text("reason")
-            let question = DeviceImport.question(in: reason)
+        if case .refused(let problem) = outcome?.status {
             return try await page(
-                values, problems: question.map { ["accept": $0] } ?? ["": reason])
+                values,
+                problems: [
+                    problem.remedy?.isConfirmation == true ? "accept" : "": problem.localized
+                ])
         }
         try await routes.store.remember([(row.externalID, row.writtenName)], of: visitor.account)
         return try await page(
-            notice: DevicesPage.notice(answer, of: row, called: values["externalId"]))
+            notice: DevicesPage.notice(outcome, of: row, called: values["externalId"]))
     }
 
     /// What came of a device.
     private static func notice(
-        _ answer: CanonicalJSON, of row: DeviceRow, called typed: String
+        _ answer: DeviceOutcome?, of row: DeviceRow, called typed: String
     ) -> HTML {
-        let id = answer.text("device")
+        let id = answer?.device?.description ?? ""
         let what: HTML =
-            switch answer.text("status") {
-            case "known": "was already registered"
-            case "updated": "is changed"
+            switch answer?.status {
+            case .known: "was already registered"
+            case .updated: "is changed"
             default: "is registered"
             }
         let name = row.externalID.text

@@ -177,6 +177,6 @@ struct TodayPage: VisitorPage {
 
     private func work(_ jobs: [Job]) -> HTML {
         guard !jobs.isEmpty else { return .empty }
-        return HTML.section("Latest files", JobPage.list(jobs))
+        return HTML.section("Latest files", JobListView.table(jobs))
     }
 }

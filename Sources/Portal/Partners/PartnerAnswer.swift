@@ -109,7 +109,7 @@ package struct PartnerAnswer: Sendable {
 
     /// What the answer is understood to say; nil where there is nothing but a header.
     ///
-    /// - Throws: ``Client/ClientFailure`` for an answer that is no table of readings.
+    /// - Throws: ``Intake/ImportProblem`` if the output is not a table of readings.
     package func reads(
         _ choices: ReadChoices, _ recorded: inout RecordedReads
     ) async throws -> ReadFile? {
@@ -117,9 +117,7 @@ package struct PartnerAnswer: Sendable {
         do {
             return try await recorded.open(try TableFile(path: path), try choices.options())
         } catch let error as IntakeError {
-            // The name of the file says nothing to anybody.
-            let text = "\(error)".replacing(path, with: "the answer")
-            throw ClientFailure.failed(text)
+            throw error.problem
         }
     }
 

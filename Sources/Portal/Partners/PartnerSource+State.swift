@@ -1,25 +1,18 @@
 import GRDB
 
 extension PartnerSource {
-    /// How far a source is.
+    /// The progress of a source.
     package struct State: Equatable, Sendable {
-        /// When it is asked next.
+        /// The time of the next query.
         package var next: UInt64 = 0
-        /// When it was asked the last time that all it gave was recorded; 0 before.
+        /// The time of the last query whose rows were all processed; 0 before the first.
         package var since: UInt64 = 0
-        /// What came of the last time.
+        /// The last result, for the operator's terminal.
         package var note = ""
+        var hasFailed = false
+        var jobWithRefusals: Int64?
 
         package init() {}
-
-        static let failure = "failed: "
-        var hasFailed: Bool { note.hasPrefix(State.failure) }
-
-        /// Ends the note of a run with refused rows, before the number of its job.
-        static let jobMark = " and in the portal at /my/jobs/"
-        var jobWithRefusals: Int64? {
-            note.firstRange(of: State.jobMark).flatMap { Int64(note[$0.upperBound...]) }
-        }
     }
 }
 
@@ -30,11 +23,24 @@ extension PortalStore {
             note TEXT NOT NULL) STRICT, WITHOUT ROWID
         """
 
+    /// Earlier versions had both facts only inside the note.
+    static let sourceResultColumns = [
+        "ALTER TABLE partner_source ADD COLUMN failed INTEGER NOT NULL DEFAULT 0",
+        "ALTER TABLE partner_source ADD COLUMN job INTEGER",
+        "UPDATE partner_source SET failed = note GLOB 'failed: *'",
+        """
+        UPDATE partner_source
+        SET job = CAST(substr(note, instr(note, ' /my/jobs/') + 10) AS INTEGER)
+        WHERE note GLOB '* and in the portal at /my/jobs/*'
+        """,
+    ]
+
     package func state(ofSource name: String) async throws -> PartnerSource.State {
         try await read("SELECT * FROM partner_source WHERE name = \(name)") { row in
             var state = PartnerSource.State()
             (state.next, state.since) = (row.unsigned("next"), row.unsigned("since"))
             state.note = row["note"]
+            (state.hasFailed, state.jobWithRefusals) = (row["failed"], row["job"])
             return state
         }.first ?? PartnerSource.State()
     }
@@ -43,7 +49,8 @@ extension PortalStore {
         try await write(
             """
             INSERT OR REPLACE INTO partner_source
-            VALUES (\(name), \(state.next), \(state.since), \(state.note))
+            VALUES (\(name), \(state.next), \(state.since), \(state.note), \(state.hasFailed),
+                \(state.jobWithRefusals))
             """)
     }
 

@@ -76,7 +76,7 @@ extension Entrance {
     ) async throws -> PartnerSource {
         let key = try KeyFile.random()
         try await grant(key, .metering, by: signer, channel: .cli)
-        let seed = Seal.close(key.seed, nodeKey, at: PartnerSource.place(key.publicKey))
+        let seed = Seal.encrypt(key.seed, nodeKey, at: PartnerSource.place(key.publicKey))
         return PartnerSource(
             name: name, owner: "\(signer.account)", command: command, folder: folder,
             everySeconds: everySeconds, lateSeconds: lateSeconds, choices: choices,
@@ -85,9 +85,9 @@ extension Entrance {
 
     /// Takes a source's key from the ledger, where it still is.
     package func end(_ source: PartnerSource, by signer: Signer) async throws {
-        guard try await client.validKey(source.publicKey) != nil else { return }
-        let key = Data([UInt8](hex: source.publicKey) ?? [])
-        _ = try await signer.submit(.changeKeys(.with { $0.remove = [key] }), channel: .cli)
+        guard let key = source.key, try await client.validKey(key) != nil else { return }
+        _ = try await signer.submit(
+            .changeKeys(.with { $0.remove = [Data(key.bytes)] }), channel: .cli)
     }
 
     func signingKey(of source: PartnerSource) -> SigningKey? {

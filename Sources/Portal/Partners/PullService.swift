@@ -1,5 +1,7 @@
 import Client
 import Foundation
+import Intake
+import Localization
 package import Logging
 import Primitives
 import ServiceLifecycle
@@ -61,11 +63,14 @@ package final class PullService: Service {
             var state = try await entrance.store.state(ofSource: source.name)
             let begun = Entrance.now
             do {
-                state.note = try await record(source, since: state.since)
+                let job = try await record(source, since: state.since)
+                (state.note, state.hasFailed) = (job.map(note) ?? "nothing new", false)
+                state.jobWithRefusals = job.flatMap { $0.counts.refused > 0 ? $0.id : nil }
                 (state.since, state.next) = (begun, begun + source.everySeconds)
             } catch let failure as ClientFailure {
                 try Task.checkCancellation()
-                state.note = PartnerSource.State.failure + failure.description
+                state.note = "failed: \(failure)"
+                (state.hasFailed, state.jobWithRefusals) = (true, nil)
                 state.next = Entrance.now + min(source.everySeconds, PullService.retrySeconds)
                 logger.warning(
                     "source",
@@ -80,20 +85,20 @@ package final class PullService: Service {
         }
     }
 
-    /// Has what came since a moment recorded, as a file that somebody uploads; what came of it.
-    private func record(_ source: PartnerSource, since: UInt64) async throws -> String {
+    /// Records the new rows like an uploaded file; nil if there are none.
+    private func record(_ source: PartnerSource, since: UInt64) async throws -> Job? {
         let path = jobs.folder + "/source-" + source.name
         defer { try? FileManager.default.removeItem(atPath: path) }
         let answer = try await PartnerAnswer(
             of: source.command, in: source.folder,
             since: Timestamp(since - min(since, source.lateSeconds)), to: path)
-        guard try !answer.hasHeaderAlone() else { return "nothing new" }
+        guard try !answer.hasHeaderAlone() else { return nil }
         do {
             // An answer that is no table of readings must not leave a job behind at every retry.
-            _ = try await jobs.reader.readings(at: path, of: source.account, source.choices)
-        } catch let problem as FileProblem {
-            throw ClientFailure.failed(
-                problem.description.replacing("This file", with: "the answer"))
+            try await jobs.reader.validate(
+                UploadedFile(path: path, account: source.account, choices: source.choices))
+        } catch let problem as ImportProblem {
+            throw ClientFailure.failed(problem.phrase)
         }
         guard let key = entrance.signingKey(of: source) else {
             throw ClientFailure.refused("its key is no longer available; add it again")
@@ -110,24 +115,28 @@ package final class PullService: Service {
         return try await end(of: id)
     }
 
-    private func end(of id: Int64) async throws -> String {
+    private func end(of id: Int64) async throws -> Job {
         while true {
             guard let job = try await entrance.store.job(id) else { throw CancellationError() }
             switch job.state {
             case .preview, .waiting: try await Task.sleep(for: .milliseconds(200))
-            case .stopped: throw ClientFailure.refused(job.reason)
+            case .stopped: throw ClientFailure.refused(job.problem?.description ?? "")
             case .done:
                 let counts = job.counts
                 if counts.recorded + counts.refused == 0 {
                     // Hourly files that said nothing new would hide the others.
                     try await entrance.store.forget(job: id)
                 }
-                let note =
-                    "\(counts.recorded) recorded, \(counts.known) known, \(counts.refused) refused"
-                guard counts.refused > 0 else { return note }
-                return note + "; the reasons are in \(jobs.files.refusals(id))"
-                    + PartnerSource.State.jobMark + "\(id)"
+                return job
             }
         }
+    }
+
+    private func note(_ job: Job) -> String {
+        let counts = job.counts
+        let note = "\(counts.recorded) recorded, \(counts.known) known, \(counts.refused) refused"
+        guard counts.refused > 0 else { return note }
+        return note + "; the reasons are in \(jobs.files.refusals(job.id))"
+            + " and in the portal at \(job.url)"
     }
 }

@@ -34,14 +34,23 @@ extension PortalStore {
     ///
     /// - Returns: the jobs whose files must go, and whether others are still being recorded.
     func eraseUploads(of account: AccountID) async throws -> (jobs: [Int64], isBusy: Bool) {
-        let jobs = try await read("SELECT id, state FROM job WHERE account = \(account)") {
+        // Includes the files that an aggregator sent for this account among others.
+        let concerned: SQL = """
+            (account = \(account) OR id IN (SELECT job FROM job_client WHERE account = \(account)))
+            """
+        let jobs = try await read("SELECT id, state FROM job WHERE \(concerned)") {
             (id: $0["id"] as Int64, isWaiting: $0["state"] == Job.State.waiting.rawValue)
         }
         try await write(
-            "DELETE FROM job WHERE account = \(account) AND state IN (0, 3)",
+            // A filter for rows may name the device.
+            """
+            DELETE FROM column_mapping WHERE json_array_length(choices, '$.only') > 0
+            AND (account = \(account) OR account IN (SELECT account FROM job WHERE \(concerned)))
+            """,
+            "DELETE FROM job WHERE \(concerned) AND state IN (0, 3)",
             """
             UPDATE job SET name = 'File ' || id, choices = '{}', reason = ''
-            WHERE account = \(account) AND state = 2
+            WHERE \(concerned) AND state = 2
             """)
         return (jobs.filter { !$0.isWaiting }.map(\.id), jobs.contains { $0.isWaiting })
     }

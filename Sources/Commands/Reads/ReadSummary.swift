@@ -1,21 +1,23 @@
-package import Intake
+import Client
+import Intake
 import Ledger
-package import Primitives
+import Localization
+import Primitives
 
-/// What a file is, in a sentence.
-package struct ReadSummary {
+/// A file of readings, summarised for the terminal.
+struct ReadSummary {
     private let reads: ReadFile
 
-    package init(_ reads: ReadFile) { self.reads = reads }
+    init(_ reads: ReadFile) { self.reads = reads }
 
     /// Those that can be read and have a value.
-    package var rows: Int { reads.series.values.reduce(0) { $0 + $1.rows } }
+    var rows: Int { reads.series.values.reduce(0) { $0 + $1.rows } }
 
     private var energy: UInt64 {
         reads.series.values.reduce(0) { $0 &+ $1.energy(reads.kind).rawValue }
     }
 
-    package var sentence: String {
+    var sentence: String {
         let names = reads.energyColumns.prefix(3).map { "“\($0)”" }
         let columns = (names.count == 1 ? "column " : "columns ") + names.joined(separator: ", ")
         var parts = [
@@ -60,21 +62,20 @@ package struct ReadSummary {
     }
 
     /// What each column of numbers was taken for; nil if the only one is called generation.
-    package var columnUses: String? {
+    var columnUses: String? {
         let meanings = reads.columnUses.map(\.meaning)
         guard !meanings.isEmpty, meanings != [.generation] else { return nil }
-        return "Columns: " + reads.columnUses.map(\.description).joined(separator: "; ")
+        return "Columns: " + reads.columnUses.map(\.phrase.description).joined(separator: "; ")
     }
 
     /// Devices whose energy is unlikely, some of them.
-    package func doubts(_ recorded: inout RecordedReads) async throws -> [String] {
+    func doubts(_ recorded: inout RecordedReads) async throws -> [String] {
         var doubts: [String] = []
         for (id, series) in reads.series.sorted(by: { $0.key < $1.key }).prefix(50) {
             // An unknown device is told of row by row.
             guard let device = try await recorded.device(id) else { continue }
             let preview = DevicePreview(
-                id: id, series: series, kind: reads.kind, device: device, isUTC: reads.isUTC,
-                double: reads.doubles[id])
+                id, series, in: reads, device: device)
             if preview.doubt != nil, doubts.count < 4 { doubts.append(preview.sentence) }
         }
         return doubts
@@ -87,7 +88,7 @@ package struct ReadSummary {
         return "\(first.description.prefix(10)) to \(last.description.prefix(10))"
     }
 
-    package func json(devices: [CanonicalJSON]) -> CanonicalJSON {
+    func json(devices: [CanonicalJSON]) -> CanonicalJSON {
         [
             "rows": .integer(Int64(rows)), "blankRows": .integer(Int64(reads.blankRows)),
             "skippedRows": .integer(Int64(reads.skippedRows)),
@@ -103,4 +104,27 @@ package struct ReadSummary {
 extension ReadFile {
     /// Why some rows have no energy.
     var blankWords: String { isDerived ? "not over yet (send again later)" : "without a value" }
+}
+
+extension DevicePreview {
+    var sentence: String {
+        var text = "\(id)  \(device.map { "\($0.id)" } ?? "unknown")  \(series.rows.counted("row"))"
+        text += "  \(wattHours.thousandth) kWh"
+        if let tenths = fullPowerTenths {
+            text += "  best day \(bestDayWattHours.thousandth) kWh, "
+            text += "\(tenths / 10).\(tenths % 10) h at full power"
+        }
+        return text + (doubt.map { "  ! \($0.terminalText)" } ?? "")
+    }
+
+    var json: CanonicalJSON {
+        [
+            "externalId": .string(id.text), "device": device.map { .string("\($0.id)") } ?? .null,
+            "rows": .integer(Int64(series.rows)), "wattHours": .unsigned(wattHours),
+            "bestDayWattHours": .unsigned(bestDayWattHours),
+            "first": series.period.map { .string("\($0.lowerBound)") } ?? .null,
+            "last": series.period.map { .string("\($0.upperBound)") } ?? .null,
+            "doubt": doubt.map { .string($0.terminalText) } ?? .null,
+        ]
+    }
 }

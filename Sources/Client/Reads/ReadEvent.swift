@@ -1,0 +1,54 @@
+package import Intake
+package import Primitives
+
+/// One result of a ``ReadImport``.
+package enum ReadEvent {
+    /// The state of a reading that was not refused.
+    package enum Status {
+        case accepted, heldForReview, heldForAttestors
+        /// The results of a dry run.
+        case acceptable, acceptableForAttestors
+    }
+
+    case reading(WholeRead, Status, entry: LogIndex?)
+    /// The ledger already has the row. A counter's first value has no entry.
+    case known(Intake.ReadRecord, entry: LogIndex?)
+    /// The record is nil if the row cannot be read.
+    case refused(RefusedRow, Intake.ReadRecord?)
+    case issued(V1.SeriesIssue, entry: LogIndex)
+    case deferred(count: Int, entry: LogIndex)
+    case withdrawn(V1.ReadsWithdrawn, entry: LogIndex)
+    /// A dry run found that these rows can replace recorded readings.
+    case replaceable(ReadCorrection, by: [Intake.ReadRecord])
+}
+
+/// The change that a file makes to one period of one device. Energy is in watt-hours.
+package struct ReadCorrection: Codable, Equatable, Sendable {
+    package let device: String
+    package let start: Timestamp
+    package let end: Timestamp
+    package let before: UInt64
+    /// Nil for counters before rules 7, whose energy only the ledger works out.
+    package let after: UInt64?
+}
+
+/// The counts of a ``ReadImport``, in rows unless named otherwise.
+package struct ReadTotals {
+    /// Includes the rows that are held.
+    package internal(set) var accepted = 0
+    package internal(set) var wattHours: UInt64 = 0
+    package internal(set) var heldForReview = 0
+    package internal(set) var heldForAttestors = 0
+    package internal(set) var known = 0
+    /// Known rows that an earlier import left pending a review, by their entry.
+    package internal(set) var stillHeld: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
+    /// Known rows that are not attested yet.
+    package internal(set) var stillUnattested = 0
+    /// By the number of the refusal; 0 for rows that never reached the ledger.
+    package internal(set) var refusals: [Int: Int] = [:]
+    /// Whether replacing recorded readings would admit a refused row.
+    package internal(set) var hasReplaceable = false
+    package internal(set) var hasWithdrawn = false
+
+    package var refused: Int { refusals.values.reduce(0, +) }
+}

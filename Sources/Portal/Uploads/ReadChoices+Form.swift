@@ -1,0 +1,112 @@
+import Client
+import Intake
+import Localization
+import Markup
+
+/// Choices as the fields of a form, or as the parameters of a token's request.
+extension ReadChoices {
+    static let names = ReadChoice.allCases.map(\.rawValue) + [clientsName]
+    static let clientsName = "clients"
+    /// A field that each column of the review's table has: `3:generation`, or empty if detected.
+    static let roleName = "role"
+    /// Marks a form that states all choices, even if it leaves all of them empty.
+    static let completeName = "chosen"
+
+    /// - Parameter lookup: the values of a field.
+    init(lookup: (String) -> [String]) {
+        self.init()
+        for choice in ReadChoice.allCases {
+            self[choice] = lookup(choice.rawValue).filter { !$0.isEmpty }
+        }
+        let assigned = lookup(Self.roleName).compactMap { text -> (Int, ColumnRole)? in
+            let parts = text.split(separator: ":")
+            guard parts.count == 2, let index = UInt16(parts[0]),
+                let role = ColumnRole(rawValue: String(parts[1]))
+            else { return nil }
+            return (Int(index), role)
+        }
+        roles = assigned.isEmpty ? nil : Dictionary(assigned) { $1 }
+        servesClients = lookup(Self.clientsName).first == "yes" ? true : nil
+    }
+
+    /// The choices of a form; the earlier ones if it has none of the fields.
+    init(_ values: FormValues, else earlier: ReadChoices) {
+        self.init { values.all($0).count > 1 ? values.all($0) : [values[$0]] }
+        if self == ReadChoices(), values.filled(Self.completeName) == nil { self = earlier }
+    }
+
+    subscript(choice: ReadChoice) -> [String] {
+        get {
+            guard let path = choice.single else { return choice == .column ? columns : only }
+            return self[keyPath: path].map { [$0] } ?? []
+        }
+        set {
+            if let path = choice.single {
+                self[keyPath: path] = newValue.first
+            } else if choice == .column {
+                columns = newValue
+            } else {
+                only = newValue
+            }
+        }
+    }
+
+    /// The choices that hold for every file with the same columns.
+    var mapping: ReadChoices {
+        var choices = self
+        (choices.device, choices.interval, choices.servesClients) = (nil, nil, nil)
+        return choices
+    }
+
+    var fields: [(String, String)] {
+        var fields = [(Self.completeName, "yes")]
+        for choice in ReadChoice.allCases { fields += self[choice].map { (choice.rawValue, $0) } }
+        for (index, role) in (roles ?? [:]).sorted(by: { $0.key < $1.key }) {
+            fields.append((Self.roleName, role.value(at: index)))
+        }
+        return fields + (servesClients == true ? [(Self.clientsName, "yes")] : [])
+    }
+
+    /// Makes a form record exactly what was reviewed.
+    var hidden: HTML { fields.map { HTML.hidden($0, $1) }.joined(by: .empty) }
+
+    func url(_ path: String, replaces: Bool = false) -> String {
+        NodeClient.address(path, (fields + (replaces ? [("replace", "yes")] : [])).map { ($0, $1) })
+    }
+}
+
+extension ColumnRole {
+    func value(at index: Int) -> String { "\(index):\(rawValue)" }
+}
+
+extension ReadChoice {
+    /// Nil for a choice that can have several values.
+    fileprivate var single: WritableKeyPath<ReadChoices, String?>? {
+        switch self {
+        case .device: \.device
+        case .timestamp: \.timestamp
+        case .interval: \.interval
+        case .timeZone: \.timeZone
+        case .kind: \.kind
+        case .unit: \.unit
+        case .dates: \.dates
+        case .decimal: \.decimal
+        case .column, .only: nil
+        }
+    }
+
+    var label: Phrase {
+        switch self {
+        case .device: Phrase("Device")
+        case .timestamp: Phrase("Meaning of a single time")
+        case .interval: Phrase("Length of a row in seconds")
+        case .timeZone: Phrase("Time zone")
+        case .kind: Phrase("Values")
+        case .unit: Phrase("Unit")
+        case .dates: Phrase("Dates")
+        case .decimal: Phrase("Decimal mark")
+        case .column: Phrase("Column of solar generation")
+        case .only: Phrase("Rows to read")
+        }
+    }
+}
