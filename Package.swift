@@ -408,7 +408,8 @@ let package = Package(
             ], exclude: ["Answers/Recorded"],
             swiftSettings: house),
         .testTarget(
-            name: "ClientTests", dependencies: ["Localization", "Client", "Ledger", "Primitives"],
+            name: "ClientTests",
+            dependencies: ["Localization", "Catalogue", "Client", "Ledger", "Primitives", "Wire"],
             swiftSettings: house),
         .testTarget(
             name: "PortalTests",

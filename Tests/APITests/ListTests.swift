@@ -11,7 +11,8 @@ import Testing
         ("/v1/accounts", 3), ("/v1/blocks", 2), ("/v1/transactions", 3),
         ("/v1/transactions?account=A3", 2), ("/v1/devices", 2), ("/v1/accounts/A2/devices", 2),
         ("/v1/devices/D1/months", 3), ("/v1/devices/D1/reads", 3), ("/v1/lots", 3),
-        ("/v1/lots?owner=A3", 2),
+        ("/v1/lots?owner=A3", 2), ("/v1/accounts?ids=A3,A1,A3,A99", 2), ("/v1/devices?ids=D2", 1),
+        ("/v1/devices?ids=D2&owner=A3", 0), ("/v1/projects?ids=P999", 0),
         ("/v1/accounts/A3/lots?status=active", 1), ("/v1/projects", 1), ("/v1/redemptions", 1),
         ("/v1/parameters", 3), ("/v1/yields", 3), ("/v1/yields?country=KEN", 2),
         ("/v1/evidence", 2), ("/v1/accounts/A2/delegations", 2), ("/v1/devices/D1/revisions", 2),
@@ -43,6 +44,14 @@ import Testing
         let members = try await ask("/v1/accounts").members()
         #expect(members["items"]?.array?.count == 3)
         #expect(members["next"] == .null)
+    }
+
+    @Test func `ids are of the list's kind and at most a page`() async throws {
+        let page = (1...200).map { "A\($0)" }.joined(separator: ",")
+        #expect(try await ask("/v1/accounts?ids=\(page)").status == 200)
+        for ids in ["", "A1,", "D1", page + ",A201"] {
+            #expect(try await ask("/v1/accounts?ids=\(ids)").status == 400)
+        }
     }
 
     @Test func `blocks go on below a height`() async throws {

@@ -14,7 +14,7 @@ import Testing
 
     private static let words = [
         "ProtoLotStatus", "isSpent", "byStatus", "registryLocked", "lot.status",
-        "lot.text(\"status\")", "lot[\"status\"]", ".lotStatus", "\"statusKilowattHours\"",
+        "lot.text(\"status\")", "lot[\"status\"]", ".lotStatus", "statusKilowattHours",
     ]
 
     private func violations(in files: [SourceFile]) -> [Violation] {
@@ -24,6 +24,7 @@ import Testing
         .flatMap { file in
             zip(1..., file.lines).filter { _, line in
                 Self.words.contains { line.contains($0) }
+                    || line.contains(".lots(") && line.contains("status:")
                     || line.contains("/v1/") && line.contains("lots?")
                         && line.contains("status=")
             }.map { Violation(file.path, $0.0, "judge by Standing, not by a lot's status") }
@@ -39,6 +40,7 @@ import Testing
         "a judgement by lot status is found where people read it, and only there",
         arguments: [
             "switch lot.status {", "let all = ProtoLotStatus.counted", "totals.byStatus.redeemed",
+            "client.all(.lots(owner: id, status: .active))", "item.statusKilowattHours",
             "client.all(\"/v1/lots?owner=A2&status=active\")", "lot.text(\"status\") == \"active\"",
         ])
     func findsSeeded(line: String) {

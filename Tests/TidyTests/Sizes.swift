@@ -4,10 +4,17 @@ enum Sizes {
     static let functionLines = 60
     static let columns = 100
 
+    /// Files with one switch over all refusals. Split up, it would need a `default`, and the
+    /// compiler would no longer report a refusal that has no text.
+    private static let tables = ["Cause", "Remedy"].map {
+        "Sources/Client/Failures/RefusalCode+\($0).swift"
+    }
+
     static func violations(in files: [SourceFile]) -> [Violation] {
         files.flatMap { file -> [Violation] in
             // A table of a test's cases may be as long as it has cases.
-            let functions = file.path.hasPrefix("Tests/") ? [] : functions(in: file)
+            let isTable = file.path.hasPrefix("Tests/") || tables.contains(file.path)
+            let functions = isTable ? [] : functions(in: file)
             return tooLong(file) + tooWide(file)
                 + functions.filter { $0.lines > functionLines }.map {
                     Violation(

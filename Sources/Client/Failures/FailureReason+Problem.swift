@@ -71,10 +71,10 @@ extension RefusalCode {
             }
         case .counterLower: Phrase("The last counter is {energy} kWh.", ["energy": energy])
         case .counterNotLater:
-            Phrase("The last counter was read at {time}.", ["time": Timestamp(limit)])
-        case .windowInFuture: Phrase("The time now is {time}.", ["time": Timestamp(limit)])
+            Phrase("The last counter was read at {time} (UTC).", ["time": Timestamp(limit)])
+        case .windowInFuture: Phrase("The time now is {time} (UTC).", ["time": Timestamp(limit)])
         case .historyTooOld, .tooSoon, .claimedElsewhere:
-            Phrase("The earliest possible time is {time}.", ["time": Timestamp(limit)])
+            Phrase("The earliest possible time is {time} (UTC).", ["time": Timestamp(limit)])
         case .countInvalid, .tooManyKeys, .tooManyLots, .tooManySeats, .tooManyChanges:
             Phrase("The limit is {limit}.", ["limit": limit])
         case .aboveLimit:

@@ -39,7 +39,7 @@ extension ClaimGuard {
                 throw refusal(
                     .claimedElsewhere,
                     Phrase(
-                        "{device} had the meter until {time}.",
+                        "{device} had the meter until {time} (UTC).",
                         ["device": "\(device)", "time": Timestamp(release)]))
             }
         }

@@ -65,7 +65,7 @@ class ReplacingTests(Corrections):
         minted = self.submit(WINDOWS + days("ROOF", "2023-06-01", 4, 300_000))["minted"][0]["range"]
         self.drec("trade", minted.replace("1..1200", "301"), "--to", "A3", *self.owner)
         self.drec("trade", minted, "--to", "A3", *self.owner, code=REFUSED,
-                  says=f"A3 holds {minted.replace('1..1200', '301')}. (range 1)")
+                  says=(f"A3 holds {minted.replace('1..1200', '301')}. ", "(range 1; refusal 504)"))
         rows = self.submit(WINDOWS + days("ROOF", "2023-06-01", 4, 290_000), "--replace", code=REFUSED)
         self.assertEqual([row["line"] for row in rows["refused"]], [3])
         self.assertIn("a buyer can send them back", rows["refused"][0]["reason"])

@@ -349,7 +349,7 @@ class ExportTests(ProofNetwork):
     def test_what_cannot_be_exported_is_told(self):
         self.drec("export", code=USAGE)
         self.drec("export", self.directory, "--public", "http://127.0.0.1:1", code=FAILED,
-                  says="no node answers")
+                  says="No node answers")
         self.drec("export", self.write("file", ""), code=FAILED,
                   says="file is not a directory")
         self.drec("export", self.directory, "--genesis", self.path("none.json"), code=FAILED,

@@ -17,11 +17,11 @@ class OldRulesTests(AttestedNetwork):
         entry = self.submit(self.readings("PLAIN", june=12_000_000, july=11_000_000))
         series = self.get(f"/v1/entries/{entry}")["events"][1]["issues"][0]["series"]
         self.drec("eac", "request", f"EAC{series}-12", "--programme", "1", *self.owner)
-        self.refused("reads", "withdraw", entry, "--yes", *self.owner, says="514 ")
+        self.refused("reads", "withdraw", entry, "--yes", *self.owner, says="refusal 514)")
         self.anchor(f"EAC{series}-12", 1)
-        self.refused("retire", f"EAC{series}-12", "--reason", "correction", "--yes", *self.owner, says="514 ")
+        self.refused("retire", f"EAC{series}-12", "--reason", "correction", "--yes", *self.owner, says="refusal 514)")
         self.refused("reads", "submit", self.readings("PLAIN", june=12_400_000), "--replace", *self.owner,
-                     says="514 ")
+                     says="refusal 514)")
         self.drec("reads", "submit", self.readings("PLAIN", july=11_400_000), "--replace", *self.owner)
 
     def test_sanctions_reach_attestors_owners_and_sellers(self):
@@ -154,9 +154,9 @@ class SwitchTests(AttestedNetwork):
 
         def check():
             for device in ("BOUGHT", "SECOND"):
-                self.refused("reads", "submit", self.readings(device, july=11_000_000), *self.owner, says="420 ")
+                self.refused("reads", "submit", self.readings(device, july=11_000_000), *self.owner, says="refusal 420)")
             self.refused("device", "replace-meter", other, "--meter", "SN-4", "--at", "2025-06-15", *self.owner,
-                         "--cosign", self.operator[1], says="420 ")
+                         "--cosign", self.operator[1], says="refusal 420)")
             self.refused("project", "open", "--programme", "3", "--region", "US-NJ", "--facility", "nj 4711",
                          *self.owner, says="NJ-4711")
             self.anchor(f"EAC{project}-2025-3", 502, "--block", "nj 2025", "--yes", code=REFUSED, says="NJ-2025")

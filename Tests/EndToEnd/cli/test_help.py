@@ -75,7 +75,7 @@ class HelpTests(unittest.TestCase):
                     self.assertEqual(result.returncode, FAILED, verb)
                     self.assertEqual(result.stdout, "", verb)
                     self.assertEqual(len(result.stderr.splitlines()), 1, result.stderr)
-                    self.assertIn(f"no node answers at {url}", result.stderr)
+                    self.assertIn(f"No node answers at {url}", result.stderr)
                     self.assertIn("DREC_PUBLIC", result.stderr)
             for url in ("nonsense", "ftp://127.0.0.1", "http://"):
                 result = subprocess.run(

@@ -349,7 +349,7 @@ class RepeatedRowTests(RunningNetwork):
         again = self.rows("reads", "submit", file, *self.developer, code=REFUSED)
         self.assertEqual((len(again["known"]), len(again["refused"])), (4, 2))
         self.drec("reads", "submit", file, *self.developer[:2], "--account", "A999",
-                  code=REFUSED, says="200 The account does not exist. There is no account A999.")
+                  code=REFUSED, says=("The account does not exist. There is no account A999.", "refusal 200)"))
         # Another energy for the same window is no repetition.
         other = self.write("other.csv", CarryTests.HEADER + row.format(4, 10) + row.format(4, 11))
         rows = self.rows("reads", "submit", other, *self.developer, code=REFUSED)

@@ -23,7 +23,7 @@ LISTS = {
 }
 #: Where a list begins and how it looks, which verbs have other options for; and the hash of an id
 #: that `--external-id` tells.
-OWN = {"limit", "cursor", "format", "before", "externalIdHash", "meterHash", "likeness", "facilityHash",
+OWN = {"limit", "cursor", "format", "before", "ids", "externalIdHash", "meterHash", "likeness", "facilityHash",
        "registry", "block", "numbers"}
 #: What an option may not be, by its name.
 BAD = {

@@ -32,10 +32,10 @@ class PromiseTests(PortalNetwork):
         owner, devices = self.devices("UGA")
         first, second = self.ask(devices[:2]), self.ask(devices)
         self.drec("reservation", "give", first, *owner)
-        self.drec("reservation", "decline", first, "--devices", devices[0], *owner, code=1, says="already given")
-        self.drec("reservation", "decline", first, *owner, code=1, says="that it asks for are already given")
+        self.drec("reservation", "decline", first, "--devices", devices[0], *owner, code=1, says="already committed")
+        self.drec("reservation", "decline", first, *owner, code=1, says="are already committed. Only the buyer")
         self.drec("reservation", "give", first, *self.register("developer")[1], code=1, says="asks for no device of")
-        self.drec("reservation", "give", second, *owner, code=1, says=f"You can give {devices[2]}")
+        self.drec("reservation", "give", second, *owner, code=1, says=f"You can commit {devices[2]}")
         person, place = self.member("uma", owner), f"/my/reservations/{second}"
         page = person.ask("GET", place)[2]
         self.assertEqual(page.count("promised to another buyer"), 2)

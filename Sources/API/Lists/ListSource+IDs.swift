@@ -1,0 +1,32 @@
+import Catalogue
+import Gateway
+import Primitives
+
+extension RequestParameters {
+    /// The parameter `ids`: at most as many ids as a page has items, separated by commas.
+    func ids<ID>(_ form: TextForm<ID>) throws -> [ID]? {
+        let limit = RequestParameters.limits.upperBound
+        return try value("ids", "1 to \(limit) ids with commas, each \(form.wanted)") { text in
+            let parts = text.split(separator: ",", omittingEmptySubsequences: false)
+            let ids = parts.prefix(limit).compactMap { form.read(String($0)) }
+            return ids.count == parts.count ? ids : nil
+        }
+    }
+}
+
+extension LedgerGateway {
+    /// An ascending list, restricted to some ids if there are any.
+    func source<Item: NumberedItem>(_ query: ListQuery<Item>, among ids: [some Numbered]?)
+        -> ListSource<Item>
+    {
+        guard let ids else { return source(query) }
+        let numbers = Set(ids.map(\.rawValue)).sorted()
+        return ListSource(fetch: { position, limit in
+            var found: [Item] = []
+            for number in numbers where number > position ?? 0 && found.count <= limit {
+                if let item: Item = try await item(number), query.takes(item) { found.append(item) }
+            }
+            return ListPage(found, limit: limit, position: \.position)
+        })
+    }
+}
