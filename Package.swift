@@ -415,7 +415,7 @@ let package = Package(
             name: "PortalTests",
             dependencies: [
                 "PageText", "Catalogue", "Ledger", "Markup", "Wire", httpTypes, "Localization",
-                "Portal", "Client", "Intake", "Primitives",
+                "Portal", "Client", "Intake", "Primitives", grdb,
             ],
             swiftSettings: house),
         .testTarget(

@@ -82,7 +82,7 @@ def main():
                 time.sleep(0.05)
             text = person.ask("GET", job)[2]
         seconds = time.monotonic() - began
-        print(re.search(r"\d+ recorded, \d+ already known, \d+ refused", text).group())
+        print(re.search(r"[\d,]+ recorded, [\d,]+ already known, [\d,]+ refused", text).group())
         print(f"rows recorded                {arguments.rows / seconds:.0f}/s")
         for page in PAGES:
             told(page, times[page])

@@ -141,10 +141,10 @@ def get_certificates(reader: Reader) -> None:
     reader.open("Readings")
     reader.main.get_by_label(quoted("File"), exact=True).set_input_files(ROOT / quoted(READINGS))
     reader.click("Preview")
-    reader.see("5 rows of 1 device", "1000 kWh", "KE-Minigrid-Lomeri", "Already recorded")
+    reader.see("5 rows", "1,000 kWh", "KE-Minigrid-Lomeri", "What will be issued")
     reader.photograph("readings", reader.main.locator("section").last, reader.title)
 
-    reader.click("Record these readings")
+    reader.click("Issue 1,000 D-RECs")
     reader.see("5 recorded, 0 already known, 0 refused")
     # The counts also appear while the upload is still being processed.
     expect(reader.main.get_by_role("heading", name="Done", exact=True)).to_be_visible()

@@ -12,10 +12,12 @@ import Testing
         2026-04-01,2026-03-11,roof,r-1,Bolt,7,3,1,300
         """
 
-    private func file(_ roles: [Int: ColumnRole] = [:], _ text: String = text) throws -> ReadFile {
+    private func file(_ roles: [Int: ColumnRole] = [:]) throws -> ReadFile {
         var options = ReadOptions()
-        (options.roles, options.readsClients) = (roles, true)
-        return try ReadFile(TableFile(bytes: Array(text.utf8)), options)
+        (options.roles, options.readsClients) = (
+            roles.merging([5: .generation]) { own, _ in own }, true
+        )
+        return try ReadFile(TableFile(bytes: Array(Self.text.utf8)), options)
     }
 
     private func records(_ roles: [Int: ColumnRole]) throws -> [ReadRecord] {
@@ -36,16 +38,20 @@ import Testing
 
     @Test("Assigned roles replace the detected ones")
     func assigned() throws {
-        let row = try records([1: .end, 3: .device, 6: .generation, 7: .generation])[1]
+        let row = try records([1: .end, 3: .device, 5: .ignored, 6: .generation, 7: .generation])[1]
         #expect(row.externalID.text == "r-1")
         #expect(row.end.description == "2026-03-11T00:00:00Z")
         #expect(row.nanoWattHours.wattHours == WattHours(4_000))
     }
 
-    @Test("Two clients' devices of one name stay apart")
+    @Test("Two clients' devices of one name stay apart, if the file may serve clients")
     func clients() throws {
         #expect(try file().series.keys.sorted().map(\.client) == ["Acme", "Bolt"])
-        #expect(try file([4: .ignored]).series.count == 1)
+        var options = ReadOptions()
+        options.roles = [4: .client]
+        let table = try TableFile(
+            bytes: Array("device,start,end,wh,client\nd,2026-03-10,2026-03-11,5,Acme".utf8))
+        #expect(try ReadFile(table, options).series.keys.map(\.client) == [""])
     }
 
     @Test("A mapping that cannot work is a question")

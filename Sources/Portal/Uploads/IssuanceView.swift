@@ -74,7 +74,7 @@ struct IssuanceView {
         }
         let count = found.issuance.drecs
         let label =
-            found.corrections.before > 0
+            found.corrections.before > 0 || model.replaces && found.counts[.unchecked] != nil
             ? tr("Correct these readings")
             : isExact && count > 0
                 ? tr("Issue {count} D-REC", plural: "Issue {count} D-RECs", count: count)

@@ -11,8 +11,11 @@ struct ThingsToCheckView {
     let model: UploadReviewModel
     let found: ReadingsFindings
 
+    private var correction: String? {
+        model.replaces ? nil : model.choices.url(model.job.url, replaces: true)
+    }
+
     var html: HTML {
-        let correction = model.replaces ? nil : model.choices.url(model.job.url, replaces: true)
         let refusals = RefusalsView(summary: found.refusals, correction: correction)
         let tasks = refusals.tasks + doubts + ReadForecast.Outcome.allCases.compactMap(task)
         let isPartial = found.refusals.count > 0 && found.counts.keys.contains(where: \.isNew)
@@ -65,12 +68,15 @@ struct ThingsToCheckView {
                 tr(
                     "{count} row is not checked yet", plural: "{count} rows are not checked yet",
                     count: count),
-                tr(
-                    """
-                    The file is too large for a full preview. The other rows are checked and \
-                    issued when you confirm.
-                    """
-                ))
+                tr("The file is too large for a full preview.") + " "
+                    + (model.replaces
+                        ? tr(
+                            """
+                            When you confirm, these rows also replace recorded readings that \
+                            differ.
+                            """
+                        ) : tr("These rows are checked when you confirm.")),
+                action: correction.map { .linkButton($0, tr("Review as a correction")) } ?? .empty)
         case .accepted, .corrected, .heldForAttestors, .known, .refused, .empty: nil
         }
     }

@@ -149,7 +149,7 @@ class ReplacingTests(Corrections):
     def test_readings_that_were_minted_later_are_replaced_too(self):
         entry = self.submit(WINDOWS + days("ROOF", "2023-06-01", 1, 300_000), "--defer")["deferred"][0]["entry"]
         right = WINDOWS + days("ROOF", "2023-06-01", 1, 200_000)
-        self.assertIn("minted first", self.submit(right, "--replace", code=REFUSED)["refused"][0]["reason"])
+        self.assertIn("issued first", self.submit(right, "--replace", code=REFUSED)["refused"][0]["reason"])
         self.drec("mint", str(entry), *self.owner)
         self.submit(right, "--replace")
         self.assertEqual(self.recorded(), [200_000])

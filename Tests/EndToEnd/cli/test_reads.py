@@ -220,7 +220,7 @@ class DeviceFileTests(RunningNetwork):
         device = self.register(row.format('"24,5"'))["registered"][0]["device"]
         self.assertEqual(len(self.register(row.format(24.5))["known"]), 1)
         refused = self.register(row.format(30), code=REFUSED)["refused"]
-        self.assertIn("capacity 24.5 kW, file 30 kW", refused[0]["reason"])
+        self.assertIn("Capacity: 24.5 kW, file 30 kW", refused[0]["reason"])
         self.assertEqual(len(self.register(row.format(30), "--update")["updated"]), 1)
         self.assertEqual(self.json("device", "show", device)["capacityWatts"], 30_000)
         # A meter's number is unique, whatever its device is called.

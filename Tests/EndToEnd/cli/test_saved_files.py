@@ -71,5 +71,5 @@ class SavedFileTests(RunningNetwork):
             path,
             *self.developer,
             code=REFUSED,
-            says=["organizationId is not read", "its organizationId is 18", "1 registered"],
+            says=["organizationId is not read", "Its organizationId is 18", "1 registered"],
         )

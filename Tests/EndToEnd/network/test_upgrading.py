@@ -134,7 +134,7 @@ class UpgradeTests(unittest.TestCase):
         self.assertEqual((asked.returncode, "--yes" in asked.stderr), (64, True), asked.stderr)
         taken = network.own(DREC, name, account, "reads", "withdraw", str(entry), "--yes")
         self.assertEqual(taken.returncode, 0, taken.stderr)
-        self.assertIn("1 read taken back", taken.stdout)
+        self.assertIn("1 reading withdrawn", taken.stdout)
         again = network.own(DREC, name, account, "reads", "withdraw", str(entry), "--yes")
         self.assertEqual(again.returncode, 1, again.stderr)
         self.reads(network, name, account, ["ROOF,2025-06-01,2025-06-02,400"])

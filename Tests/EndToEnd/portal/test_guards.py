@@ -45,7 +45,7 @@ class GuardCase(PortalNetwork):
     def record(self, person, text, kind):
         job = person.upload(text, kind=kind)[1]
         person.ask("POST", job, {})
-        poll("the job ends", lambda: "In work" not in person.ask("GET", job)[2])
+        poll("the job ends", lambda: "processing continues" not in person.ask("GET", job)[2])
         return job
 
     def send(self, token, path, body, kind="application/json"):

@@ -105,7 +105,7 @@ class PortalGuardTests(PortalNetwork):
             for day in range(336) for hour in range(24))
         status, job, _ = ann.upload("device,start,end,wh\n" + rows, kind="reads")
         self.assertEqual(status, 303)
-        self.assertIn("Record these readings", ann.ask("GET", job)[2])
+        self.assertIn("Issue 899 D-RECs", ann.ask("GET", job)[2])
         self.assertEqual(ann.ask("POST", job, {})[1], job)
         self.network.kill()
         self.network.start()
@@ -113,7 +113,7 @@ class PortalGuardTests(PortalNetwork):
         processes.poll("the job is done", lambda: "<h2>Done" in ann.ask("GET", job)[2])
         text = ann.ask("GET", job)[2]
         recorded, known = map(int, re.search(
-            r"(\d+) recorded, (\d+) already known, 0 refused", text).groups())
+            r"(\d+) recorded (\d+) already known 0 refused", text.replace(",", "")).groups())
         self.assertEqual(recorded + known, 8_064)
         self.assertEqual(self.json("show", device)["readCount"], 8_064)
 
@@ -171,7 +171,7 @@ class PortalGuardTests(PortalNetwork):
             self.assertEqual(ann.upload(more, kind="reads")[0], 413, name)
         self.assertEqual(ann.upload("x", kind="reads", one="x" * 33_000, two="x" * 33_000)[0], 413)
         _, job, _ = ann.upload("Date,nobody\n2024-01-01,5\n2024-01-02,6\n", kind="reads")
-        self.assertNotIn("Record these readings", ann.ask("GET", job)[2])
+        self.assertNotIn("What will be issued", ann.ask("GET", job)[2])
         # Swapped, which a place outside of its country shows.
         values = {"externalId": "swap-1", "countryCode": "Norway", "latitude": "10.7",
                   "longitude": "59.9", "capacity": "20", "commissioningDate": "2024-01-01",
@@ -251,12 +251,12 @@ class PortalWalkTests(PortalWalk):
                 if page.locator(f"select[name={name}]").is_visible():
                     self.fill(page, **{name: answers.pop(name)})
             self.assertEqual(page.locator("text=Discard upload").count(), 1)
-            page.click("text=Look again")
+            page.click("text=Update preview")
             self.look(page)
         self.assertLess(len(answers), 3)
         page.wait_for_selector("text=Device by device")
         self.look(page)
-        page.click("text=Record these readings")
+        page.click("main button.primary:has-text('Issue')")
         page.wait_for_selector("h2:text('Done')")
         self.assertIn("12 recorded", page.inner_text("main"))
         page.click("nav >> text=Certificates")
@@ -377,7 +377,7 @@ class PortalWalkTests(PortalWalk):
             f"{400 + day}\n" for day in range(365) for number in range(20))
         page.click("nav >> text=Readings")
         self.upload(page, self.write("year.csv", "device,start,end,wh\n" + reads),
-                    "Record these readings")
+                    "Issue 4,248 D-RECs")
         job, state = page.url, context.storage_state()
         context.close()
         self.network.kill()
@@ -390,7 +390,7 @@ class PortalWalkTests(PortalWalk):
         page.goto(job)
         page.wait_for_selector("h2:text('Done')")
         recorded, known = map(int, re.search(
-            r"(\d+) recorded, (\d+) already known, 0 refused", page.inner_text("main")).groups())
+            r"(\d+) recorded (\d+) already known 0 refused", page.inner_text("main").replace(",", "")).groups())
         self.assertEqual(recorded + known, 365 * 20)
         page.click("text=what you hold")
         self.assertIn("2024", page.inner_text("table"))

@@ -49,7 +49,7 @@ class PortalReviewTests(PortalNetwork):
         row = self.rows("reads", "submit", more, *developer)["held"][0]
         self.assertIn(str(row["entry"]), self.drec("reads", "review").stdout)
         self.drec("reads", "submit", more, "--replace", *developer,
-                  says=("still held for a review: 1 row already recorded (180000 Wh)", f"'#{row['entry']}' --free"))
+                  says=("still held for a review: 1 row already recorded (180000 Wh)", f"'#{row['entry']}' --reject"))
         self.drec("reads", "review", str(row["entry"]), "--free", *developer)
         self.assertIn("are held again", owner.ask("GET", f"/my/reviews/{row['entry']}")[2])
         self.drec("mint", str(row["entry"]), *developer, code=1, says="no such")
