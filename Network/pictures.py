@@ -188,16 +188,16 @@ def redeem(reader: Reader) -> None:
     # The tutorial says that the remaining pages need no login.
     reader.page.context.clear_cookies()
     reader.click("See and print the statement")
-    reader.see("has used 200 kWh of solar energy from Kenya for its electricity in 2024")
+    reader.see("has redeemed 200 kWh of solar energy (Kenya) for its electricity in 2024")
     statement = reader.main.get_by_role("article")
     reader.photograph("statement", statement.get_by_role("table"), statement)
 
 
 def verify(reader: Reader) -> None:
     reader.click("DREC101-2024-1..200")
-    reader.see("Used. They cannot be sold or claimed again.")
+    reader.see("Redeemed. They cannot be sold or claimed again.")
     history = reader.section("Their history")
-    steps = quoted("Generated, Certified, Transferred, Used").split(", ")
+    steps = quoted("Generated, Issued, Transferred, Redeemed").split(", ")
     expect(history.get_by_role("listitem")).to_contain_text(steps)
     reader.photograph("certificate", history, reader.title)
 

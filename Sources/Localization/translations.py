@@ -24,6 +24,9 @@ CALL = re.compile(
 )
 # The catalogue declares the labels of fields and filters as plain literals, after their names.
 LABEL = re.compile(rf'\b(?:Field\(|Filter\(\s*\.\w+,)\s*"\w+",\s*(?P<text>{LITERAL})')
+# Scripts join the parts of a long pattern with a plus. Pages' ScriptCatalogue finds the same patterns.
+JOINED = r'"[^"]*"(?:\s*\+\s*"[^"]*")*'
+SCRIPT_CALL = re.compile(rf"\b(?:Phrase|tr)\(\s*(?P<text>{JOINED})(?:,\s*\{{\s*plural:\s*(?P<plural>{JOINED}))?")
 # A pattern that is chosen at run time would escape translation unnoticed.
 INDIRECT_CALL = re.compile(r'(?<!func )\b(?:Phrase|tr)\((?!\s*(?:"|verbatim:|value:|sentences:|label:|from:))')
 MARKER = re.compile(r"\{[A-Za-z0-9]+\}|</?[ab]>")
@@ -64,6 +67,10 @@ def sentences(sources: pathlib.Path) -> Iterator[Sentence]:
             yield Sentence(unquote(call["text"]), plural, context, path)
         if path.startswith("Catalogue/"):
             yield from (Sentence(unquote(label["text"]), None, None, path) for label in LABEL.finditer(code))
+    for script in sorted(sources.rglob("*.js")):
+        for call in SCRIPT_CALL.finditer(script.read_text(encoding="utf-8")):
+            text, plural = ("".join((call[name] or "").split('"')[1::2]) for name in ("text", "plural"))
+            yield Sentence(text, plural or None, None, str(script.relative_to(sources)))
 
 
 def read(path: pathlib.Path) -> Catalog:

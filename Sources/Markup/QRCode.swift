@@ -1,4 +1,5 @@
 import CQRCode
+import Localization
 
 /// A QR code (ISO/IEC 18004) as an SVG, made by libqrencode.
 package struct QRCode {
@@ -37,9 +38,10 @@ package struct QRCode {
                 column += 1
             }
         }
+        let label = tr("QR code of {url}", ["url": text])
         return """
-            <svg class="code" viewBox="0 0 \(side) \(side)" role="img" aria-label="QR code of \
-            \(text)"><path class="paper" d="M0 0h\(side)v\(side)h-\(side)z"/>\
+            <svg class="code" viewBox="0 0 \(side) \(side)" role="img" \
+            aria-label="\(label)"><path class="paper" d="M0 0h\(side)v\(side)h-\(side)z"/>\
             <path class="ink" d="\(path)"/></svg>
 
             """

@@ -31,6 +31,16 @@ import Testing
             asked.add()
             return Response(status: .ok, headers: [.eTag: "\"1\""])
         }
+        router.get("/greeting/{name}") { request, _ in
+            asked.add()
+            let tag =
+                request.headers[.cookie]?.suffix(2) ?? request.headers[.acceptLanguage]?.prefix(2)
+            let headers: HTTPFields = [
+                .eTag: "\"\(tag ?? "en")\"", .vary: "Accept-Language, Cookie",
+                .cacheControl: "public, max-age=31536000, immutable",
+            ]
+            return Response(status: .ok, headers: headers)
+        }
         return PortResponder(router, limits: limits, lastingPaths: lasting)
     }
 
@@ -50,6 +60,24 @@ import Testing
     }
 
     private let final = "/v1/blocks/\(SampleRecords.digest(2))"
+
+    @Test(arguments: [("/greeting/lasting", 3), ("/greeting/other", 6)])
+    func `a cached page never reaches a visitor with another language`(
+        path: String, renderings: Int
+    ) async throws {
+        let port = port(lasting: ["/greeting/lasting"])
+        let visitors: [(HTTPFields, String)] = [
+            ([.acceptLanguage: "fr"], "fr"), ([:], "en"),
+            ([.acceptLanguage: "fr", .cookie: "lang=es"], "es"),
+            ([.acceptLanguage: "fr-SN"], "fr"),
+            ([.acceptLanguage: "es", .ifNoneMatch: "\"fr\""], "es"), ([:], "en"),
+        ]
+        for (headers, language) in visitors {
+            let response = try await ask(port, path, .get, headers)
+            #expect(response.status == .ok && response.headers[.eTag] == "\"\(language)\"")
+        }
+        #expect(asked.count == renderings)
+    }
 
     @Test func `what is final is made once and answered the same`() async throws {
         let port = port()

@@ -1,16 +1,14 @@
+import Localization
 import Primitives
 import Testing
 
-@testable import Pages
-
 @Suite("Names of countries")
 struct CountryNameTests {
-    @Test("What pages call a country is read as that country, with and without its article")
-    func read() {
+    @Test("A country's name on a page is read as that country", arguments: Language.all)
+    func read(language: Language) {
         for country in Country.all {
             let code = country.code.description
-            let shown = CountryNames.name(of: code)
-            let name = shown.hasPrefix("the ") ? String(shown.dropFirst(4)) : shown
+            let name = language.country(code)
             #expect(Country.named(name)?.code.description == code, "\(name)")
             #expect(Country.named(code)?.code.description == code)
         }

@@ -35,7 +35,7 @@ struct DeviceChartTests {
         #expect(Array(heights) == expected)
         let row = try #require(
             try matches("<tr><th scope=\"row\"[^>]*>December 2021.*", in: page.body).first)
-        for number in ["4\u{202F}692\u{202F}000", "2\u{202F}345\u{202F}678", ">89<"] {
+        for number in ["4,692,000", "2,345,678", ">89<"] {
             #expect(row.contains(number), "\(number)")
         }
         #expect(!page.body.contains("Older issuance"))

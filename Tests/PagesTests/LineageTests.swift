@@ -277,13 +277,14 @@ struct LineageTests {
         let table = try #require(parts.last?.components(separatedBy: "</table>").first)
         // Three devices, then one trade and two ways past it, then a redemption.
         #expect(try matches("<tr><th scope=\"row\"", in: table).count == 7)
-        for amount in ["100\u{202F}000", "20\u{202F}000", "130\u{202F}000"] {
+        for amount in ["100,000", "20,000", "130,000"] {
             #expect(table.contains(amount))
         }
         let description = try #require(
             try matches("<desc id=\"flow-desc\">[^<]*", in: page.body).first)
         for name in [
-            "Devices: D1,", "Minted by: #3 for", "Redeemed: شركة الشمس, 100\u{A0}kWh",
+            "Devices: D1,", "Issued to: ", ", #3, 250\u{A0}kWh",
+            "Redeemed: شركة الشمس, 100\u{A0}kWh",
         ] {
             #expect(description.contains(name), "\(name)")
         }

@@ -55,20 +55,20 @@ struct ListPageTests {
                 "/devices?kind=&country=&owner=",
                 ["/devices/D1\"", "/devices/D2\"", "/devices/D3\""], ["Show all"]
             ),
-            ("/devices?kind=lantern", ["No devices match"], ["/devices/D1\"", "class=\"feed\""]),
+            ("/devices?kind=lantern", ["Nothing matches"], ["/devices/D1\"", "class=\"feed\""]),
             (
                 "/accounts?kind=buyer", ["/accounts/A3\"", "value=\"buyer\" selected>Buyer"],
                 ["/accounts/A2\""]
             ),
             ("/lots?status=retired&vintage=2021", ["DREC101-2021-101..120"], ["-1..100<"]),
-            ("/lots?vintage=2020", ["No lots match"], ["DREC101-2021-1"]),
+            ("/lots?vintage=2020", ["Nothing matches"], ["DREC101-2021-1"]),
             ("/lots", ["See also: <a href=\"/offers\">Market</a>"], []),
             ("/projects?vintage=2021", ["/projects/P101\""], []),
-            ("/projects?kind=attested", ["No projects match"], ["/projects/P101\""]),
+            ("/projects?kind=attested", ["Nothing matches"], ["/projects/P101\""]),
             ("/retirements?reason=voluntary", ["/entries/7\"", "Voluntary", "101..120"], []),
-            ("/retirements?reason=expired", ["No retirements match"], ["/entries/7\""]),
+            ("/retirements?reason=expired", ["Nothing matches"], ["/entries/7\""]),
             ("/transactions?action=trade", ["/entries/5\""], ["/entries/6\""]),
-            ("/redemptions?beneficiary=Bank", ["No statements match"], ["/redemptions/6\""]),
+            ("/redemptions?beneficiary=Bank", ["Nothing matches"], ["/redemptions/6\""]),
             (
                 "/redemptions?beneficiary=Bank+%22%3Cb%3E%22+of+Tests",
                 [
@@ -78,7 +78,7 @@ struct ListPageTests {
                 []
             ),
             ("/devices/D1/reads?month=2021-11", ["2021-11-22"], []),
-            ("/devices/D1/reads?month=2021-10", ["No reads match"], ["2021-11-22"]),
+            ("/devices/D1/reads?month=2021-10", ["Nothing matches"], ["2021-11-22"]),
         ])
     func filtered(path: String, has: [String], hasNot: [String]) async throws {
         let page = try await fetch(path, from: MemoryGateway.sample())
@@ -90,8 +90,8 @@ struct ListPageTests {
     @Test(
         "A count says how far it was made",
         arguments: [
-            (ListCount(number: 1_000, isExact: false), "More than 1000 devices."),
-            (ListCount(number: 1_000, isExact: true), "1000 devices."),
+            (ListCount(number: 1_000, isExact: false), "More than 1,000 devices."),
+            (ListCount(number: 1_000, isExact: true), "1,000 devices."),
             (ListCount(number: 17, isExact: false), "At least 17 devices."),
             (ListCount(number: 1, isExact: true), "1 device."),
             (ListCount(number: 0, isExact: true), "0 devices."),
@@ -121,7 +121,7 @@ struct ListPageTests {
         #expect(end.body.contains("The list ends here. <a href=\"/lots?status=retired\">"))
         var nobody = MemoryGateway()
         nobody.accounts = []
-        #expect(try await fetch("/accounts", from: nobody).body.contains("no participants yet"))
+        #expect(try await fetch("/accounts", from: nobody).body.contains("list is still empty"))
     }
 
     @Test("A wrong filter is named, as text")

@@ -23,7 +23,7 @@ struct NetworkPageTests {
             "4 authorities take turns; a block is final when 3 of them have signed it.",
             "north &lt;b&gt;", String(repeating: "61", count: 32),
             String(repeating: "62", count: 32), "<bdi>fifth</bdi> joins",
-            "<bdi>west</bdi> leaves", "<bdi>new</bdi> for <bdi>east</bdi>",
+            "<bdi>west</bdi> leaves", "<bdi>new</bdi> replaces <bdi>east</bdi>",
             "New keys for <bdi>south</bdi>", "Waiting for approvals", "Lapsed", "2 of 3",
             "/entries/7", "0.5\u{A0}%", "150.0001\u{A0}%", "2022-04-15 05:20:00 UTC",
             "/v1/genesis", MemoryGateway.digest(0xAA).hex, "/v1/authorities",

@@ -57,7 +57,7 @@ struct OperationPageTests {
             "south.example:7600",
             "epoch 0, view 11", "2021-12-20 11:33:20 UTC", "badge bad\">Away", "unreachable",
             "badge bad\">Passed over", "nothing was received from it in time", "median 12 ms",
-            "slowest 1 % 88 ms", "12\u{202F}345 MB", "98\u{202F}765 MB", "7 ms behind", "2 h",
+            "slowest 1 % 88 ms", "12,345 MB", "98,765 MB", "7 ms behind", "2 h",
             "/v1/operation",
         ] {
             #expect(body.contains(fact), "\(fact)")
@@ -92,7 +92,8 @@ struct OperationPageTests {
                 late,
                 [
                     "this node&#39;s clock is 2 h behind the others&#39;", "Set it (NTP).",
-                    "the last leader’s was 2 h ahead", "only 12 MB are free on the disk",
+                    "the last leader’s was <span translate=\"no\">2 h</span> ahead",
+                    "only 12 MB are free on the disk",
                     // What works is said all the same.
                     "badge good\">Ready",
                 ]

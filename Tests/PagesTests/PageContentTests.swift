@@ -11,13 +11,13 @@ struct PageContentTests {
         (
             "/",
             [
-                "1250 <small>kWh</small>", "used by buyers", "solar devices in 1 country",
-                "used 100 kWh", "Latest activity", "generation by day",
+                "1,250 <small>kWh</small>", "redeemed by buyers", "solar devices in 1 country",
+                "redeemed 100 kWh", "Latest activity", "generation by day",
                 "peak on 23\u{A0}November 2021: 150\u{A0}kWh",
                 "like <a href=\"/drecs/DREC101-2021-1\">",
             ]
         ),
-        ("/numbers", ["1250 kWh", "kWh used", "Meter reads"]),
+        ("/numbers", ["1,250 kWh", "kWh redeemed", "Meter readings"]),
         ("/network", ["Latest blocks", "All transactions"]),
         ("/search?q=bank%20TEST", ["Results for", "/redemptions?beneficiary=Bank%20"]),
         ("/search?q=ind", ["/devices?country=IND"]),
@@ -27,11 +27,11 @@ struct PageContentTests {
         (
             "/drecs/DREC101-2021-1..250",
             [
-                "250\u{A0}kWh of solar energy from 3 devices in India, generated "
+                "250\u{A0}kWh of solar energy from 3 devices (India), generated "
                     + "22–28\u{A0}November 2021",
-                "130\u{A0}kWh not used", "100\u{A0}kWh used",
-                "100 of 250 kWh are used.",
-                "/v1/drecs/DREC101-2021-1..250", "<svg", "/redemptions/6", "Traded",
+                "130 kWh not redeemed", "100 kWh redeemed",
+                "100 of 250 kWh are redeemed.",
+                "/v1/drecs/DREC101-2021-1..250", "<svg", "/redemptions/6", "Transferred",
                 "<ol class=\"life\">", "Verify in this",
                 "<code>drec provenance DREC101-2021-1..250 --public http://localhost</code>",
             ]
@@ -39,22 +39,22 @@ struct PageContentTests {
         (
             "/drecs/DREC101-2021-1..100",
             [
-                "100\u{A0}kWh of solar energy", "Used. They cannot be sold or claimed again.",
+                "100\u{A0}kWh of solar energy", "Redeemed. They cannot be sold or claimed again.",
                 "شركة الشمس", "<bdi>Bank &quot;&lt;b&gt;&quot; of Tests</bdi>",
                 "electricity used in",
             ]
         ),
-        ("/drecs/DREC101-2021-121..250", ["Valid, and not used yet.", "They belong to"]),
+        ("/drecs/DREC101-2021-121..250", ["Valid, and not redeemed yet.", "They belong to"]),
         (
             "/devices/D1",
             [
                 "Rooftop", "27.6\u{A0}kW", "India", "12.97° N, 77.05° W", "1 Jan 2020", "<svg",
-                "227\u{202F}000", "December 2021", "Smart meter", "/v1/devices/D1",
+                "227,000", "December 2021", "Smart meter", "/v1/devices/D1",
                 "Months of D1", "<path class=\"here\"",
                 "did:drec:bceef655b5a03491:1",
             ]
         ),
-        ("/devices/D3", ["badge spent\">Closed", "not sent any reads"]),
+        ("/devices/D3", ["badge spent\">Closed", "not sent any readings"]),
         (
             "/accounts/A2",
             ["Developer", "admin, devices, metering, trading", "DREC101-2021-121..250"]
@@ -63,8 +63,10 @@ struct PageContentTests {
         (
             "/projects/P101",
             [
-                "issued 250\u{202F}400 Wh = 1000 × (130 active + 0 listed + 0 locked + "
-                    + "100 redeemed + 20 retired) + 400 Wh open", "Holds", "DREC101-2021-1..250",
+                "issued 250,400 Wh = 1000 × (130 [Not redeemed] + 0 [For sale] + "
+                    + "0 [In a registry certificate] + 100 [Redeemed] + "
+                    + "20 [Withdrawn without a claim]) + 400 Wh open", "Adds up",
+                "DREC101-2021-1..250",
             ]
         ),
         ("/blocks/7", ["Final since", "1 transaction", "/entries/6", "/blocks/8", "/blocks/6"]),
@@ -72,26 +74,27 @@ struct PageContentTests {
         (
             "/entries/3",
             [
-                "Submit reads",
+                "Submit readings",
                 "250.4\u{A0}kWh placed on series <a href=\"/projects/P101\">101-2021</a>",
             ]
         ),
         (
             "/entries/5",
             [
-                "Trade", "DREC101-2021-1..250</a> became", "nonce 6",
+                "Transfer certificates", "DREC101-2021-1..250</a> became", "nonce 6",
                 "href=\"/log/entry/005.tlog-proof\"", "download=\"entry-5.receipt\"",
             ]
         ),
         (
             "/redemptions/6",
             [
-                "Statement of use #6", "has redeemed <strong>100\u{A0}kWh of solar energy</strong>",
-                "generated in India in 2021, outside the market of its use.", "0.1\u{A0}MWh",
+                "Redemption statement #6",
+                "has redeemed <strong>100\u{A0}kWh of solar energy</strong>",
+                "generated in 2021 (India).", "outside the market of its use.", "0.1\u{A0}MWh",
                 "Issuing network", "on behalf of", "Germany",
-                "(school), commissioned 1\u{A0}January 2020",
+                "(School), commissioned 1\u{A0}January 2020",
                 "Office &amp; branches", "class=\"statement\"", "<svg class=\"code\"",
-                "<a href=\"http://localhost/redemptions/6\">", "data-print hidden",
+                "<a href=\"http://localhost/redemptions/6\" ", "data-print hidden",
                 "drec provenance &#39;#6&#39; --proof statement.proof.json",
                 "drec verify statement.proof.json --genesis genesis.json", "flow-title",
             ]
@@ -100,7 +103,7 @@ struct PageContentTests {
         (
             "/lots?owner=A2&status=active",
             [
-                "DREC101-2021-121..250", "value=\"active\" selected>Not used",
+                "DREC101-2021-121..250", "value=\"active\" selected>Not redeemed",
                 "name=\"owner\" value=\"A2\"", "1 lot with these filters",
                 "href=\"/lots\">Show all",
                 "/v1/lots?status=active&amp;owner=A2&amp;format=spreadsheet\" download",
@@ -112,7 +115,7 @@ struct PageContentTests {
             "/lots?owner=A2&status=registryLocked",
             [
                 "href=\"/v1/lots?status=registryLocked&amp;owner=A2\">This page as JSON",
-                "No lots match.", "0 lots with these filters",
+                "Nothing matches these filters.", "0 lots with these filters",
             ]
         ),
         ("/lots", ["href=\"/v1/lots\">This page as JSON"]),
@@ -120,7 +123,7 @@ struct PageContentTests {
             "/blocks/\(MemoryGateway.digest(0xB3))",
             ["Block 3", "href=\"/v1/blocks/\(MemoryGateway.digest(0xB3))\">This page as JSON"]
         ),
-        ("/blocks", ["datetime=\"2021-11-22T01:20:00Z\">2021-11-22<"]),
+        ("/blocks", ["datetime=\"2021-11-22T01:20:00Z\">22 Nov 2021<"]),
     ]
 
     @Test("A page has its facts", arguments: table)
@@ -138,7 +141,7 @@ struct PageContentTests {
             let page = try await fetch(path, from: gateway)
             #expect(page.status == .badRequest)
             #expect(
-                page.body.contains("DREC101-2021-1..250 exists and spans more than 2000 lots"))
+                page.body.contains("DREC101-2021-1..250 exists and spans more than 2,000 lots"))
         }
     }
 
@@ -153,8 +156,8 @@ struct PageContentTests {
             range: range, sources: whole.sources, steps: whole.steps, lots: whole.lots,
             redemptions: whole.redemptions, truncation: [.sources])
         let page = try await fetch(path, from: gateway)
-        #expect(page.body.contains("there are more sources than fit in one"))
-        #expect(page.body.contains("from at least 3 devices in India</p>"))
+        #expect(page.body.contains("There are more sources than fit in one"))
+        #expect(page.body.contains("from at least 3 devices (India)</p>"))
     }
 
     @Test("A refused transaction's page says why")
@@ -165,7 +168,7 @@ struct PageContentTests {
         let page = try await fetch("/transactions/\(id)", from: gateway)
         #expect(page.status == .ok)
         for fact in [
-            "Refused", "505, spent", "redeemed, retired or locked", "&lt;is&gt; spent",
+            "Refused", "505, spent", "redeemed, withdrawn or locked", "&lt;is&gt; spent",
             "/v1/transactions/\(id)",
         ] { #expect(page.body.contains(fact), "\(fact)") }
         #expect(page.headers[.cacheControl] == "public, max-age=2")

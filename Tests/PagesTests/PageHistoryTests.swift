@@ -31,7 +31,7 @@ struct PageHistoryTests {
         return gateway
     }
 
-    private static let note = "History before block 1001"
+    private static let note = "History before block 1,001"
 
     @Test("What lies before is not held, and what comes later is not yet there")
     func addresses() async throws {
@@ -61,7 +61,8 @@ struct PageHistoryTests {
             #expect(!whole.body.contains("is not stored on this node"), "\(path)")
         }
         for (path, words) in [
-            ("/network", "Blocks after 1000 are held here"), ("/numbers", "Meter reads held here"),
+            ("/network", "Blocks after 1,000 are held here"),
+            ("/numbers", "Meter readings held here"),
         ] {
             #expect(try await fetch(path, from: later()).body.contains(words))
             let whole = try await fetch(path, from: MemoryGateway.sample())

@@ -39,7 +39,7 @@ struct PageSiteTests {
     func configured() async throws {
         let site = PublicSite(address: WebAddress("https://north.example"))
         let page = try await fetch("/redemptions/6", from: .sample(), site: site)
-        #expect(page.body.contains("<a href=\"https://north.example/redemptions/6\">"))
+        #expect(page.body.contains("<a href=\"https://north.example/redemptions/6\" "))
         #expect(page.body.contains("aria-label=\"QR code of https://north.example/redemptions/6\""))
         #expect(page.body.contains("--public https://north.example</code>"))
         #expect(!page.body.contains("localhost"))

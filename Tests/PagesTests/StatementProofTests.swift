@@ -62,7 +62,7 @@ struct StatementProofTests {
             gateway.proofFile = file
             gateway.proofFailure = failure
             let page = try await fetch("/redemptions/6", from: gateway)
-            #expect(page.status == .ok && page.body.contains("Statement of use"))
+            #expect(page.status == .ok && page.body.contains("Redemption statement"))
             #expect(
                 !page.body.contains("<script type") && !page.body.contains("contains its proof"))
             #expect(scripts(in: page.body) == scripts(in: other))

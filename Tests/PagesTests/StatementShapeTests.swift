@@ -71,7 +71,8 @@ struct StatementShapeTests {
             value.location = location
             (value.periodStart, value.periodEnd) = (start.rawValue, end.rawValue)
         }
-        #expect(body.contains("generated in India in 2021, outside \(expected) its use.</p>"))
+        #expect(body.contains("generated in 2021 (India). Energy in this redemption was"))
+        #expect(body.contains("generated outside \(expected) its use.</p>"))
         #expect(!body.contains("for its electricity"))
     }
 

@@ -42,13 +42,16 @@ struct TimelineTests {
                     "Generated</strong> by 3 devices",
                     "250\u{A0}kWh",
                 ],
-                ["Certified", "for <a href=\"/accounts/A2\">", "250\u{A0}kWh", "entry 3"],
+                ["Issued", "to <a href=\"/accounts/A2\">", "250\u{A0}kWh", "entry 3"],
                 [
                     "Transferred", "by <a href=\"/accounts/A2\">", "to <a href=\"/accounts/A3\">",
                     "entry 5",
                 ],
-                ["Used", "by <bdi>Bank", "100\u{A0}kWh", "entry 6"],
-                ["Retired", "by <a href=\"/accounts/A2\">", "20\u{A0}kWh", "entry 7"],
+                ["Redeemed", "for <bdi>Bank", "100\u{A0}kWh", "entry 6"],
+                [
+                    "Withdrawn without a claim", "by <a href=\"/accounts/A2\">", "20\u{A0}kWh",
+                    "entry 7",
+                ],
             ])
         {
             for word in words { #expect(item.contains(word), "\(word)") }

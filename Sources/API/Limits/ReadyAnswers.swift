@@ -1,6 +1,7 @@
 import Gateway
 import HTTPTypes
 import Hummingbird
+import Localization
 import NIOCore
 import Synchronization
 
@@ -19,7 +20,7 @@ final class ReadyAnswers: Sendable {
     }
 
     private struct State {
-        /// By path: those that were asked for since the last change of the two, and those before.
+        /// By key: those that were asked for since the last change of the two, and those before.
         var new: [String: Ready] = [:]
         var old: [String: Ready] = [:]
         /// Bytes of ``new``.
@@ -61,10 +62,11 @@ final class ReadyAnswers: Sendable {
     /// The answer to a request, if it is ready.
     func reply(to request: HTTPRequest) -> Reply? {
         guard request.method == .get, let path = request.path else { return nil }
+        let key = key(of: request, at: path)
         let found = state.withLock { state -> Ready? in
-            if let ready = state.new[path] { return ready }
-            guard let ready = state.old.removeValue(forKey: path) else { return nil }
-            keep(ready, path, in: &state)
+            if let ready = state.new[key] { return ready }
+            guard let ready = state.old.removeValue(forKey: key) else { return nil }
+            keep(ready, key, in: &state)
             return ready
         }
         guard let found else { return nil }
@@ -78,6 +80,15 @@ final class ReadyAnswers: Sendable {
         return Reply(
             head: HTTPResponse(status: .ok, headerFields: found.headers), lines: found.lines,
             body: found.body, file: found.file)
+    }
+
+    /// The program's own pages are cached once for each language. No path contains a space.
+    private func key(of request: HTTPRequest, at path: String) -> String {
+        guard lastingPaths.contains(path) else { return path }
+        let fields = request.headerFields
+        let choice = LanguageChoice(
+            query: nil, cookies: fields[values: .cookie], acceptLanguage: fields[.acceptLanguage])
+        return "\(path) \(choice.language.code)"
     }
 
     /// Whether an answer is the same as long as this process runs: what is final in any network,
@@ -94,6 +105,7 @@ final class ReadyAnswers: Sendable {
     func keeping(_ response: Response, to request: Request) async throws -> Response {
         guard request.method == .get, response.status == .ok, let path = request.head.path,
             isFinal(response, at: path),
+            response.headers[.vary] == nil || lastingPaths.contains(path),
             let tag = response.headers[.eTag], let length = response.body.contentLength,
             length <= halfBytes / 8
         else { return response }
@@ -105,20 +117,21 @@ final class ReadyAnswers: Sendable {
         headers[.contentLength] = String(body.readableBytes)
         let lines = ByteBuffer(linesOf: HTTPResponse(status: .ok, headerFields: headers))
         let ready = Ready(headers: headers, lines: lines, tag: tag, body: body, file: file)
-        state.withLock { keep(ready, path, in: &$0) }
+        let key = key(of: request.head, at: path)
+        state.withLock { keep(ready, key, in: &$0) }
         var response = response
         response.body = ResponseBody(byteBuffer: body)
         return response
     }
 
-    private func keep(_ ready: Ready, _ path: String, in state: inout State) {
+    private func keep(_ ready: Ready, _ key: String, in state: inout State) {
         // One thing has many addresses, and a client chooses how long. What else an answer takes is
         // counted as a KiB.
-        let size = ready.body.readableBytes + ready.lines.capacity + path.utf8.count + 1_024
+        let size = ready.body.readableBytes + ready.lines.capacity + key.utf8.count + 1_024
         if state.bytes + size > halfBytes {
             (state.old, state.new, state.bytes) = (state.new, [:], 0)
         }
-        guard state.new.updateValue(ready, forKey: path) == nil else { return }
+        guard state.new.updateValue(ready, forKey: key) == nil else { return }
         state.bytes += size
     }
 }

@@ -49,9 +49,14 @@ package struct SeriesRecord: Sendable {
 
     /// The ledger's own books: kWh by the status of lots, and whether they add up to the energy
     /// that was issued.
-    package var conservation: (terms: [(name: String, kilowattHours: UInt64)], holds: Bool) {
+    package var conservation:
+        (terms: [(name: String, label: String, kilowattHours: UInt64)], holds: Bool)
+    {
         let terms = ProtoLotStatus.counted.map {
-            (name: $0 == .registryLocked ? "locked" : $0.name, kilowattHours: value[$0])
+            (
+                name: $0 == .registryLocked ? "locked" : $0.name, label: $0.label,
+                kilowattHours: value[$0]
+            )
         }
         let sum = (value.unspent &+ value.spent) &* WattHours.perDREC &+ openWattHours
         return (terms, sum == value.issuedWattHours)

@@ -2,6 +2,7 @@ import Catalogue
 import Foundation
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -11,11 +12,11 @@ struct AccountPage: Sendable {
     let gateway: any LedgerGateway
 
     func page(_ asked: PageRequest) async throws -> Page {
-        let id = try asked.identified("an account’s id, such as A1") {
+        let id = try asked.identified(Phrase("Enter an account’s id, such as A17.")) {
             if case .account(let id) = $0 { id } else { nil }
         }
         guard let record = try await gateway.account(id) else {
-            return Notices.notFound("Account \(id)")
+            return Notices.notFound(Phrase("Account {id}", ["id": id.description]))
         }
         var renderer = ListRenderer(gateway, for: id)
         let uses: [RedemptionRecord] = try await items(of: id, .redemptionAccount, limit: 5)
@@ -24,29 +25,29 @@ struct AccountPage: Sendable {
         let entries: [TransactionRecord] = try await items(of: id, .transactionAccount)
         let sections = [
             try await renderer.section(
-                "Latest statements of use", uses,
-                all("/redemptions?account=\(id)", "All its statements") + sheet(uses)),
+                tr("Latest redemption statements"), uses,
+                all("/redemptions?account=\(id)", tr("All its statements")) + sheet(uses)),
             try await renderer.section(
-                "Certificates", lots, all("/lots?owner=\(id)", "All its certificates")),
+                tr("Certificates"), lots, all("/lots?owner=\(id)", tr("All its certificates"))),
             try await renderer.section(
-                "Solar devices", devices, all("/devices?owner=\(id)", "All its devices")),
+                tr("Solar devices"), devices, all("/devices?owner=\(id)", tr("All its devices"))),
             try await renderer.section(
-                "Latest activity", entries,
-                all("/transactions?account=\(id)", "All its entries in the ledger")),
+                tr("Latest activity"), entries,
+                all("/transactions?account=\(id)", tr("All its entries in the ledger"))),
         ]
         let value = record.value
-        let heading: HTML =
-            value.legalName.isEmpty ? "Account \(id.description)" : HTML(user: value.legalName)
-        let title = value.legalName.isEmpty ? "Account \(id)" : "\(value.legalName), \(id)"
+        let unnamed = Phrase("Account {id}", ["id": id.description])
+        let heading = value.legalName.isEmpty ? HTML(unnamed) : HTML(user: value.legalName)
         return Page(
-            title: title,
+            title: value.legalName.isEmpty
+                ? unnamed : Phrase(verbatim: "\(value.legalName), \(id)"),
             heading: value.status == .active
                 ? heading : "\(heading) \(HTML.badge(value.status))",
             body: """
                 <p class="lead">\(record.inWords) · \(id.description)</p>
                 \(sections)\
                 \(HTML.folded(
-                    "Who may act for it, keys and proof",
+                    tr("Who may act for it, keys and proof"),
                     try await facts(record, &renderer.feed.names)))
                 """,
             json: "/v1/accounts/\(id)", path: "/accounts/\(id)", commands: ["drec show \(id)"])
@@ -64,7 +65,7 @@ struct AccountPage: Sendable {
     private func sheet(_ uses: [RedemptionRecord]) -> HTML {
         guard uses.count > 1 else { return .empty }
         let numbers = uses.map { String($0.entry.rawValue) }.joined(separator: ",")
-        return all("/redemptions/\(numbers)", "Print these on one sheet")
+        return all("/redemptions/\(numbers)", tr("Print these on one sheet"))
     }
 
     private func all(_ path: String, _ text: HTML) -> HTML {
@@ -92,20 +93,20 @@ struct AccountPage: Sendable {
         }
         let registered: HTML =
             value.registeredAt == 0
-            ? "In the founding document" : HTML.link(entry: LogIndex(value.registeredAt - 1))
+            ? tr("In the genesis file") : HTML.link(entry: LogIndex(value.registeredAt - 1))
         return HTML.facts([
-            ("Registered by", registered),
+            (tr("Registered by"), registered),
             (
-                "Submitted with",
+                tr("Submitted with"),
                 value.channel == .unspecified ? .empty : HTML(value.channel.label)
             ),
-            ("Sponsor", sponsor),
-            ("May act for this account", delegates.joined(by: ", ")),
-            ("Keys", keys.joined(by: "<br>\n")),
-            ("Takeover key", value.takeoverKey.isEmpty ? "None" : .hex(value.takeoverKey)),
-            ("Profile", value.profileRoot.isEmpty ? .empty : .hex(value.profileRoot)),
+            (tr("Sponsor"), sponsor),
+            (tr("May act for this account"), delegates.joined(by: ", ")),
+            (tr("Keys"), keys.joined(by: "<br>\n")),
+            (tr("Takeover key"), value.takeoverKey.isEmpty ? tr("None") : .hex(value.takeoverKey)),
+            (tr("Profile"), value.profileRoot.isEmpty ? .empty : .hex(value.profileRoot)),
             (
-                "Proof",
+                tr("Proof"),
                 HTML.proof(of: record.id.description, at: "/v1/accounts/\(record.id)/proof")
             ),
         ])

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 
@@ -18,22 +19,28 @@ struct ClaimTable {
             let claim = reading.claimID(network: network, evidence: evidence)
             return HTML.item(
                 .sun,
-                """
-                \(Words.energy(reading.energy.rawValue)) by \(HTML.link(reading.device)), \
-                \(Words.days(from: reading.start, to: reading.end))
-                """,
+                tr(
+                    "{energy} by {device}, {days}",
+                    [
+                        "energy": Words.energy(reading.energy.rawValue),
+                        "device": HTML.link(reading.device),
+                        "days": Words.days(from: reading.start, to: reading.end),
+                    ]),
                 [
                     """
-                    claimId \(HTML.code(claim.hex))<br>evidenceHash \(HTML.code(evidence.hex))<br>\
-                    methodId \(reading.methodID)
+                    <span translate="no">claimId \(HTML.code(claim.hex))<br>\
+                    evidenceHash \(HTML.code(evidence.hex))<br>methodId \(reading.methodID)</span>
                     """
                 ])
         }
         guard !items.isEmpty else { return .empty }
         let rest: HTML =
             readings.count > ClaimTable.limit
-            ? "<p>These are the first \(ClaimTable.limit). \(HTML.link(json, "More as JSON"))</p>\n"
+            ? .paragraph(
+                tr(
+                    "These are the first {shown}. <a>More as JSON</a>", ["shown": ClaimTable.limit],
+                    link: json))
             : .empty
-        return HTML.section("Readings and their claim ids", HTML.feed(items) + rest)
+        return HTML.section(tr("Readings and their claim ids"), HTML.feed(items) + rest)
     }
 }

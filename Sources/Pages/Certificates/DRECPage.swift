@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -12,42 +13,46 @@ struct DRECPage: Sendable {
     let gateway: any LedgerGateway
 
     func page(_ asked: PageRequest) async throws -> Page {
-        let range = try asked.identified("an id of D-RECs, such as DREC101-2021-42..99") {
+        let range = try asked.identified(
+            Phrase("Enter an id of D-RECs, such as DREC101-2021-42..99.")
+        ) {
             if case .drecs(let range) = $0 { range } else { nil }
         }
         guard let record = try await gateway.provenance(of: range) else {
             let project = try await gateway.project(range.series.project)
             return Notices.notFound(
-                range.description,
+                Phrase(verbatim: range.description),
                 hint: project == nil
                     ? .empty
-                    : """
-                    <p>That range goes beyond the certificates issued for that year. See \
-                    \(HTML.link(range.series.project)).</p>
-
-                    """)
+                    : .paragraph(
+                        tr(
+                            """
+                            That range goes beyond the certificates issued for that year. See \
+                            {project}.
+                            """,
+                            ["project": HTML.link(range.series.project)])))
         }
         var names = AccountNames(gateway)
         let project = try await gateway.project(range.series.project)
         let origin = Story.origin(of: record, country: project?.value.country)
         let isOne = range.count == 1
-        let verdict = try await Verdict(record, names: &names)
+        let verdict = try await StandingBanner(record, names: &names)
         let life = try await Timeline([record]).list(names: &names)
         return Page(
-            title: range.description, heading: HTML(range.description),
+            title: Phrase(verbatim: range.description),
             body: """
                 <p class="lead">\(origin)</p>
                 \(verdict.html(checking: range.description))\(truncation(of: record))\
                 <div class="grid">
-                <section class="w7"><h2>\(isOne ? "Its history" : "Their history")</h2>
-                \(life.isEmpty ? "<p>This answer has neither devices nor steps.</p>\n" : life)\
+                <section class="w7"><h2>\(isOne ? tr("Its history") : tr("Their history"))</h2>
+                \(life.isEmpty ? noHistory : life)\
                 </section>
                 <section class="w5">
-                <h2>About \(isOne ? "this certificate" : "these certificates")</h2>
+                <h2>\(isOne ? tr("About this certificate") : tr("About these certificates"))</h2>
                 \(try await about(record, project, &names))\
-                <details><summary>Proof file, hashes and JSON</summary>
+                <details><summary>\(tr("Proof file, hashes and JSON"))</summary>
                 \(try await facts(record, &names))</details></section></div>
-                <details><summary>Where each watt-hour came from and went</summary>
+                <details><summary>\(tr("Where each watt-hour came from and went"))</summary>
                 \(try await lineage(record, &names))
                 \(sources(record))\(try await steps(record, &names))</details>
                 """,
@@ -58,22 +63,25 @@ struct DRECPage: Sendable {
             ])
     }
 
-    /// What people ask of a certificate, in their words.
+    private var noHistory: HTML {
+        .paragraph(tr("This node knows neither its devices nor its history."))
+    }
+
+    /// The facts that buyers look for.
     private func about(
         _ record: ProvenanceRecord, _ project: ProjectRecord?, _ names: inout AccountNames
     ) async throws -> HTML {
         let range = record.range
         let (devices, isCut) = (record.devices, !record.isOriginComplete)
-        var device = HTML(
-            (isCut ? "at least " : "") + Digits.count(UInt64(devices.count), "device", "devices"))
+        var device = Words.devices(devices.count, isLowerBound: isCut)
         if let only = devices.first, devices.count == 1, !isCut,
             let known = try await gateway.device(only)
         {
             let details = known.value.details
-            device = """
-                \(Words.power(details.capacityWatts)) \(details.kind.label.lowercased()), since \
-                \(String(CivilDay(Timestamp(details.commissioned)).year)) (\(HTML.link(only)))
-                """
+            let year = String(CivilDay(Timestamp(details.commissioned)).year)
+            device = tr(
+                "{device}, since {year} ({id})",
+                ["device": details.summary, "year": year, "id": HTML.link(only)])
         }
         let owner = try await names.owner(of: record.lots)
         let isOfficial = record.verified?.certificates.isEmpty == false
@@ -81,18 +89,21 @@ struct DRECPage: Sendable {
         let programmes = !numbers.isEmpty ? try await gateway.programmes() : []
         let registry = programmes.first { $0.number == project?.value.programme }?.value.registry
         let pairs: [(name: HTML, value: HTML)] = [
-            ("Energy", "\(Words.energy(range.count * WattHours.perDREC)), solar"),
             (
-                "Made in",
-                HTML(project.map { CountryNames.label(of: $0.value.country) } ?? "")
+                tr("Energy"),
+                tr("{energy}, solar", ["energy": Words.energy(range.count * WattHours.perDREC)])
             ),
-            ("Year", HTML(String(range.series.vintage))),
-            ("Device", devices.isEmpty ? .empty : device),
-            ("Project", HTML.link(range.series.project)), ("Owner", owner),
-            ("Evidence", try await DRECPage.evidence(record, &names)),
-            ("Notes", HTML.lines(HTML.notes(record.standing.parts))),
-            ("Official name", isOfficial ? DRECPage.officialName(of: range) : .empty),
-            ("Registry", numbers.isEmpty ? .empty : "\(user: registry ?? "") \(numbers)"),
+            (
+                tr("Country of generation"),
+                HTML(project.map { Words.country($0.value.country) } ?? "")
+            ),
+            (tr("Year"), HTML(String(range.series.vintage))),
+            (tr("Device"), devices.isEmpty ? .empty : device),
+            (tr("Project"), HTML.link(range.series.project)), (tr("Owner"), owner),
+            (tr("Evidence"), try await DRECPage.evidence(record, &names)),
+            (tr("Notes"), HTML.lines(HTML.notes(record.standing.parts))),
+            (tr("Registry certificate"), isOfficial ? DRECPage.officialName(of: range) : .empty),
+            (tr("Registry"), numbers.isEmpty ? .empty : "\(user: registry ?? "") \(numbers)"),
         ]
         let rows = pairs.filter { !$0.value.isEmpty }.map { pair -> HTML in
             "<div><dt>\(pair.name)</dt><dd>\(pair.value)</dd></div>\n"
@@ -100,7 +111,7 @@ struct DRECPage: Sendable {
         return "<dl class=\"facts about\">\n\(rows)</dl>\n"
     }
 
-    /// Who vouches for it, where somebody must.
+    /// The attestors, if the energy needs any.
     static func evidence(
         _ record: ProvenanceRecord, _ names: inout AccountNames
     ) async throws -> HTML {
@@ -112,11 +123,18 @@ struct DRECPage: Sendable {
             let causes = FreezeRecord.Cause.allCases.filter {
                 record.freezes.map(\.cause).contains($0)
             }
-            let reasons = causes.map { $0.reason.beginningSentence + "." }.joined(separator: " ")
-            let unknown = "An attestation was revoked, or the readings were corrected."
+            let reasons = causes.map { cause in
+                switch cause {
+                case .revoked: tr("An attestation of its readings was revoked.")
+                case .corrected: tr("Its readings were corrected.")
+                }
+            }.joined(by: " ")
+            let unknown = tr("An attestation was revoked, or the readings were corrected.")
             return "\(HTML.badge(parts)) \(causes.isEmpty ? unknown : reasons)"
         case .doubted:
-            return "\(HTML.badge(parts)) An attestor was banned, or the energy was claimed before."
+            return .sentences([
+                .badge(parts), tr("An attestor was banned, or the energy was claimed before."),
+            ])
         case .redeemed, .retired, .requested, .offered, .available: break
         }
         let attestors = verified.verifications.flatMap(\.value.attestations)
@@ -125,29 +143,38 @@ struct DRECPage: Sendable {
         for account in Set(attestors).sorted() {
             links.append(try await names.link(AccountID(account)))
         }
-        let by: HTML = links.isEmpty ? .empty : " by \(links.joined(by: ", "))"
-        return HTML.badge("Verified", .good) + by
+        let badge = HTML.badge(tr("Verified"), .good)
+        return links.isEmpty
+            ? badge
+            : tr(
+                "{verified} by {attestors}",
+                ["verified": badge, "attestors": links.joined(by: ", ")])
     }
 
-    /// Of whole official certificates their own, of less what it is a part of.
+    /// The name of the registry certificates that the range is, or is a part of.
     private static func officialName(of range: DRECRange) -> HTML {
         let name = range.series.name(of: range.touchedEACs)
-        return range.shortName == name ? HTML(name) : "part of \(name)"
+        return range.shortName == name ? HTML(name) : tr("part of {name}", ["name": name])
     }
 
-    /// What an official registry said of it.
+    /// The registry's serial numbers, retirements and cancellations.
     static func registry(_ record: ProvenanceRecord) -> HTML {
         let (certificates, range) = (record.verified?.certificates ?? [], record.range)
         let cancelled = record.cancellations.map { one -> HTML in
-            "\(Words.serials(one.numbers)) cancelled on \(HTML.date(one.time))"
+            tr(
+                "{numbers} cancelled on {day}",
+                ["numbers": Words.serials(one.numbers), "day": HTML.date(one.time)])
         }
         let runs = certificates.map { certificate -> HTML in
-            guard let numbers = certificate.numbers(within: range) else { return "requested" }
-            let retired = certificate.retired.map { ", retired there as \(user: $0.id)" as HTML }
-            return "\(Words.serials(numbers))\(retired ?? .empty)"
+            guard let numbers = certificate.numbers(within: range) else { return tr("requested") }
+            let serials = Words.serials(numbers)
+            guard let retired = certificate.retired else { return serials }
+            return tr(
+                "{numbers}, retired there as {id}",
+                ["numbers": serials, "id": HTML(user: retired.id)])
         }
-        let rest: HTML = certificates.count < VerifiedEnergy.limit ? .empty : "; and perhaps more"
-        return (runs + cancelled).joined(by: "; ") + rest
+        let rest = certificates.count < VerifiedEnergy.limit ? [] : [tr("and perhaps more")]
+        return (runs + cancelled + rest).joined(by: "; ")
     }
 
     private func facts(
@@ -162,13 +189,15 @@ struct DRECPage: Sendable {
                 \(try await names.link(lot.owner))
                 """)
         }
-        if record.lots.count > 20 { held.append("and \(record.lots.count - 20) more") }
+        if record.lots.count > 20 { held.append(Words.more(record.lots.count - 20)) }
         return HTML.facts([
-            ("Proof", HTML.proof(of: range.description, at: "/v1/drecs/\(range)/proof")),
-            ("Held in", HTML.lines(held)),
+            (tr("Proof"), HTML.proof(of: range.description, at: "/v1/drecs/\(range)/proof")),
+            (tr("Held in"), HTML.lines(held)),
             (
-                "Position in the project’s output",
-                "\(grouped: range.energy.lowerBound) to \(grouped: range.energy.upperBound) Wh"
+                tr("Position in the project’s output"),
+                tr(
+                    "{first} to {last} Wh",
+                    ["first": range.energy.lowerBound, "last": range.energy.upperBound])
             ),
         ])
     }
@@ -177,8 +206,10 @@ struct DRECPage: Sendable {
         _ record: ProvenanceRecord, _ names: inout AccountNames
     ) async throws -> HTML {
         let picture = try await LineageDiagram.figure(
-            of: [record], title: record.range.description, names: &names)
-        return picture.isEmpty ? "<p>This answer has neither devices nor steps.</p>\n" : picture
+            of: [record],
+            title: tr("Where {range} came from and went", ["range": record.range.description]),
+            names: &names)
+        return picture.isEmpty ? noHistory : picture
     }
 
     private func sources(_ record: ProvenanceRecord) -> HTML {
@@ -187,14 +218,15 @@ struct DRECPage: Sendable {
                 HTML.link(source.device), HTML(Digits.grouped(source.share.rawValue)),
                 HTML(Digits.grouped(source.read.energy.rawValue)), HTML.time(source.read.start),
                 HTML.time(source.read.end),
-                "\(HTML.link(entry: source.entry)), row \(source.row)",
+                HTML.link(entry: source.entry, row: source.row),
             ]
         }
         let table = HTML.table(
-            "Meter reads behind this energy, in order",
+            tr("Meter readings behind this energy, in order"),
             [
-                .text("Device"), .number("Share (Wh)"), .number("Read (Wh)"), .text("From"),
-                .text("Until"), .text("Entry"),
+                .text(tr("Device")), .number(tr("Share (Wh)")), .number(tr("Reading (Wh)")),
+                .text(tr("From")),
+                .text(tr("Until")), .text(tr("Entry")),
             ], rows)
         let file = CSVFile(
             name: "\(record.range)-sources",
@@ -207,8 +239,8 @@ struct DRECPage: Sendable {
                     String(source.row),
                 ]
             })
-        return table + rest(record.sources.count, "sources", record)
-            + file.line("Sources as CSV")
+        return table + rest(record.sources.count, record)
+            + file.line(tr("Sources as CSV"))
     }
 
     private func steps(
@@ -225,10 +257,11 @@ struct DRECPage: Sendable {
             ])
         }
         let table = HTML.table(
-            "History, oldest first",
+            tr("History, oldest first"),
             [
-                .text("Step"), .text("When"), .text("D-RECs"), .text("From"), .text("To"),
-                .text("Entry"), .text("Submitted with"),
+                .text(tr("Step")), .text(tr("When")), .text("D-RECs"), .text(tr("Sender")),
+                .text(tr("Recipient")),
+                .text(tr("Entry")), .text(tr("Submitted with")),
             ], rows)
         let file = CSVFile(
             name: "\(record.range)-steps",
@@ -240,44 +273,41 @@ struct DRECPage: Sendable {
                     String(step.entry.rawValue), "\(step.channel)",
                 ]
             })
-        return table + rest(record.steps.count, "steps", record) + file.line("Steps as CSV")
+        return table + rest(record.steps.count, record) + file.line(tr("Steps as CSV"))
     }
 
     private func truncation(of record: ProvenanceRecord) -> HTML {
-        let cut = record.truncation.subtracting(.history)
-        var notes = HTML.empty
-        if !cut.isEmpty {
-            let lists = cut.names.joined(separator: " and ")
-            notes += """
-                <p><strong>This list is not complete:</strong> there are more \(lists) than fit in \
-                one response. Ask for a smaller range to see the rest.</p>
-
-                """
+        var reasons: [HTML] = []
+        if record.truncation.contains(.sources) {
+            reasons.append(tr("There are more sources than fit in one response."))
+        }
+        if record.truncation.contains(.steps) {
+            reasons.append(tr("There are more steps than fit in one response."))
         }
         if record.verified?.isTruncated == true {
-            notes += """
-                <p><strong>This list is not complete:</strong> there are more freezes or \
-                cancellations than fit in one response. Ask for a smaller range.</p>
-
-                """
+            reasons.append(tr("There are more freezes or cancellations than fit in one response."))
         }
+        if !reasons.isEmpty { reasons.append(tr("Ask for a smaller range to see the rest.")) }
         if record.truncation.contains(.history) {
-            notes += """
-                <p><strong>This list is not complete:</strong> a part of the history is older than
-                the blocks that this node holds. Members that hold all of them have the rest;
-                owner and status are those of the whole ledger.</p>
-
-                """
+            reasons.append(
+                tr(
+                    """
+                    A part of the history is older than the blocks that this node holds. Members \
+                    that hold all of them have the rest; owner and status are those of the whole \
+                    ledger.
+                    """
+                ))
         }
-        return notes
+        return reasons.isEmpty
+            ? .empty : .paragraph(tr("<b>This list is not complete.</b>"), .sentences(reasons))
     }
 
-    private func rest(_ count: Int, _ noun: String, _ record: ProvenanceRecord) -> HTML {
+    private func rest(_ count: Int, _ record: ProvenanceRecord) -> HTML {
         guard count > DRECPage.maximumRows else { return .empty }
-        return """
-            <p>These are the first \(DRECPage.maximumRows) of \(count) \(noun);
-            <a href="/v1/drecs/\(record.range.description)/provenance">the JSON</a> has them.</p>
-
-            """
+        return .paragraph(
+            tr(
+                "These are the first {shown} of {total} rows; <a>the JSON</a> has all of them.",
+                ["shown": DRECPage.maximumRows, "total": count],
+                link: "/v1/drecs/\(record.range)/provenance"))
     }
 }

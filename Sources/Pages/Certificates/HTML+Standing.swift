@@ -1,4 +1,5 @@
 import Catalogue
+import Localization
 import Markup
 import Primitives
 
@@ -6,8 +7,12 @@ extension HTML {
     /// The worst verdict, with its amount if other parts have other verdicts.
     static func badge(_ parts: [Standing.Part]) -> HTML {
         guard let (verdict, count) = parts.amounts.first else { return .empty }
-        guard count < parts.kilowattHours else { return badge(verdict.label, verdict.tone) }
-        return badge("\(Digits.grouped(count)) kWh \(verdict.label.lowercased())", verdict.tone)
+        // A retirement at a registry may well be a claim there.
+        if parts.allSatisfy({ $0.verdict == .retired && $0.notes.contains(.registryNumber) }) {
+            return badge(tr("Retired registry certificate"), verdict.tone)
+        }
+        guard count < parts.kilowattHours else { return badge(HTML(verdict.phrase), verdict.tone) }
+        return badge(HTML(verdict.phrase(kilowattHours: count)), verdict.tone)
     }
 
     /// The same, but only for a fault.
@@ -17,29 +22,25 @@ extension HTML {
 
     /// The faults with their amounts and reasons; nothing if no part has one.
     static func warning(_ parts: [Standing.Part]) -> HTML {
-        guard let warning = parts.warning(digits: { Digits.grouped($0) }) else { return .empty }
+        guard let warning = parts.warning() else { return .empty }
         return "<p class=\"notice bad\"><strong>\(warning)</strong></p>\n"
     }
 
     /// A line for each note, with its amount. Registries' numbers have rows of their own.
     static func notes(_ parts: [Standing.Part]) -> [HTML] {
         parts.noted.filter { $0.note != .registryNumber }.map { note, count in
-            "\(grouped: count) kWh \(note.label)"
+            HTML(note.phrase(kilowattHours: count))
         }
     }
 }
 
 extension Words {
-    /// `130 kWh not used, 100 kWh used`, the worst first.
-    static func amounts(of parts: [Standing.Part]) -> String {
-        parts.amounts.map { "\(energy($1 &* WattHours.perDREC)) \($0.label.lowercased())" }
-            .joined(separator: ", ")
-    }
-
     /// A registry's serial numbers: `number 501`, `numbers 501 to 504`.
-    static func serials(_ numbers: ClosedRange<UInt64>) -> String {
-        let (first, last) = (numbers.lowerBound, numbers.upperBound)
-        return first == last ? "number \(first)" : "numbers \(first) to \(last)"
+    static func serials(_ numbers: ClosedRange<UInt64>) -> HTML {
+        let (first, last) = (String(numbers.lowerBound), String(numbers.upperBound))
+        return first == last
+            ? tr("number {number}", ["number": first])
+            : tr("numbers {first} to {last}", ["first": first, "last": last])
     }
 
     /// `0.161 MWh`, the unit in which buyers report.

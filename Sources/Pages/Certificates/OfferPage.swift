@@ -2,11 +2,12 @@ import Catalogue
 import Gateway
 import HTTPTypes
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
 
-/// What is for sale: of which programme and from where it is, and who vouches for it.
+/// What is for sale: of which programme and from where it is, and who attested it.
 struct OfferPage: Sendable {
     let gateway: any LedgerGateway
     let site: PublicSite
@@ -18,47 +19,63 @@ struct OfferPage: Sendable {
         else { return try await over(asked.id) }
         var names = AccountNames(gateway)
         let path = "/offers/\(number)"
-        let terms = offer.value.terms
-        let price: HTML = "\(terms.price.millionth) EDM"
-        let goods: HTML =
-            offer.value.whole
-            ? "\(count: offer.value.units, offer.unit.one, offer.unit.many) for \(price) each"
-            : "\(grouped: offer.value.units) kWh for \(price) a kWh"
-        let country = try await gateway.project(range.series.project)?.value.country ?? ""
+        let country = Words.country(
+            try await gateway.project(range.series.project)?.value.country ?? "")
+        let seller = try await names.link(AccountID(offer.value.seller))
         let portal = site.isInPortal ? "" : site.portal
         let parts = offer.parts
         let obstacles = HTML.notes(parts).map { "<p class=\"notice bad\">\($0).</p>\n" as HTML }
         let isOpen = parts.faults.isEmpty && obstacles.isEmpty
         let buy: HTML =
             (isOpen ? portal : nil).map {
-                """
-                <p><a class="button" href="\($0)/my/market/\(number)">Buy in your account</a></p>
-
-                """
+                .paragraph(
+                    .linkButton(
+                        "\($0)/my/market/\(number)", tr("Buy in your account"), isPrimary: true))
             } ?? .empty
         let known = try await gateway.provenance(of: range)
         let what = try await self.goods(range, known, &names)
+        let heading = isOpen ? tr("What is sold") : tr("What was offered")
         let claims = ClaimTable(
             readings: known?.sources.map(\.read) ?? [], network: gateway.network.hash)
         let all = try await HTML.facts(of: offer, names: &names)
         return Page(
-            title: "Offer \(number)",
-            heading: """
-                \(grouped: offer.kilowattHours) kWh from \(CountryNames.name(of: country))\
-                \(isOpen ? " for sale" : ", not for sale now")
-                """,
+            title: Phrase("Offer {number}", ["number": String(number)]),
+            heading: isOpen
+                ? tr(
+                    "{amount} kWh for sale ({country})",
+                    ["amount": offer.kilowattHours, "country": country])
+                : tr(
+                    "{amount} kWh, not for sale now ({country})",
+                    ["amount": offer.kilowattHours, "country": country]),
             body: """
-                <p class="lead">\(try await names.link(AccountID(offer.value.seller))) \
-                \(isOpen ? "sells" : "offered") \(goods), \
-                until \(HTML.date(Timestamp(terms.until))).</p>
+                \(HTML.lead(sentence(offer, by: seller, isOpen: isOpen)))\
                 \(HTML.warning(parts))\(obstacles)\
                 \(buy)\
-                \(HTML.section(isOpen ? "What is sold" : "What was offered", HTML.facts(what)))
+                \(HTML.section(heading, HTML.facts(what)))
                 \(claims.html(all: "/v1/drecs/\(range)/provenance"))\
-                \(HTML.folded("The offer in the ledger", all))
+                \(HTML.folded(tr("The offer in the ledger"), all))
                 """,
             json: "/v1\(path)", path: path,
             commands: ["drec market list"])
+    }
+
+    private func sentence(_ offer: OfferRecord, by seller: HTML, isOpen: Bool) -> HTML {
+        let (units, terms) = (offer.value.units, offer.value.terms)
+        let (price, day) = (Words.money(terms.price), HTML.date(Timestamp(terms.until)))
+        let goods =
+            offer.value.whole
+            ? tr(
+                "{count} registry certificate for {price} each",
+                plural: "{count} registry certificates for {price} each", count: units,
+                ["price": price])
+            : tr("{amount} kWh for {price} a kWh", ["amount": units, "price": price])
+        return isOpen
+            ? tr(
+                "{seller} sells {goods}, until {day}.",
+                ["seller": seller, "goods": goods, "day": day])
+            : tr(
+                "{seller} offered {goods}, until {day}.",
+                ["seller": seller, "goods": goods, "day": day])
     }
 
     /// An offer that nobody can take any more leaves its entry, and what became of it.
@@ -66,18 +83,19 @@ struct OfferPage: Sendable {
         guard let number = UInt64(decimal: id),
             let entry = try await gateway.transaction(at: LogIndex(number)),
             case .offer = entry.body.action
-        else { return Notices.notFound("Offer \(id)") }
+        else { return Notices.notFound(Phrase("Offer {number}", ["number": PhraseValue.user(id)])) }
         return Page(
-            title: "Offer \(number)", heading: "This offer has ended",
+            title: Phrase("Offer {number}", ["number": String(number)]),
+            heading: tr("This offer has ended"),
             body: """
-                <p class="lead">It has sold out, expired or been withdrawn.</p>
-                <p><a href="/entries/\(number)">What was offered</a> ·
-                <a href="/offers">What is for sale now</a></p>
+                <p class="lead">\(tr("It has sold out, expired or been withdrawn."))</p>
+                <p><a href="/entries/\(number)">\(tr("What was offered"))</a> ·
+                <a href="/offers">\(tr("What is for sale now"))</a></p>
 
                 """, path: "/offers/\(number)", status: .notFound)
     }
 
-    /// What a buyer asks of the energy before he pays.
+    /// The facts that a buyer checks before paying.
     private func goods(
         _ range: DRECRange, _ known: ProvenanceRecord?, _ names: inout AccountNames
     ) async throws -> [(name: HTML, value: HTML)] {
@@ -86,16 +104,17 @@ struct OfferPage: Sendable {
             $0.number == project?.value.programme
         }
         let generation = try await gateway.generation(of: [range])
-        var plant = HTML(Digits.count(UInt64(generation.devices.count), "device", "devices"))
+        var devices = Words.devices(generation.devices.count)
         if let only = generation.devices.first, generation.devices.count == 1,
             let device = try await gateway.device(only)?.value.details
         {
-            plant = "\(Words.power(device.capacityWatts)) \(device.kind.label.lowercased())"
+            devices = device.summary
         }
         let method: HTML =
             generation.isEstimated
-            ? "Includes solar energy derived from payments"
-            : generation.isComplete && generation.period != nil ? "Metered solar energy" : .empty
+            ? tr("Includes solar energy derived from payments")
+            : generation.isComplete && generation.period != nil
+                ? tr("Metered solar energy") : .empty
         var evidence = HTML.empty
         if let known { evidence = try await DRECPage.evidence(known, &names) }
         let readings = (known?.verified?.verifications ?? []).map { verification in
@@ -104,15 +123,18 @@ struct OfferPage: Sendable {
                 HTML(verification.entry.description))
         }
         return [
-            ("Programme", HTML(user: programme?.value.title ?? "")),
-            ("Its registry", HTML(user: programme?.value.registry ?? "")),
-            ("Method", method), ("Year", HTML(String(range.series.vintage))),
-            ("Region", HTML(user: project?.value.region ?? "")),
-            ("Plant", generation.devices.isEmpty ? .empty : plant),
-            ("Evidence", evidence),
-            ("Notes", HTML.lines(HTML.notes(Standing(of: range, facts: generation.history).parts))),
-            ("Readings, with their hash", readings.joined(by: ", ")),
-            ("Issued there", known.map(DRECPage.registry) ?? .empty),
+            (tr("Programme"), HTML(user: programme?.value.title ?? "")),
+            (tr("Its registry"), HTML(user: programme?.value.registry ?? "")),
+            (tr("Method"), method), (tr("Year"), HTML(String(range.series.vintage))),
+            (tr("Region"), HTML(user: project?.value.region ?? "")),
+            (tr("Device"), generation.devices.isEmpty ? .empty : devices),
+            (tr("Evidence"), evidence),
+            (
+                tr("Notes"),
+                HTML.lines(HTML.notes(Standing(of: range, facts: generation.history).parts))
+            ),
+            (tr("Readings, with their hash"), readings.joined(by: ", ")),
+            (tr("Issued there"), known.map(DRECPage.registry) ?? .empty),
         ]
     }
 }

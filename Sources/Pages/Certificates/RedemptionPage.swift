@@ -26,11 +26,11 @@ struct RedemptionPage: Sendable {
     let site: PublicSite
 
     func page(_ asked: PageRequest) async throws -> Page {
-        let entry = try asked.entry("a redemption’s entry number")
+        let entry = try asked.entry(Phrase("Enter a statement’s number, such as 12."))
+        let title = Phrase("Redemption statement {number}", ["number": entry.description])
         guard let record = try await gateway.redemption(entry) else {
             return Notices.notFound(
-                "A redemption at entry \(entry)",
-                hint: "<p>All of them are <a href=\"/redemptions\">listed here</a>.</p>\n")
+                title, hint: .paragraph(tr("See <a>all statements</a>.", link: "/redemptions")))
         }
         var names = AccountNames(gateway)
         let ranges = record.ranges
@@ -41,22 +41,21 @@ struct RedemptionPage: Sendable {
         let address = site.address(askedAt: asked.host)
         let derived =
             generation.isEstimated
-            ? " They include energy derived from payments."
+            ? tr("They include energy derived from payments.")
             : generation.isComplete
-                ? "" : " This page could not check whether all of their energy was measured."
+                ? .empty : tr("This page could not check whether all of their energy was measured.")
+        let note = HTML.note(
+            RedemptionPage.finality, derived,
+            address == nil ? .empty : tr("Anybody can check that, at the address above."))
         return Page(
-            title: "Statement of use \(entry)", heading: "Statement of use \(entry.description)",
+            title: title,
             body: """
                 <article class="statement\(try await density(record, generation, &names))">
                 \(HTML.warning(record.parts))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, generation, countries)))\
                 \(try await facts(record, generation, countries, &names))\
                 \(try await rangeTable(record, generation))
-                <p class="note">These certificates are permanently used: nobody can sell or claim \
-                them
-                again.\(derived)\
-                \(address == nil ? "" : " Anybody can check that, at the address above.")</p>
-                \(proof)</article>
+                \(note)\(proof)</article>
                 \(downloads(record))\(allDevices(generation))
                 \(try await history(of: ranges, entry, &names))
                 """,
@@ -76,17 +75,25 @@ struct RedemptionPage: Sendable {
             let file = try? await gateway.proof(of: .redemption(entry), goingOnFrom: nil),
             let proof = EmbeddedProof(file)
         else { return .empty }
-        return """
-            <p class="note screen">This page contains its proof. Once saved, it can be checked \
-            offline: drop it on a <a href="\(VerificationPage.path)">verification page</a>, or \
-            give \
-            it to <code>drec verify</code>.</p>
-            \(HTML(proof))
-
+        let note = tr(
             """
+            This page contains its proof. Once saved, it can be checked offline: drop it on a \
+            <a>verification page</a>, or give it to {command}.
+            """,
+            ["command": HTML.code("drec verify")], link: VerifierPage.path)
+        return "<p class=\"note screen\">\(note)</p>\n\(HTML(proof))\n"
     }
 
     // MARK: Parts
+
+    static var finality: HTML {
+        tr("These certificates are permanently redeemed: nobody can sell or claim them again.")
+    }
+
+    /// The page's script shows it.
+    static var printButton: HTML {
+        "<button type=\"button\" data-print hidden>\(tr("Print, or save as PDF"))</button>"
+    }
 
     /// On paper, how small a statement is: one with long texts or many ranges is on one sheet too.
     private func density(
@@ -111,39 +118,44 @@ struct RedemptionPage: Sendable {
         }
     }
 
-    /// Who used how much of what, as the largest words of the sheet.
+    /// The claim, in the largest words of the sheet.
     private func whom(
         _ record: RedemptionRecord, _ generation: GenerationSummary, _ countries: [String]
     ) -> HTML {
-        let places = Words.list(countries.map { CountryNames.name(of: $0) })
-        let amount: HTML =
-            "<strong>\(Words.energy(record.count &* WattHours.perDREC)) of solar energy</strong>"
+        let beneficiary: HTML = "<span class=\"whom\">\(user: record.value.beneficiary)</span>"
+        let energy = Words.energy(record.count &* WattHours.perDREC)
         let scope = record.scope(of: generation, in: countries)
-        let years = Words.list(scope.years.map { String($0) })
-        let origin = places.isEmpty ? "" : " in \(places)"
-        let sentence: HTML =
-            scope.mismatch == nil && record.parts.faults.isEmpty
-            ? """
-            has used \(amount)\(places.isEmpty ? "" : " from \(places)") for its electricity \
-            \(record.during)
+        let origin = Words.countries(countries)
+        if scope.mismatch == nil, record.parts.faults.isEmpty {
+            return .lead(
+                tr(
+                    """
+                    {beneficiary} has redeemed <b>{energy} of solar energy</b> ({countries}) for \
+                    its electricity {during}.
+                    """,
+                    [
+                        "beneficiary": beneficiary, "energy": energy, "countries": origin,
+                        "during": record.during,
+                    ]))
+        }
+        let years = Language.current.list(scope.years.map { String($0) })
+        let claim = tr(
             """
-            : """
-            has redeemed \(amount) generated\(origin) in \(years)\
-            \(scope.mismatch.map { ". " + $0.localized.dropLast() } ?? "")
-            """
-        return """
-            <p class="whom">\(user: record.value.beneficiary)</p>
-            <p class="lead">\(sentence).</p>
-
-            """
+            {beneficiary} has redeemed <b>{energy} of solar energy</b> generated in {years} \
+            ({countries}).
+            """,
+            ["beneficiary": beneficiary, "energy": energy, "years": years, "countries": origin])
+        return .lead(claim, scope.mismatch.map { HTML($0) } ?? .empty)
     }
 
     /// What is said, beside the code that leads back to it.
     static func permalink(_ address: String?, _ words: HTML) -> HTML {
         guard let address, let code = QRCode(address) else { return words }
+        let link = tr(
+            "Permanent link: {url}",
+            ["url": "<a href=\"\(address)\" translate=\"no\">\(address)</a>" as HTML])
         return """
-            <div class="permalink"><div>\(words)<p class="sub">Permanent link: \
-            <a href="\(address)">\(address)</a></p></div>\(code.svg)</div>
+            <div class="permalink"><div>\(words)<p class="sub">\(link)</p></div>\(code.svg)</div>
 
             """
     }
@@ -161,13 +173,14 @@ struct RedemptionPage: Sendable {
                 ]
             })
         return """
-            <p class="screen downloads">Download:
+            <p class="screen downloads">\(tr("Download:"))
             <a href="/v1/redemptions/\(number)/proof" \
-            download="redemption-\(number).proof.json">proof</a> ·
-            <a href="/log/\(log)" download="entry-\(number).tlog-proof">tlog-proof</a> ·
+            download="redemption-\(number).proof.json">\(tr("proof"))</a> ·
+            <a href="/log/\(log)" download="entry-\(number).tlog-proof" \
+            translate="no">tlog-proof</a> ·
             <a href="/v1/redemptions/\(number)" download="redemption-\(number).json">JSON</a> ·
             \(file.link("CSV"))
-            <button type="button" data-print hidden>Print, or save as PDF</button></p>
+            \(RedemptionPage.printButton)</p>
 
             """
     }
@@ -176,7 +189,7 @@ struct RedemptionPage: Sendable {
         of ranges: [DRECRange], _ entry: LogIndex, _ names: inout AccountNames
     ) async throws -> HTML {
         guard ranges.count <= RedemptionPage.maximumRanges else {
-            return "<p class=\"note screen\">Each range above links to its history.</p>\n"
+            return "<p class=\"note screen\">\(tr("Each range above links to its history."))</p>\n"
         }
         var origins: [ProvenanceRecord] = []
         for range in ranges {
@@ -185,11 +198,15 @@ struct RedemptionPage: Sendable {
         let timeline = try await Timeline(origins).list(names: &names)
         guard !timeline.isEmpty else { return .empty }
         let picture = try await LineageDiagram.figure(
-            of: origins, title: "the energy of statement \(entry)", names: &names)
+            of: origins,
+            title: tr(
+                "Where the energy of statement {number} came from and went",
+                ["number": entry.description]), names: &names)
         return """
             <div class="screen">
-            \(HTML.section("History", timeline))\
-            <details class="card"><summary>Where each watt-hour came from and went</summary>
+            \(HTML.section(tr("History"), timeline))\
+            <details class="card">\
+            <summary>\(tr("Where each watt-hour came from and went"))</summary>
             \(picture)</details></div>
 
             """

@@ -2,6 +2,7 @@ import Catalogue
 import Foundation
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -13,34 +14,51 @@ struct ReservationPage: Sendable {
     func page(_ asked: PageRequest) async throws -> Page {
         guard let number = UInt64(decimal: asked.id),
             let record: ReservationRecord = try await gateway.item(number)
-        else { return Notices.notFound("Reservation \(asked.id)") }
+        else {
+            return Notices.notFound(
+                Phrase("Reservation {number}", ["number": PhraseValue.user(asked.id)]))
+        }
         let now = Timestamp(UInt64(max(0, Date.now.timeIntervalSince1970)))
         var names = AccountNames(gateway)
         let (terms, value) = (record.value.terms, record.value)
-        let target = terms.target == 0 ? "all energy" : "\(Digits.grouped(terms.target)) kWh"
+        let buyer = try await names.link(AccountID(value.buyer))
+        let during = Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end))
+        let request =
+            terms.target == 0
+            ? tr(
+                "{buyer} wants all energy of {count} device, generated {during}.",
+                plural: "{buyer} wants all energy of {count} devices, generated {during}.",
+                count: value.devices.count, ["buyer": buyer, "during": during])
+            : tr(
+                "{buyer} wants {amount} kWh of {count} device, generated {during}.",
+                plural: "{buyer} wants {amount} kWh of {count} devices, generated {during}.",
+                count: value.devices.count,
+                ["buyer": buyer, "amount": terms.target, "during": during])
+        let delivered = tr(
+            "{count} kWh has been delivered.", plural: "{count} kWh have been delivered.",
+            count: value.completed)
         let months = try await gateway.reservedMonths(of: value.projects.map { ProjectID($0) })
         let table = HTML.table(
-            "By the month of generation. Late: delivered after the period",
-            [.text("Month"), .number("kWh"), .number("Of which late")],
+            tr("By the month of generation. Late: delivered after the period"),
+            [.text(tr("Month")), .number("kWh"), .number(tr("Of which late"))],
             months.map { row in
                 [
                     row.month.ordinal == 0
-                        ? "Before this node’s history" : HTML(row.month.words),
+                        ? tr("Before this node’s history")
+                        : HTML(Language.current.month(row.month)),
                     HTML(Words.kilowattHours(row.energy.rawValue)),
                     HTML(Words.kilowattHours(row.late.rawValue)),
                 ]
             })
         let all = try await HTML.facts(of: record, names: &names)
+        let deliveries = months.isEmpty ? HTML.paragraph(tr("Nothing yet.")) : table
         return Page(
-            title: "Reservation \(number)", heading: "Reservation \(number)",
+            title: Phrase("Reservation {number}", ["number": String(number)]),
             body: """
-                <p class="lead">\(try await names.link(AccountID(value.buyer))) wants \(target) of \
-                \(Digits.count(value.devices.count, "device", "devices")), generated \
-                \(Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end))). \
-                \(grouped: value.completed) kWh have been delivered. \(value.state(at: now))</p>
-                <p>\(terms.conditions.joined(separator: " "))</p>
-                \(HTML.section("Deliveries", months.isEmpty ? "<p>Nothing yet.</p>\n" : table))
-                \(HTML.folded("Its terms in full", all))
+                \(HTML.lead(request, delivered, HTML(value.state(at: now))))\
+                <p>\(Phrase(sentences: terms.conditions))</p>
+                \(HTML.section(tr("Deliveries"), deliveries))
+                \(HTML.folded(tr("Its terms in full"), all))
                 """,
             json: "/v1/reservations/\(number)", path: "/reservations/\(number)",
             commands: ["drec reservation show \(number)"])

@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -24,12 +25,15 @@ struct StatementSheet: Sendable {
         else {
             throw BadParameter(
                 text: asked.id,
-                wanted: "a list of up to \(StatementSheet.limit) redemptions’ entry numbers")
+                advice: Phrase(
+                    "Enter the numbers of up to {limit} different statements.",
+                    ["limit": StatementSheet.limit]))
         }
         var records: [RedemptionRecord] = []
         for number in numbers {
             guard let record = try await gateway.redemption(LogIndex(number)) else {
-                return Notices.notFound("A redemption at entry #\(number)")
+                return Notices.notFound(
+                    Phrase("Redemption statement {number}", ["number": "#\(number)"]))
             }
             records.append(record)
         }
@@ -40,25 +44,31 @@ struct StatementSheet: Sendable {
         let path = "/redemptions/\(numbers.map(String.init).joined(separator: ","))"
         let address = site.address(askedAt: asked.host).map { $0.text + path }
         let sum = records.reduce(0) { $0 + $1.count }
-        let words: HTML = """
-            <p class="whom">\(Words.energy(sum &* WattHours.perDREC)) of solar energy</p>
-            <p class="lead">(\(Words.megawattHours(sum))) have been redeemed on the network \
-            \(user: gateway.network.name) by \(try await redeemers(records)), on behalf of the \
-            beneficiaries below.</p>
-
-            """
+        let energy = tr(
+            "{energy} of solar energy", ["energy": Words.energy(sum &* WattHours.perDREC)])
+        let words = HTML.lead(
+            tr(
+                """
+                {energy} ({megawattHours}) have been redeemed on the network {network} by \
+                {accounts}, on behalf of the beneficiaries below.
+                """,
+                [
+                    "energy": "<span class=\"whom\">\(energy)</span>" as HTML,
+                    "megawattHours": Words.megawattHours(sum),
+                    "network": HTML(user: gateway.network.name),
+                    "accounts": try await redeemers(records),
+                ]))
+        let note = HTML.note(
+            RedemptionPage.finality, derived(records, generations),
+            tr("Each statement has a page of its own, with its proof."))
         return Page(
-            title: "Statements of use", heading: "Statements of use",
+            title: Phrase("Redemption statements"),
             body: """
                 <article class="statement\(records.count > 12 ? " densest" : " dense")">
                 \(HTML.warning(records.flatMap(\.parts)))\
                 \(RedemptionPage.permalink(address, words))\(try await table(records, generations))
-                <p class="note">These certificates are permanently used: nobody can sell or claim \
-                them
-                again.\(derived(records, generations)) Each statement has a page of its own, with \
-                its proof.</p></article>
-                <p class="screen downloads"><button type="button" data-print hidden>Print, or save
-                as PDF</button></p>
+                \(note)</article>
+                <p class="screen downloads">\(RedemptionPage.printButton)</p>
 
                 """, path: path, lifetime: .numbered)
     }
@@ -74,18 +84,36 @@ struct StatementSheet: Sendable {
 
     /// Which of them have energy that was not measured.
     private func derived(_ records: [RedemptionRecord], _ generations: [GenerationSummary])
-        -> String
+        -> HTML
     {
         var entries: [Bool?: [String]] = [:]
         for (record, generation) in zip(records, generations) {
             let found: Bool? = generation.isEstimated ? true : generation.isComplete ? false : nil
             entries[found, default: []].append(record.entry.description)
         }
-        let derived = entries[true].map { " Energy derived from payments is in \(Words.list($0))." }
-        let open = entries[Bool?.none].map {
-            " This sheet could not check whether all energy of \(Words.list($0)) was measured."
+        let derived = entries[true].map {
+            tr(
+                "Energy derived from payments is in {statements}.",
+                ["statements": Language.current.list($0)])
         }
-        return (derived ?? "") + (open ?? "")
+        let open = entries[Bool?.none].map {
+            tr(
+                "This sheet could not check whether all energy of {statements} was measured.",
+                ["statements": Language.current.list($0)])
+        }
+        return .sentences([derived ?? .empty, open ?? .empty])
+    }
+
+    private func origin(_ countries: String, _ scope: ClaimScope) -> HTML {
+        switch (scope.isOutsideMarket, scope.isOutsidePeriod) {
+        case (true, true):
+            tr("{countries}, outside the market and period of its use", ["countries": countries])
+        case (true, false):
+            tr("{countries}, outside the market of its use", ["countries": countries])
+        case (false, true):
+            tr("{countries}, outside the period of its use", ["countries": countries])
+        case (false, false): HTML(countries)
+        }
     }
 
     private func table(
@@ -94,22 +122,22 @@ struct StatementSheet: Sendable {
         var origins: [HTML] = []
         for (record, generation) in zip(records, generations) {
             let countries = try await gateway.countries(of: record.ranges)
-            let remark =
-                record.scope(of: generation, in: countries).mismatch.map { ". \($0)" } ?? ""
-            origins.append(HTML(Words.list(countries.map { CountryNames.label(of: $0) }) + remark))
+            origins.append(
+                origin(Words.countries(countries), record.scope(of: generation, in: countries)))
         }
         return HTML.table(
-            "Beneficiary and purpose",
+            tr("Beneficiary and purpose"),
             [
-                .text("Used by"), .number("kWh"), .text("Made in"), .text("Used in"),
-                .text("For"), .text("Purpose"), .text("No."),
+                .text(tr("Beneficiary")), .number("kWh"), .text(tr("Country of generation")),
+                .text(tr("Country of consumption")),
+                .text(tr("Period")), .text(tr("Purpose")), .text(tr("No.")),
             ],
             zip(records, origins).map { record, origin in
                 let value = record.value
                 return [
                     "\(user: value.beneficiary) \(HTML.faultBadge(record.parts))",
                     HTML(Digits.grouped(record.count)), origin,
-                    HTML(CountryNames.label(of: value.location)),
+                    HTML(Words.country(value.location)),
                     HTML(record.days),
                     HTML(user: value.purpose),
                     HTML.link(

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -54,7 +55,9 @@ struct Timeline {
             if isLeftOut, events.count > Timeline.maximumEvents {
                 if index == half {
                     let rest = events.count - Timeline.maximumEvents
-                    items += "<li>and \(count: UInt64(rest), "more event", "more events")</li>\n"
+                    let more = tr(
+                        "and {count} more event", plural: "and {count} more events", count: rest)
+                    items += "<li>\(more)</li>\n"
                 }
                 continue
             }
@@ -71,22 +74,29 @@ struct Timeline {
     private var lapses: [(entry: LogIndex, item: HTML)] {
         let frozen = freezes.map { freeze in
             let more: HTML = """
-                \(Words.energy(freeze.wattHours)) · \(Timeline.link(freeze.entry)) · \
+                \(Words.energy(freeze.wattHours)) · \(HTML.entry(freeze.entry)) · \
                 \(freeze.outlook)
                 """
-            let sentence: HTML = "<strong>Frozen</strong> because \(freeze.cause.reason)"
+            let sentence =
+                switch freeze.cause {
+                case .revoked:
+                    tr("<b>Frozen</b> because an attestation of its readings was revoked")
+                case .corrected: tr("<b>Frozen</b> because its readings were corrected")
+                }
             return (freeze.entry, HTML.event(.cross, "bad", sentence, more, HTML.date(freeze.time)))
         }
         // Several ranges of a statement may lie in one EAC.
         var seen: [LogIndex: Set<DRECRange>] = [:]
         let cancelled = records.flatMap(\.cancellations)
             .filter { seen[$0.entry, default: []].insert($0.range).inserted }.map { one in
-                let block: HTML = one.block.isEmpty ? .empty : " of block \(user: one.block)"
-                let sentence: HTML = """
-                    <strong>Cancelled</strong> by the registry: \
-                    \(Words.serials(one.numbers))\(block)
-                    """
-                let more: HTML = "\(one.range.shortName) · \(Timeline.link(one.entry))"
+                let numbers = Words.serials(one.numbers)
+                let sentence =
+                    one.block.isEmpty
+                    ? tr("<b>Cancelled</b> by the registry: {numbers}", ["numbers": numbers])
+                    : tr(
+                        "<b>Cancelled</b> by the registry: {numbers} of block {block}",
+                        ["numbers": numbers, "block": HTML(user: one.block)])
+                let more: HTML = "\(one.range.shortName) · \(HTML.entry(one.entry))"
                 return (
                     one.entry, HTML.event(.cross, "waiting", sentence, more, HTML.date(one.time))
                 )
@@ -94,27 +104,27 @@ struct Timeline {
         return (frozen + cancelled).sorted { $0.0 < $1.0 }
     }
 
-    private static func link(_ entry: LogIndex) -> HTML {
-        HTML.link("/entries/\(entry.rawValue)", "entry \(entry.rawValue)")
-    }
-
     private static func name(_ devices: some Collection<DeviceID>) -> HTML {
-        if let only = devices.first, devices.count == 1 { return "device \(HTML.link(only))" }
-        return "\(count: UInt64(devices.count), "device", "devices")"
+        if let only = devices.first, devices.count == 1 {
+            return tr("device {id}", ["id": HTML.link(only)])
+        }
+        return Words.devices(devices.count)
     }
 
     /// The origin that frozen energy had. It is only reported, since its evidence is gone.
     private static func generation(of freeze: FreezeRecord) -> HTML {
         let number = freeze.verification.rawValue
-        let readings = HTML.link("/verifications/\(number)", "readings \(number)")
+        let readings = HTML.link(
+            "/verifications/\(number)", tr("readings {number}", ["number": String(number)]))
         let energy = Words.energy(freeze.wattHours)
         guard let period = freeze.period else {
             return HTML.event(
-                .sun, .empty, "<strong>Reported</strong> in \(readings)", "\(energy)", .empty)
+                .sun, .empty, tr("<b>Reported</b> in {readings}", ["readings": readings]),
+                "\(energy)", .empty)
         }
         let days = Words.during(from: period.lowerBound, to: period.upperBound)
         return HTML.event(
-            .sun, .empty, "<strong>Reported</strong> for \(name(freeze.devices))",
+            .sun, .empty, tr("<b>Reported</b> for {devices}", ["devices": name(freeze.devices)]),
             "\(energy) \(days) · \(readings)", HTML.date(period.lowerBound))
     }
 
@@ -126,12 +136,14 @@ struct Timeline {
             let start = sources.map(\.read.start).min(), let end = sources.map(\.read.end).max()
         else { return .empty }
         let energy = sources.reduce(UInt64(0)) { $0 + $1.share.rawValue }
-        var by = Timeline.name(Set(sources.map(\.device)))
-        if records.contains(where: \.hasDerivedEnergy) {
-            by += ", with energy derived from payments"
-        }
+        let devices = Timeline.name(Set(sources.map(\.device)))
+        let sentence =
+            records.contains(where: \.hasDerivedEnergy)
+            ? tr(
+                "<b>Generated</b> by {devices}, with energy derived from payments",
+                ["devices": devices]) : tr("<b>Generated</b> by {devices}", ["devices": devices])
         return HTML.event(
-            .sun, .empty, "<strong>Generated</strong> by \(by)",
+            .sun, .empty, sentence,
             "\(Words.energy(energy)) \(Words.during(from: start, to: end))", HTML.date(start))
     }
 
@@ -139,35 +151,63 @@ struct Timeline {
         let step = event.step
         let owner = try await names.link(step.to)
         let energy = Words.energy(event.count * WattHours.perDREC)
-        let more: HTML = "\(energy) · \(Timeline.link(step.entry))"
-        func told(
+        let more: HTML = "\(energy) · \(HTML.entry(step.entry))"
+        func line(
             _ sentence: HTML, _ icon: Icon, _ tone: HTML = .empty, _ lead: HTML = .empty
         ) -> HTML {
             HTML.event(icon, tone, sentence, lead + more, HTML.date(step.time))
         }
         switch step.kind {
-        case .mint: return told("<strong>Certified</strong> for \(owner)", .check)
-        case .moved(.trade), .moved(.sell):
-            var from = HTML.empty
-            if let account = step.from { from = " by \(try await names.link(account))" }
-            let what: HTML = step.kind == .moved(.sell) ? "Sold" : "Transferred"
-            return told("<strong>\(what)</strong>\(from) to \(owner)", .transfer)
+        case .mint: return line(tr("<b>Issued</b> to {owner}", ["owner": owner]), .check)
+        case .moved(.trade):
+            let sender = try await names.link(step.from ?? step.account)
+            return line(
+                tr(
+                    "<b>Transferred</b> by {sender} to {owner}",
+                    ["sender": sender, "owner": owner]),
+                .transfer)
+        case .moved(.sell):
+            let seller = try await names.link(step.from ?? step.account)
+            return line(
+                tr("<b>Sold</b> by {seller} to {owner}", ["seller": seller, "owner": owner]),
+                .transfer)
         case .moved(.redeem):
             let use = records.flatMap(\.redemptions).first { $0.entry == step.entry }
             let whose = use.map { HTML(user: $0.value.beneficiary) } ?? owner
             let purpose = use.map { "“\(user: $0.value.purpose)” · " as HTML } ?? .empty
-            return told("<strong>Used</strong> by \(whose)", .document, "spent", purpose)
+            return line(
+                tr("<b>Redeemed</b> for {beneficiary}", ["beneficiary": whose]), .document, "spent",
+                purpose)
         case .moved(.release):
             let label =
                 records.first { $0.range.intersection(step.range) != nil }?.label(of: step)
                 ?? step.kind.label
-            return told("<strong>\(label)</strong>, and back with \(owner)", .transfer)
+            return line(
+                tr("<b>{outcome}</b>, and back with {owner}", ["outcome": label, "owner": owner]),
+                .transfer)
         case .moved(.retire) where step.account != step.to:
             let registrar = try await names.link(step.account)
-            return told("<strong>Retired</strong> at \(registrar) for \(owner)", .cross, "waiting")
-        case .moved(let action):
-            let sentence: HTML = "<strong>\(action.label)</strong> by \(owner)"
-            return action == .retire ? told(sentence, .cross, "waiting") : told(sentence, .transfer)
+            return line(
+                tr(
+                    "<b>Retired</b> at {registrar} for {owner}",
+                    ["registrar": registrar, "owner": owner]), .cross, "waiting")
+        case .moved(.retire):
+            let parts = records.flatMap(\.lots).filter { $0.entry == step.entry }.flatMap(
+                \.standing.parts)
+            let sentence =
+                parts.worst == .withdrawn
+                ? tr("<b>Withdrawn as a correction</b> by {owner}", ["owner": owner])
+                : tr("<b>Withdrawn without a claim</b> by {owner}", ["owner": owner])
+            return line(sentence, .cross, "waiting")
+        case .moved(.offer):
+            return line(tr("<b>Offered</b> by {owner}", ["owner": owner]), .transfer)
+        case .moved(.withdrawOffer):
+            return line(tr("<b>Taken off the market</b> by {owner}", ["owner": owner]), .transfer)
+        case .moved(.request):
+            return line(
+                tr("<b>Requested from a registry</b> by {owner}", ["owner": owner]), .transfer)
+        case .moved(.unspecified), .moved(.UNRECOGNIZED):
+            return line(tr("<b>Moved</b> by {owner}", ["owner": owner]), .transfer)
         }
     }
 }

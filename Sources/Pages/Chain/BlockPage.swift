@@ -2,6 +2,7 @@ import Catalogue
 import Foundation
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -17,21 +18,27 @@ struct BlockPage: Sendable {
         case .digest(let hash):
             guard let record = try await gateway.block(hash: hash) else {
                 return Notices.notFound(
-                    "Block \(hash)", hint: HTML.history(after: try await gateway.status().base))
+                    Phrase("Block {number}", ["number": hash.hex]),
+                    hint: HTML.history(after: try await gateway.status().base))
             }
             return try await page(of: record, json: "/v1/blocks/\(hash)", .final)
         case .block(let height):
             guard let record = try await gateway.block(height) else {
                 let status = try await gateway.status()
                 if let base = status.base, height <= base.height, height > Height(0) {
-                    return Notices.notHeld("Block \(height)", after: base)
+                    return Notices.notHeld(
+                        Phrase("Block {number}", ["number": height.rawValue]), after: base)
                 }
                 return height > status.height
-                    ? Notices.notYet("Block \(height)", height: status.height)
-                    : Notices.notFound("Block \(height)")
+                    ? Notices.notYet(
+                        Phrase("Block {number}", ["number": height.rawValue]), height: status.height
+                    )
+                    : Notices.notFound(Phrase("Block {number}", ["number": height.rawValue]))
             }
             return try await page(of: record, json: "/v1/blocks/\(height)", .numbered)
-        default: throw BadParameter(text: asked.id, wanted: "a block’s number or its hash")
+        default:
+            throw BadParameter(
+                text: asked.id, advice: Phrase("Enter a block’s number or its hash."))
         }
     }
 
@@ -44,17 +51,23 @@ struct BlockPage: Sendable {
         var renderer = ListRenderer(gateway)
         var list = try await renderer.list(try await transactions(of: record))
         if count > BlockPage.maximumRows {
-            list += "<p>These are the first \(BlockPage.maximumRows) of \(grouped: count).</p>\n"
+            list += .paragraph(
+                tr(
+                    "These are the first {shown} of {total}.",
+                    ["shown": BlockPage.maximumRows, "total": count]))
         }
+        let lead = tr(
+            "Final since {time}, proposed by {authority}.",
+            ["time": time(record), "authority": names(of: [Int(record.header.proposer)], in: set)])
+        let content =
+            count == 0
+            ? HTML.paragraph(tr("Nothing happened in it."))
+            : HTML.section(HTML(TransactionRecord.list.count(count)), list)
         return Page(
-            title: "Block \(height)", heading: "Block \(grouped: height.rawValue)",
+            title: Phrase("Block {number}", ["number": height.rawValue]),
             body: """
-                <p class="lead">Final since \(time(record)), proposed by \
-                \(names(of: [Int(record.header.proposer)], in: set)).</p>
-                \(count == 0
-                    ? "<p>Nothing happened in it.</p>\n"
-                    : HTML.section(HTML(Digits.count(count, "transaction", "transactions")), list))
-                \(HTML.folded("Signatures and hashes", facts(record, set)))
+                \(HTML.lead(lead))\(content)
+                \(HTML.folded(tr("Signatures and hashes"), facts(record, set)))
                 \(neighbours(height))
                 """,
             json: json, path: String(json.dropFirst("/v1".count)),
@@ -83,7 +96,7 @@ struct BlockPage: Sendable {
     private func names(of places: [Int], in set: AuthoritySet?) -> HTML {
         places.map { place in
             guard let set, set.members.indices.contains(place) else {
-                return HTML("Authority \(place)")
+                return tr("Authority {number}", ["number": place])
             }
             return HTML(user: set.members[place].name)
         }.joined(by: ", ")
@@ -100,31 +113,32 @@ struct BlockPage: Sendable {
         let who: HTML = signers.isEmpty ? .empty : ": \(names(of: signers, in: set))"
         let parent = HTML.hex(header.parentHash)
         return HTML.facts([
-            ("Hash", HTML.link("/blocks/\(record.hash)", HTML.code(record.hash.hex))),
+            (tr("Hash"), HTML.link("/blocks/\(record.hash)", HTML.code(record.hash.hex))),
             (
-                "Parent",
+                tr("Parent"),
                 header.height > 1
                     ? HTML.link("/blocks/\(Array(header.parentHash).hex)", parent) : parent
             ),
-            ("Epoch and view", "\(header.epoch), \(header.view)"),
+            (tr("Epoch and view"), "\(header.epoch), \(header.view)"),
             (
-                "Finalized by",
-                "\(Digits.count(signatures, "authority", "authorities"))\(who)"
+                tr("Finalized by"),
+                tr("{count} authority", plural: "{count} authorities", count: signatures) + who
             ),
-            ("Log size", HTML(Digits.grouped(header.logSize))),
-            ("Log root", HTML.hex(header.logRoot)),
-            ("State root", HTML.hex(header.stateRoot)),
+            (tr("Log size"), HTML(Digits.grouped(header.logSize))),
+            (tr("Log root"), HTML.hex(header.logRoot)),
+            (tr("State root"), HTML.hex(header.stateRoot)),
         ])
     }
 
     private func neighbours(_ height: Height) -> HTML {
         let before = height.rawValue > 1 ? height.rawValue - 1 : nil
         let previous: HTML =
-            before.map { "<a rel=\"prev\" href=\"/blocks/\($0)\">Previous block</a> · " } ?? .empty
+            before.map { "<a rel=\"prev\" href=\"/blocks/\($0)\">\(tr("Previous block"))</a> · " }
+            ?? .empty
         let (next, _) = height.rawValue.addingReportingOverflow(1)
         return """
             <p class="next screen">\(previous)<a rel="next" \
-            href="/blocks/\(next)">Next block</a></p>
+            href="/blocks/\(next)">\(tr("Next block"))</a></p>
 
             """
     }

@@ -2,6 +2,7 @@ import Catalogue
 import Foundation
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Merkle
 import Primitives
@@ -13,7 +14,7 @@ struct TransactionPage: Sendable {
 
     /// By its id.
     func page(id asked: PageRequest) async throws -> Page {
-        let id = try asked.identified("a transaction’s id, 64 hexadecimal digits") {
+        let id = try asked.identified(Phrase("Enter a transaction’s id: 64 hexadecimal digits.")) {
             if case .digest(let id) = $0 { id } else { nil }
         }
         if let record = try await gateway.transaction(id) { return try await page(of: record) }
@@ -21,53 +22,67 @@ struct TransactionPage: Sendable {
         if let refusal = await gateway.refusal(of: id) { return Notices.refused(id, refusal) }
         let base = try await gateway.status().base
         return Notices.notFound(
-            "Transaction \(id)", hint: TransactionPage.hint + HTML.history(after: base))
+            Phrase("Transaction {id}", ["id": id.hex]),
+            hint: TransactionPage.hint + HTML.history(after: base))
     }
 
     /// By its place in the log.
     func page(at asked: PageRequest) async throws -> Page {
-        let index = try asked.entry("an entry’s number")
+        let index = try asked.entry(Phrase("Enter an entry’s number, such as 12."))
         if let record = try await gateway.transaction(at: index) {
             return try await page(of: record, isEntry: true)
         }
         let status = try await gateway.status()
         if let base = status.base, index.rawValue < base.header.logSize {
-            return Notices.notHeld("Entry \(index)", after: base)
+            return Notices.notHeld(
+                Phrase("Entry {number}", ["number": index.description]), after: base)
         }
         return index.rawValue >= status.logSize
-            ? Notices.notYet("Entry \(index)", height: status.height)
-            : Notices.notFound("Entry \(index)")
+            ? Notices.notYet(
+                Phrase("Entry {number}", ["number": index.description]), height: status.height)
+            : Notices.notFound(Phrase("Entry {number}", ["number": index.description]))
     }
 
-    private static let hint: HTML = """
-        <p>If it was sent just now, it may not have reached this node, or the rules refused it.
-        Sending the same bytes again is safe.</p>
-
-        """
+    private static var hint: HTML {
+        .paragraph(
+            tr(
+                """
+                If it was sent just now, it may not have reached this node, or the rules refused \
+                it. Sending the same bytes again is safe.
+                """
+            ))
+    }
 
     private func page(of record: TransactionRecord, isEntry: Bool = false) async throws -> Page {
-        let action = record.body.action?.described.type.label ?? "Unknown action"
+        let action = record.body.action?.described.type.label ?? Phrase("Unknown action").localized
         var feed = ActivityFeed(gateway)
-        let sentence = try await feed.told(record).sentence
+        let sentence = try await feed.summary(record).sentence
         var names = feed.names
         let account = try await names.link(AccountID(record.body.account))
         let asked = try await asked(record.body.action, names: &names)
         let effects = try await EventSentences(names: names).list(record.receipt.events)
         let index = record.index
-        let title = isEntry ? "Entry \(index)" : "Transaction \(record.id.hex.prefix(16))…"
+        let title =
+            isEntry
+            ? Phrase("Entry {number}", ["number": index.description])
+            : Phrase("Transaction {id}", ["id": "\(record.id.hex.prefix(16))…"])
+        let lead = tr(
+            "Signed for {account}, {time}, entry {number} of the ledger.",
+            [
+                "account": account, "time": HTML.time(seconds: record.receipt.time),
+                "number": index.description,
+            ])
         let statement: HTML =
             if case .redeem = record.body.action {
-                "<p><a href=\"/redemptions/\(index.rawValue)\">Statement of use</a></p>\n"
+                .paragraph(.link("/redemptions/\(index.rawValue)", tr("Redemption statement")))
             } else { .empty }
         return Page(
-            title: "\(title), \(action)", heading: "\(sentence) \(HTML.badge("Final", .good))",
+            title: Phrase(verbatim: "\(title.localized), \(action)"),
+            heading: "\(sentence) \(HTML.badge(tr("Final"), .good))",
             body: """
-                <p class="lead">Signed for \(account), \
-                \(HTML.time(seconds: record.receipt.time)), entry \(index.description) of the
-                ledger.</p>
-                \(statement)\(HTML.section("What it changed", effects))
-                \(HTML.folded("What was requested, in full", asked))
-                \(HTML.folded("Signature, hashes and proof", facts(record, account: account)))
+                \(HTML.lead(lead))\(statement)\(HTML.section(tr("What it changed"), effects))
+                \(HTML.folded(tr("What was requested, in full"), asked))
+                \(HTML.folded(tr("Signature, hashes and proof"), facts(record, account: account)))
                 """,
             json: isEntry ? "/v1/entries/\(index.rawValue)" : "/v1/transactions/\(record.id)",
             path: isEntry ? "/entries/\(index.rawValue)" : "/transactions/\(record.id)",
@@ -79,7 +94,7 @@ struct TransactionPage: Sendable {
         _ action: ProtoTransactionBody.OneOf_Action?, names: inout AccountNames
     ) async throws -> HTML {
         guard let action else {
-            return "<p>This version of the program does not know this action.</p>\n"
+            return HTML.paragraph(tr("This version of the program does not know this action."))
         }
         if case .proposeAuthorityChange(let proposal) = action {
             return try await AuthorityWords.proposal(proposal, names: &names)
@@ -90,7 +105,8 @@ struct TransactionPage: Sendable {
     /// What clients of transparency logs take, and what the entry is made of.
     private func logProof(of index: LogIndex) -> HTML {
         let parts: [(LogEntryPath.Part, HTML)] = [
-            (.proof, "tlog-proof"), (.transaction, "transaction"), (.receipt, "receipt"),
+            (.proof, .code("tlog-proof")), (.transaction, tr("transaction")),
+            (.receipt, tr("receipt")),
         ]
         return parts.map { part, name -> HTML in
             let path = LogEntryPath(index: index.rawValue, part: part).path
@@ -104,25 +120,26 @@ struct TransactionPage: Sendable {
     private func facts(_ record: TransactionRecord, account: HTML) -> HTML {
         let body = record.body
         let signers = body.signers.map { signer -> HTML in
-            "\(HTML.hex(signer.publicKey)), nonce \(signer.nonce)"
+            tr(
+                "{key}, nonce {nonce}",
+                ["key": HTML.hex(signer.publicKey), "nonce": String(signer.nonce)])
         }
         return HTML.facts([
-            ("Id", HTML.link("/transactions/\(record.id)", HTML.code(record.id.hex))),
-            ("Entry", HTML.link(entry: record.index)),
-            ("Block", HTML.link(height: record.height)),
-            ("In the log", logProof(of: record.index)),
-            ("Acted for", account),
-            ("Signed by", signers.joined(by: "<br>\n")),
-            ("Submitted with", HTML(body.channel.label)),
-            ("Valid until", HTML.time(seconds: body.notAfter)),
+            (tr("Id"), HTML.link("/transactions/\(record.id)", HTML.code(record.id.hex))),
+            (tr("Entry"), HTML.link(entry: record.index)),
+            (tr("Block"), HTML.link(height: record.height)),
+            (tr("In the log"), logProof(of: record.index)),
+            (tr("Acted for"), account),
+            (tr("Signed by"), signers.joined(by: "<br>\n")),
+            (tr("Submitted with"), HTML(body.channel.label)),
+            (tr("Valid until"), HTML.time(seconds: body.notAfter)),
             (
-                "Reads",
+                tr("Readings"),
                 body.readsCount == 0
                     ? .empty
-                    : """
-                    \(grouped: UInt64(body.readsCount)), bound by the root \
-                    \(HTML.hex(body.readsRoot))
-                    """
+                    : tr(
+                        "{number}, bound by the root {hash}",
+                        ["number": body.readsCount, "hash": HTML.hex(body.readsRoot)])
             ),
         ])
     }

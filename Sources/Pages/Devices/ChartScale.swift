@@ -1,3 +1,4 @@
+import Localization
 import Markup
 
 /// How high a chart of energy reaches, in Wh: to its highest bar, and to the ceilings that stand
@@ -15,14 +16,15 @@ struct ChartScale {
         let marks = ceilings.filter { $0 <= reach } + expected.map { min($0, reach) }
         top = max(1, highest, marks.max() ?? 0)
         leavesOut = ceilings.contains { $0 > reach }
-        key = ceilings.contains { $0 <= reach } ? [("limit", "Ceiling")] : []
+        key = ceilings.contains { $0 <= reach } ? [("limit", tr("Ceiling"))] : []
     }
 
     func shows(_ ceiling: UInt64) -> Bool { ceiling <= top }
 
     /// What a caption adds where a dashed line is missing.
     var remark: HTML {
-        leavesOut ? " A ceiling of more than twice the highest bar is only in the table." : .empty
+        leavesOut
+            ? tr("A ceiling of more than twice the highest bar is only in the table.") : .empty
     }
 
     // MARK: Geometry
@@ -42,7 +44,7 @@ struct ChartScale {
     /// Both axes with the top of the scale, large ones in whole kWh, and what is drawn at them.
     ///
     /// - Parameter name: tells the chart from others on its page.
-    func picture(_ name: String, title: HTML, description: String, _ content: HTML) -> HTML {
+    func picture(_ name: String, title: HTML, description: HTML, _ content: HTML) -> HTML {
         """
         <svg class="chart" viewBox="0 0 640 274" role="img" \
         aria-labelledby="\(name)-title \(name)-desc">

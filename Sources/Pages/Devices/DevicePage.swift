@@ -2,6 +2,7 @@ import Catalogue
 import Foundation
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -17,8 +18,9 @@ struct DevicePage: Sendable {
 
     func page(_ asked: PageRequest) async throws -> Page {
         let id = try asked.device()
+        let title = Phrase("Device {id}", ["id": id.description])
         guard let record = try await gateway.device(id) else {
-            return Notices.notFound("Device \(id)")
+            return Notices.notFound(title)
         }
         let months = try await gateway.months(
             of: id, before: nil, limit: MonthlyChart.maximumMonths)
@@ -32,42 +34,55 @@ struct DevicePage: Sendable {
         let details = record.value.details
         let monthly =
             MonthlyChart(months, issuance, of: id)?.figure
-            ?? "<p>It has not sent any reads yet.</p>\n"
+            ?? HTML.paragraph(tr("It has not sent any readings yet."))
         let revisions = try await gateway.revisions(
             of: id, before: nil, limit: DevicePage.revisionsShown)
         let base = try await gateway.status().base
-        let later: HTML = base == nil ? .empty : " held here and earlier ones"
+        let lead = HTML.lead(
+            generation(of: record, owner: owner, isComplete: base == nil), derived(details),
+            try await history(of: record.value, &names))
+        let readings =
+            Rows.reads(reads) + .paragraph(.link("/devices/\(id)/reads", tr("All its readings")))
         return Page(
-            title: "Device \(id)",
+            title: title,
             heading: record.value.status == .active
                 ? "\(record.inWords)" : "\(record.inWords) \(HTML.badge(record.value.status))",
             body: """
-                <p class="lead">Device \(id.description) of \(owner) has generated \
-                \(Words.energy(record.energy.rawValue)), by \
-                \(Digits.count(record.readCount, "reading", "readings"))\(later).\
-                \(derived(details))\(history(of: record.value))</p>
-                \(try await promises(id, &names))\
-                <div class="plots">\(HTML.section("Generation by month", monthly))
+                \(lead)\(try await promises(id, &names))\
+                <div class="plots">\(HTML.section(tr("Generation by month"), monthly))
                 \(days(months, reads, of: id))</div>
-                <div class="grid"><section class="w7"><h2>About this device</h2>
+                <div class="grid"><section class="w7"><h2>\(tr("About this device"))</h2>
                 \(about(details, owner: owner))
-                <details><summary>Hashes, codes and proof</summary>
+                <details><summary>\(tr("Hashes, codes and proof"))</summary>
                 \(facts(record))\
-                \(HTML.download("/v1/devices/\(id)/revisions", "All its revisions as CSV"))\
+                \(HTML.download("/v1/devices/\(id)/revisions", tr("All its revisions as CSV")))\
                 </details></section>
-                <section class="w5"><h2>Where it is</h2>
+                <section class="w5"><h2>\(tr("Where it is"))</h2>
                 \(WorldMap.figure([.init(country: details.country, words: "")]))</section></div>
-                \(HTML.folded(
-                    "Latest readings",
-                    Rows.reads(reads)
-                        + """
-                        <p><a href="/devices/\(id.description)/reads">All its readings</a></p>
-
-                        """
-                        + HTML.history(after: base)))
+                \(HTML.folded(tr("Latest readings"), readings + HTML.history(after: base)))
                 \(revisions.count > 1 ? changes(revisions) : .empty)
                 """,
             json: "/v1/devices/\(id)", path: "/devices/\(id)", commands: ["drec show \(id)"])
+    }
+
+    private func generation(of record: DeviceRecord, owner: HTML, isComplete: Bool) -> HTML {
+        let (id, energy) = (record.id.description, Words.energy(record.energy.rawValue))
+        return isComplete
+            ? tr(
+                "Device {id} of {owner} has generated {energy}, by {count} reading.",
+                plural: "Device {id} of {owner} has generated {energy}, by {count} readings.",
+                count: record.readCount, ["id": id, "owner": owner, "energy": energy])
+            : tr(
+                """
+                Device {id} of {owner} has generated {energy}, by {count} reading held here and \
+                earlier ones.
+                """,
+                plural:
+                    """
+                    Device {id} of {owner} has generated {energy}, by {count} readings held here \
+                    and earlier ones.
+                    """,
+                count: record.readCount, ["id": id, "owner": owner, "energy": energy])
     }
 
     /// The latest months day by day; nothing where readings came by the month.
@@ -83,101 +98,121 @@ struct DevicePage: Sendable {
             $0.window.end.rawValue - $0.window.start.rawValue <= Timestamp.secondsPerDay
         }
         guard isTold, let chart = GenerationChart(latest, of: id) else { return .empty }
-        return HTML.section("Generation by day", chart.figure)
+        return HTML.section(tr("Generation by day"), chart.figure)
     }
 
     private func changes(_ revisions: [DeviceRecord]) -> HTML {
         HTML.folded(
-            "Changed \(count: UInt64(revisions.count - 1), "time", "times")",
+            revisions.count < DevicePage.revisionsShown
+                ? tr(
+                    "Changed {count} time", plural: "Changed {count} times",
+                    count: revisions.count - 1)
+                : tr("The latest {shown} revisions", ["shown": revisions.count]),
             revisionTable(revisions))
     }
 
     private func promises(_ id: DeviceID, _ names: inout AccountNames) async throws -> HTML {
         var lines = HTML.empty
         for promise in try await gateway.promises(of: id) {
-            lines += """
-                <p>What it generates \(Words.during(from: promise.start, to: promise.end)) is \
-                \(HTML.link("/reservations/\(promise.reservation.rawValue)", "reserved")) for \
-                \(try await names.link(promise.buyer)).</p>
-
-                """
+            lines += .paragraph(
+                tr(
+                    "What it generates {during} is <a>reserved</a> for {buyer}.",
+                    [
+                        "during": Words.during(from: promise.start, to: promise.end),
+                        "buyer": try await names.link(promise.buyer),
+                    ], link: "/reservations/\(promise.reservation.rawValue)"))
         }
         return lines
     }
 
     private func derived(_ details: ProtoDeviceDetails) -> HTML {
         details.source == .paymentEvent
-            ? " It is not metered: its energy is derived from payments, half of what is expected."
+            ? tr(
+                "It is not metered: its energy is derived from payments, half of what is expected.")
             : .empty
     }
 
     /// The sale that began or ended the device, and the time from which it counts.
-    private func history(of device: ProtoDeviceValue) -> HTML {
-        var text = HTML.empty
+    private func history(of device: ProtoDeviceValue, _ names: inout AccountNames) async throws
+        -> HTML
+    {
+        var sentences: [HTML] = []
         if device.predecessor > 0 {
-            text += " Before its sale the plant was \(HTML.link(DeviceID(device.predecessor)))."
+            sentences.append(
+                tr(
+                    "Before its sale the device was {id}.",
+                    ["id": HTML.link(DeviceID(device.predecessor))]))
         }
         if device.countsFrom > 0 {
-            text += " Its energy counts from \(HTML.date(Timestamp(device.countsFrom)))."
+            sentences.append(
+                tr(
+                    "Its energy counts from {day}.",
+                    ["day": HTML.date(Timestamp(device.countsFrom))]))
         }
         if device.successor > 0 {
-            text +=
-                " The plant was sold, and continues as \(HTML.link(DeviceID(device.successor)))."
+            sentences.append(
+                tr(
+                    "The device was sold, and continues as {id}.",
+                    ["id": HTML.link(DeviceID(device.successor))]))
         } else if device.buyer > 0 {
-            let buyer = AccountID(device.buyer)
-            text += " The plant was sold to \(HTML.link(buyer, named: "\(buyer)"))."
+            let buyer = try await names.link(AccountID(device.buyer))
+            sentences.append(tr("The device was sold to {buyer}.", ["buyer": buyer]))
         }
-        return text
+        return .sentences(sentences)
     }
 
     private func about(_ details: ProtoDeviceDetails, owner: HTML) -> HTML {
         HTML.facts([
-            ("Owner", owner), ("Its energy is used by", HTML(details.offTaker.label)),
-            ("Grid", HTML(details.grid.label)),
-            ("Since", HTML.date(Timestamp(details.commissioned))),
-            ("Its readings come from", HTML(details.source.label)),
-            ("Position, rounded", HTML(position(details.latitudeE2, details.longitudeE2))),
+            (tr("Owner"), owner), (tr("Off-taker"), HTML(details.offTaker.label)),
+            (tr("Grid"), HTML(details.grid.label)),
+            (tr("Commissioning date"), HTML.date(Timestamp(details.commissioned))),
+            (tr("Its readings come from"), HTML(details.source.label)),
+            (tr("Position, rounded"), position(details.latitudeE2, details.longitudeE2)),
         ])
     }
 
     private func facts(_ record: DeviceRecord) -> HTML {
         let value = record.value
         let details = value.details
-        let fuel = details.fuelCode == 100 ? "Solar (ES100)" : "ES\(details.fuelCode)"
+        let fuel = details.fuelCode == 100 ? tr("Solar (ES100)") : "ES\(details.fuelCode)"
         let did = DeviceDID(record.id, network: gateway.network.hash)
         return HTML.facts([
             (
-                "Proof",
+                tr("Proof"),
                 HTML.proof(of: record.id.description, at: "/v1/devices/\(record.id)/proof")
             ),
             ("DID", HTML.code(did.description)),
-            ("Fuel and technology", HTML("\(fuel), TC\(details.typeCode)")),
-            ("Registered", HTML.time(seconds: value.registered)),
-            ("Unchanged since", HTML.time(record.effective)),
-            ("Meter signs its readings", details.meterKey.isEmpty ? "No" : "Yes"),
-            ("Submitted with", HTML(value.channel.label)),
-            ("Ledger entry", HTML.link(entry: LogIndex(value.entry))),
-            ("Hash of the owner’s id for it", HTML.hex(value.externalIDHash)),
+            (tr("Fuel and technology"), "\(fuel), TC\(details.typeCode)"),
+            (tr("Registered"), HTML.time(seconds: value.registered)),
+            (tr("Unchanged since"), HTML.time(record.effective)),
+            (tr("Meter signs its readings"), details.meterKey.isEmpty ? tr("No") : tr("Yes")),
+            (tr("Submitted with"), HTML(value.channel.label)),
+            (tr("Ledger entry"), HTML.link(entry: LogIndex(value.entry))),
+            (tr("Hash of the owner’s id for it"), HTML.hex(value.externalIDHash)),
         ])
     }
 
-    private func position(_ latitude: Int32, _ longitude: Int32) -> String {
-        let north = "\(degrees(latitude))° \(latitude >= 0 ? "N" : "S")"
-        let east = "\(degrees(longitude))° \(longitude >= 0 ? "E" : "W")"
+    private func position(_ latitude: Int32, _ longitude: Int32) -> HTML {
+        let (y, x) = (degrees(latitude), degrees(longitude))
+        let north =
+            latitude >= 0 ? tr("{degrees}° N", ["degrees": y]) : tr("{degrees}° S", ["degrees": y])
+        let east =
+            longitude >= 0 ? tr("{degrees}° E", ["degrees": x]) : tr("{degrees}° W", ["degrees": x])
         return "\(north), \(east)"
     }
 
     private func degrees(_ hundredths: Int32) -> String {
         let (whole, rest) = hundredths.magnitude.quotientAndRemainder(dividingBy: 100)
-        return "\(whole).\(rest < 10 ? "0" : "")\(rest)"
+        return Digits.grouped(decimal: "\(whole).\(rest < 10 ? "0" : "")\(rest)")
     }
 
     private func revisionTable(_ revisions: [DeviceRecord]) -> HTML {
         HTML.table(
-            "Revisions, newest first",
+            tr("Revisions, newest first"),
             [
-                .text("In force from"), .text("Status"), .text("Kind"), .number("Capacity"),
-                .text("Grid"), .text("Used by"), .text("Entry"),
+                .text(tr("In force from")), .text(tr("Status")), .text(tr("Kind")),
+                .number(tr("Capacity")),
+                .text(tr("Grid")), .text(tr("Off-taker")), .text(tr("Entry")),
             ],
             revisions.map { revision in
                 let details = revision.value.details

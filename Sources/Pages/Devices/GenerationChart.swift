@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 
@@ -23,20 +24,23 @@ struct GenerationChart {
     var figure: HTML {
         let energy = months.reduce(UInt64(0)) { $0 &+ $1.days.reduce(0, &+) }
         let span = Words.span(of: months.map(\.month))
-        let description = """
-            Bars for the energy of each day, \(span), \(Words.energy(energy)) in all, and a dashed \
-            line for the daily ceiling. The table below has the numbers.
+        let description = tr(
             """
+            Bars for the energy of each day, {months}, {energy} in all, and a dashed line for the \
+            daily ceiling. The table below has the numbers.
+            """,
+            ["months": span, "energy": Words.energy(energy)])
+        let caption = tr("Energy of each UTC day; dashed: the daily ceiling.")
         let picture = scale.picture(
-            "chart", title: "Daily generation of \(device.description)", description: description,
+            "chart", title: tr("Daily generation of {device}", ["device": device.description]),
+            description: description,
             ticks + bars + limits)
         return """
             <figure>\(picture)
-            \(HTML.key([("bar", "Generated")] + scale.key))
-            <figcaption>Energy of each UTC day; dashed: the daily ceiling.\
-            \(scale.remark)</figcaption></figure>
-            \(HTML.folded("Show as a table", dayTable))\
-            \(HTML.download("/v1/devices/\(device)/months", "All days of all months as CSV"))
+            \(HTML.key([("bar", tr("Generated"))] + scale.key))
+            <figcaption>\(HTML.sentences([caption, scale.remark]))</figcaption></figure>
+            \(HTML.folded(tr("Show as a table"), dayTable))\
+            \(HTML.download("/v1/devices/\(device)/months", tr("All days of all months as CSV")))
 
             """
     }
@@ -56,7 +60,8 @@ struct GenerationChart {
             result += "<path class=\"axis\" d=\"M\(x(day)) 240v6\"/>\n"
             if months.count <= 6 {
                 result += """
-                    <text class="soft" x="\(x(day) + 4)" y="266">\(month.month.words)</text>
+                    <text class="soft" x="\(x(day) + 4)" y="266">\
+                    \(Language.current.month(month.month))</text>
 
                     """
             }
@@ -113,7 +118,7 @@ struct GenerationChart {
             }
         }
         return HTML.table(
-            "Days with generation",
-            [.text("Day (UTC)"), .number("Energy (Wh)"), .number("Ceiling (Wh)")], rows)
+            tr("Days with generation"),
+            [.text(tr("Day (UTC)")), .number(tr("Energy (Wh)")), .number(tr("Ceiling (Wh)"))], rows)
     }
 }

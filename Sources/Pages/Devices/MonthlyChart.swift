@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 
@@ -51,25 +52,37 @@ struct MonthlyChart {
         let generated = rows.reduce(UInt64(0)) { $0 &+ $1.generated }
         let issued = rows.reduce(UInt64(0)) { $0 &+ $1.issued }
         let redeemed = rows.reduce(UInt64(0)) { $0 &+ $1.redeemed }
-        let description = """
-            \(Words.span(of: rows.map(\.month))): \(Words.energy(generated)) \
-            generated, \(Words.energy(issued)) issued, \(Words.energy(redeemed)) redeemed. Dashed \
-            lines are the monthly ceilings. The table below has the numbers.
+        let description = tr(
             """
+            {months}: {generated} generated, {issued} issued, {redeemed} redeemed. Dashed lines \
+            are the monthly ceilings. The table below has the numbers.
+            """,
+            [
+                "months": Words.span(of: rows.map(\.month)), "generated": Words.energy(generated),
+                "issued": Words.energy(issued), "redeemed": Words.energy(redeemed),
+            ])
+        let caption = tr(
+            """
+            Energy of each UTC month; dashed: the monthly ceiling. Issued and redeemed count in \
+            the month in which their reading starts.
+            """
+        )
+        var key: [(style: String, name: HTML)] = [
+            ("bar", tr("Generated")), ("owned", tr("Issued")), ("redeemed", tr("Redeemed")),
+        ]
+        key += scale.key
+        if hasExpectations { key.append(("expected", tr("Expected"))) }
         let picture = scale.picture(
-            "months", title: "Months of \(device.description)", description: description,
+            "months", title: tr("Months of {device}", ["device": device.description]),
+            description: description,
             ticks + bars)
         return """
             <figure>\(picture)
-            \(HTML.key(
-                [("bar", "Generated"), ("owned", "Issued"), ("redeemed", "Redeemed")] + scale.key
-                    + (hasExpectations ? [("expected", "Expected")] : [])))
-            <figcaption>Energy of each UTC month; dashed: the monthly ceiling.
-            Issued and redeemed count in the month in which their read begins.\
-            \(scale.remark)\(cut)</figcaption>
+            \(HTML.key(key))
+            <figcaption>\(HTML.sentences([caption, scale.remark, cut]))</figcaption>
             </figure>
-            \(HTML.folded("Show as a table", table))\
-            \(file.line("These months as CSV"))
+            \(HTML.folded(tr("Show as a table"), table))\
+            \(file.line(tr("These months as CSV")))
 
             """
     }
@@ -79,8 +92,12 @@ struct MonthlyChart {
     private var cut: HTML {
         isComplete
             ? .empty
-            : " <strong>Older issuance is only partly counted here:</strong> it is in too "
-                + "many entries or lots, or in ones that this node does not store."
+            : tr(
+                """
+                <b>Older issuance is only partly counted here:</b> it is in too many entries or \
+                lots, or in ones that this node does not store.
+                """
+            )
     }
 
     // MARK: Geometry
@@ -101,13 +118,13 @@ struct MonthlyChart {
         var result = HTML.empty
         let group = max(1, Int(ChartScale.width) / span.count)
         // A phone’s larger letters need as much.
-        let every = max(1, (110 + group - 1) / group)
+        let every = max(1, (130 + group - 1) / group)
         for (index, ordinal) in span.enumerated() {
             let month = CivilMonth(ordinal: ordinal)
             result += "<path class=\"axis\" d=\"M\(x(month)) 240v6\"/>\n"
             guard index.isMultiple(of: every) else { continue }
             result += """
-                <text class="soft" x="\(x(month) + 3)" y="266">\(month.text)</text>
+                <text class="soft" x="\(x(month) + 3)" y="266">\(Words.shortMonth(month))</text>
 
                 """
         }
@@ -165,13 +182,15 @@ struct MonthlyChart {
 
     private var table: HTML {
         HTML.table(
-            "By month, in Wh",
+            tr("By month, in Wh"),
             [
-                .text("Month"), .number("Generated"), .number("Ceiling"), .number("Issued"),
-                .number("Redeemed"), .number("Retired"),
+                .text(tr("Month")), .number(tr("Generated")), .number(tr("Ceiling")),
+                .number(tr("Issued")),
+                .number(tr("Redeemed")), .number(tr("Withdrawn without a claim")),
             ],
             rows.reversed().map { row in
-                [HTML(row.month.words)] + row.numbers.map { HTML(Digits.grouped($0)) }
+                [HTML(Language.current.month(row.month))]
+                    + row.numbers.map { HTML(Digits.grouped($0)) }
             })
     }
 }

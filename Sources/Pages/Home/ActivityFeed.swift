@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -38,29 +39,35 @@ struct ActivityFeed {
             .document, fault.isEmpty ? "spent" : "bad",
             HTML.link(
                 "/redemptions/\(number)",
-                "\(user: value.beneficiary) used \(grouped: record.count) kWh")
+                tr(
+                    "{who} redeemed {amount} kWh",
+                    ["who": HTML(user: value.beneficiary), "amount": record.count]))
                 + (fault.isEmpty ? .empty : " \(fault)"),
-            """
-            from \(try await origin(of: value.ranges)) · for \(record.days) · statement \(number)
-            """, value.time)
+            tr(
+                "Origin: {countries} · for {days} · statement {number}",
+                [
+                    "countries": try await origin(of: value.ranges), "days": record.days,
+                    "number": String(number),
+                ]), value.time)
     }
 
     /// The countries in which D-RECs were generated.
     private func origin(of ranges: [ProtoRange]) async throws -> String {
         let projects = Set(ranges.map(\.project)).sorted()
-        guard projects.count <= 5 else { return "\(projects.count) projects" }
+        guard projects.count <= 5 else {
+            return ProjectRecord.list.count(UInt64(projects.count)).localized
+        }
         var countries: [String] = []
         for project in projects {
             let country = try await gateway.project(ProjectID(project))?.value.country ?? ""
-            let name = CountryNames.name(of: country)
-            if !countries.contains(name) { countries.append(name) }
+            if !countries.contains(country) { countries.append(country) }
         }
-        return Words.list(countries)
+        return Words.countries(countries)
     }
 
     mutating func entry(_ record: TransactionRecord) async throws -> HTML {
-        let (icon, sentence, energy) = try await told(record)
-        let place: HTML = "entry \(record.index.rawValue)"
+        let (icon, sentence, energy) = try await summary(record)
+        let place = tr("entry {number}", ["number": String(record.index.rawValue)])
         return ActivityFeed.item(
             icon, icon == .document ? "spent" : .empty,
             HTML.link("/entries/\(record.index.rawValue)", sentence),
@@ -68,51 +75,47 @@ struct ActivityFeed {
     }
 
     /// What an entry did, in a sentence, and how much energy it reported.
-    mutating func told(
+    mutating func summary(
         _ record: TransactionRecord
     ) async throws -> (icon: Icon, sentence: HTML, energy: HTML) {
         let account = AccountID(record.body.account)
         let who = try await names.plain(account)
         var icon = Icon.scales
-        let deed = record.body.action?.described.past ?? "did something"
-        var sentence: HTML = "\(who) \(deed)"
+        let action = record.body.action?.described.sentence ?? Phrase("{who} signed a transaction")
+        var sentence = HTML(action, ["who": who])
         var energy = HTML.empty
         for event in record.receipt.events {
             switch event.event {
             case .readsAccepted(let accepted):
                 icon = .sun
-                let number = UInt64(accepted.count)
-                let count =
-                    record.body.channel == .paymentEvent
-                    ? "energy derived from " + Digits.count(number, "payment", "payments")
-                    : Digits.count(number, "meter read", "meter reads")
-                sentence = "\(who) reported \(count)"
+                sentence = readings(accepted.count, through: record.body.channel, who)
                 energy = "\(grouped: accepted.wattHours / WattHours.perDREC) kWh"
             case .lotsMoved(let moved): (icon, sentence) = try await lots(moved, record, who)
             case .accountRegistered(let registered):
                 icon = .people
-                sentence = "\(try await names.plain(AccountID(registered.account))) joined"
+                sentence = tr(
+                    "{who} joined", ["who": try await names.plain(AccountID(registered.account))])
             case .devicesRegistered(let registered):
                 icon = .device
-                let count = Digits.count(UInt64(registered.count), "device", "devices")
-                sentence = "\(who) registered \(count)"
+                sentence = tr(
+                    "{who} registered {count} device", plural: "{who} registered {count} devices",
+                    count: registered.count, ["who": who])
             case .certificatesMoved(let moved) where moved.status == .cancelled:
-                let count = (moved.last &- moved.first &+ 1).counted("official certificate")
-                (icon, sentence) = (.cross, "\(who) cancelled \(count)")
+                icon = .cross
+                sentence = tr(
+                    "{who} cancelled {count} registry certificate",
+                    plural: "{who} cancelled {count} registry certificates",
+                    count: moved.last &- moved.first &+ 1, ["who": who])
             case .energyIssued(let issued):
                 guard let owner = issued.issues.first?.owner else { continue }
                 icon = .sun
                 let sum = issued.issues.reduce(UInt64(0)) { $0 &+ $1.length }
-                sentence = """
-                    \(Words.about(sum)) of \(try await names.plain(AccountID(owner))) were certified
-                    """
+                sentence = tr(
+                    "{energy} were issued to {owner}",
+                    ["energy": Words.about(sum), "owner": try await names.plain(AccountID(owner))])
             case .unitsMoved(let moved):
                 icon = .transfer
-                let amount: HTML = "\(decimal: moved.micro.millionth) EDM"
-                let whom = try await names.plain(AccountID(moved.to))
-                sentence =
-                    moved.from > 0
-                    ? "\(who) sent \(amount) to \(whom)" : "\(who) created \(amount)"
+                sentence = try await payment(moved, who)
             default: continue
             }
         }
@@ -122,11 +125,33 @@ struct ActivityFeed {
         return (icon, sentence, energy)
     }
 
+    private func readings(_ count: UInt32, through channel: ProtoChannel, _ who: HTML) -> HTML {
+        channel == .paymentEvent
+            ? tr(
+                "{who} reported energy derived from {count} payment",
+                plural: "{who} reported energy derived from {count} payments", count: count,
+                ["who": who])
+            : tr(
+                "{who} reported {count} meter reading",
+                plural: "{who} reported {count} meter readings", count: count, ["who": who])
+    }
+
+    private mutating func payment(_ moved: ProtoUnitsMoved, _ who: HTML) async throws -> HTML {
+        let amount = Words.money(moved.micro)
+        guard moved.from > 0 else {
+            return tr("{who} created {amount}", ["who": who, "amount": amount])
+        }
+        let recipient = try await names.plain(AccountID(moved.to))
+        return tr(
+            "{who} sent {amount} to {recipient}",
+            ["who": who, "amount": amount, "recipient": recipient])
+    }
+
     private mutating func attestor(_ action: ProtoSetAttestor, _ who: HTML) async throws -> HTML {
         let whom = try await names.plain(AccountID(action.account))
         return action.banned
-            ? "\(who) banned \(whom) from vouching for readings"
-            : "\(who) let \(whom) vouch for readings"
+            ? tr("{who} banned {attestor} from attesting readings", ["who": who, "attestor": whom])
+            : tr("{who} listed {attestor} as an attestor", ["who": who, "attestor": whom])
     }
 
     /// What became of certificates.
@@ -136,33 +161,57 @@ struct ActivityFeed {
         // What is left of a lot is among the new ones too, with the status that it had.
         let (action, before) = (moved.action, Set(moved.consumed.map(\.status)))
         let count = moved.created.filter { !before.contains($0.status) }.map(\.range).kilowattHours
+        let arguments: KeyValuePairs<String, any SentenceArgument> = ["who": who, "amount": count]
         switch action {
         case .trade:
             let count = record.body.trade.ranges.kilowattHours
-            let whom = try await names.plain(AccountID(record.body.trade.to))
-            return (.transfer, "\(who) transferred \(grouped: count) kWh to \(whom)")
-        case .sell: return (.transfer, "\(who) bought \(grouped: count) kWh")
-        case .redeem:
+            let recipient = try await names.plain(AccountID(record.body.trade.to))
             return (
-                .document, "\(who) used \(grouped: count) kWh\(try await whom(record))"
+                .transfer,
+                tr(
+                    "{who} transferred {amount} kWh to {recipient}",
+                    ["who": who, "amount": count, "recipient": recipient])
             )
-        case .retire: return (.cross, "\(who) retired \(grouped: count) kWh")
-        case .offer: return (.transfer, "\(who) offered \(grouped: count) kWh for sale")
-        case .withdrawOffer: return (.transfer, "\(who) took \(grouped: count) kWh off the market")
+        case .sell: return (.transfer, tr("{who} bought {amount} kWh", arguments))
+        case .redeem:
+            guard let beneficiary = try await otherBeneficiary(of: record) else {
+                return (.document, tr("{who} redeemed {amount} kWh", arguments))
+            }
+            return (
+                .document,
+                tr(
+                    "{who} redeemed {amount} kWh for {beneficiary}",
+                    ["who": who, "amount": count, "beneficiary": beneficiary])
+            )
+        case .retire:
+            let sentence =
+                switch record.body.action {
+                case .anchorRetirement: tr("{who} retired {amount} kWh at its registry", arguments)
+                case .retire(let retire) where retire.reason != .correction:
+                    tr("{who} withdrew {amount} kWh without a claim", arguments)
+                default: tr("{who} withdrew {amount} kWh as a correction", arguments)
+                }
+            return (.cross, sentence)
+        case .offer: return (.transfer, tr("{who} offered {amount} kWh for sale", arguments))
+        case .withdrawOffer:
+            return (.transfer, tr("{who} took {amount} kWh off the market", arguments))
         case .request:
-            return (.transfer, "\(who) requested official certificates for \(grouped: count) kWh")
+            return (
+                .transfer, tr("{who} requested registry certificates for {amount} kWh", arguments)
+            )
         case .release:
-            return (.transfer, "\(who) refused official certificates for \(grouped: count) kWh")
-        case .unspecified, .UNRECOGNIZED: return (.transfer, "\(who) moved \(grouped: count) kWh")
+            return (
+                .transfer, tr("{who} refused registry certificates for {amount} kWh", arguments)
+            )
+        case .unspecified, .UNRECOGNIZED:
+            return (.transfer, tr("{who} moved {amount} kWh", arguments))
         }
     }
 
-    /// Whom a use is for, so that it is seen to be the one of the statement.
-    private mutating func whom(_ record: TransactionRecord) async throws -> HTML {
-        guard case .redeem(let action) = record.body.action else { return .empty }
-        // Mostly a company uses them for itself.
+    /// The beneficiary of a redemption; nil if the account redeemed for itself.
+    private mutating func otherBeneficiary(of record: TransactionRecord) async throws -> HTML? {
+        guard case .redeem(let action) = record.body.action else { return nil }
         let own = try await names.name(AccountID(record.body.account))
-        guard action.beneficiary != own else { return .empty }
-        return " for \(user: action.beneficiary)"
+        return action.beneficiary == own ? nil : HTML(user: action.beneficiary)
     }
 }

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -33,19 +34,26 @@ struct CountryPlot {
 
     var html: HTML {
         let height = UInt64(countries.count) * CountryPlot.row + 8
+        let description = tr(
+            """
+            A bar for each country, split into not redeemed, redeemed and withdrawn without a \
+            claim; the table below has the numbers.
+            """
+        )
+        let key = HTML.key([
+            ("owned", tr("Not redeemed")), ("used", tr("Redeemed")),
+            ("left", tr("Withdrawn without a claim")),
+        ])
         return """
             <figure>
             <svg class="small" viewBox="0 0 360 \(height)" role="img" \
             aria-labelledby="countries-title countries-desc">
-            <title id="countries-title">Certified by country</title>
-            <desc id="countries-desc">A bar for each country, split into unused, redeemed \
-            and retired; the table below has the numbers.</desc>
+            <title id="countries-title">\(tr("Certified by country"))</title>
+            <desc id="countries-desc">\(description)</desc>
             \(bars)</svg>
-            <figcaption>\(HTML.key([
-                ("owned", "Not used"), ("used", "Redeemed"), ("left", "Retired"),
-            ]))</figcaption></figure>
+            <figcaption>\(key)</figcaption></figure>
             \(table)\(rest)
-            \(HTML.download("/v1/statistics/countries", "All countries as CSV"))
+            \(HTML.download("/v1/statistics/countries", tr("All countries as CSV")))
 
             """
     }
@@ -76,15 +84,15 @@ struct CountryPlot {
 
     private var table: HTML {
         HTML.table(
-            "By the country of the project, in kWh",
+            tr("By the country of the project, in kWh"),
             [
-                .text("Country"), .number("Certified"), .number("Not used"),
-                .number("Redeemed"), .number("Retired"),
+                .text(tr("Country")), .number(tr("Certified")), .number(tr("Not redeemed")),
+                .number(tr("Redeemed")), .number(tr("Withdrawn without a claim")),
             ],
             countries.map { country in
                 let code = country.country.description
                 return [
-                    HTML.link("/lots?country=\(code)", HTML(CountryNames.label(of: code))),
+                    HTML.link("/lots?country=\(code)", HTML(Words.country(code))),
                     HTML(Words.kilowattHours(country.energy.certifiedWattHours)),
                     HTML(Digits.grouped(country.energy.unused)),
                     HTML(Digits.grouped(country.energy.redeemed)),
@@ -95,10 +103,10 @@ struct CountryPlot {
 
     private var rest: HTML {
         guard others > 0 else { return .empty }
-        let count = Digits.count(UInt64(others), "other country is", "other countries are")
-        return """
-            <p class="note">\(count) in <a href="/v1/statistics">the numbers as JSON</a>.</p>
-
-            """
+        return .note(
+            tr(
+                "{count} other country is in <a>the numbers as JSON</a>.",
+                plural: "{count} other countries are in <a>the numbers as JSON</a>.", count: others,
+                link: "/v1/statistics"))
     }
 }

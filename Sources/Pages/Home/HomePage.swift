@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -24,7 +25,7 @@ struct HomePage: Sendable {
         let used = redemptions.lazy.flatMap(\.value.ranges).compactMap { DRECRange($0) }.first
         let notice = status.notice
         return Page(
-            title: "Where solar energy came from", heading: .empty,
+            title: Phrase("Where solar energy came from"),
             body: """
                 \(hero(used ?? lots.first?.range))\
                 <div class="wrap">
@@ -33,9 +34,10 @@ struct HomePage: Sendable {
                 \(totals.issuedWattHours == 0 ? HomePage.firstSteps : charts(statistics))\
                 <div class="grid">
                 \(try await uses(redemptions, &renderer))\
-                <section class="w6"><h2>Latest activity</h2>
+                <section class="w6"><h2>\(tr("Latest activity"))</h2>
                 \(try await renderer.list(Array(transactions)))\
-                <p><a href="/transactions">Whole ledger</a> · <a href="/network">Who keeps it</a>
+                <p><a href="/transactions">\(tr("Whole ledger"))</a> · \
+                <a href="/network">\(tr("Who keeps it"))</a>
                 </p></section></div></div>
 
                 """,
@@ -43,24 +45,25 @@ struct HomePage: Sendable {
     }
 
     private func hero(_ example: DRECRange?) -> HTML {
-        var hint: HTML = "The number is on your invoice or statement."
+        var hint: HTML = tr("The number is on your invoice or statement.")
         if let example,
             let one = DRECRange(series: example.series, first: example.first, last: example.first)
         {
-            hint = "The number is on your invoice or statement, like \(HTML.link(one))."
+            hint = tr(
+                "The number is on your invoice or statement, like {example}.",
+                ["example": HTML.link(one)])
         }
+        let about = tr(
+            """
+            Every certificate is 1 kWh from a real solar device. Check who generated it, who owns \
+            it, and whether it has been redeemed.
+            """
+        )
         return """
             <div class="hero"><div class="wrap">
-            <h1>Where did this solar energy come from?</h1>
-            <p>Every certificate is 1 kWh from a real solar device. Check who made it, who owns it,
-            and whether it has been used.</p>
-            <form class="find" action="/search" method="get" role="search">
-            <input name="q" type="search" maxlength="200" autocomplete="off" spellcheck="false"
-            aria-label="Certificate number or company"
-            placeholder="Number or name">
-            <button type="submit">Check</button>
-            </form>
-            <p class="hint">\(hint)</p>
+            <h1>\(tr("Where did this solar energy come from?"))</h1>
+            <p>\(about)</p>
+            \(Search.form(isLarge: true))<p class="hint">\(hint)</p>
             </div></div>
 
             """
@@ -68,30 +71,31 @@ struct HomePage: Sendable {
 
     private func numbers(_ totals: NetworkTotals, _ statistics: NetworkStatistics) -> HTML {
         let countries = UInt64(statistics.devicesByCountry.count)
-        let places: HTML =
+        let places = tr("{count} country", plural: "{count} countries", count: countries)
+        let devices =
             countries == 0
-            ? .empty : " in \(Digits.count(countries, "country", "countries"))"
-        return """
-            <div class="grid up">
-            \(HTML.number(
+            ? tr("solar device", plural: "solar devices", count: totals.devices)
+            : tr(
+                "solar device in {countries}", plural: "solar devices in {countries}",
+                count: totals.devices, ["countries": places])
+        let figures = [
+            HTML.number(
                 "\(grouped: totals.energy.certifiedKilowattHours) <small>kWh</small>",
-                "certified solar energy"))\
-            \(HTML.number(
-                "\(grouped: totals.energy.redeemed) <small>kWh</small>", "used by buyers"))\
-            \(HTML.number(
-                "\(grouped: totals.devices)",
-                "solar \(totals.devices == 1 ? "device" : "devices")\(places)"))</div>
-
-            """
+                tr("certified solar energy")),
+            HTML.number(
+                "\(grouped: totals.energy.redeemed) <small>kWh</small>", tr("redeemed by buyers")),
+            HTML.number("\(grouped: totals.devices)", devices),
+        ]
+        return "<div class=\"grid up\">\n\(figures)</div>\n"
     }
 
     private func charts(_ statistics: NetworkStatistics) -> HTML {
         """
         <div class="grid">
-        <section class="w7"><h2>Latest generation by day</h2>
+        <section class="w7"><h2>\(tr("Latest generation by day"))</h2>
         \(DayPlot(statistics)?.html ?? .empty)\
-        <p><a href="/numbers">All numbers</a></p></section>
-        <section class="w5"><h2>Where it is made</h2>
+        <p><a href="/numbers">\(tr("All numbers"))</a></p></section>
+        <section class="w5"><h2>\(tr("Where it is generated"))</h2>
         \(places(statistics))</section></div>
 
         """
@@ -119,23 +123,33 @@ struct HomePage: Sendable {
     ) async throws -> HTML {
         let list: HTML =
             redemptions.isEmpty
-            ? "<p>Nothing has been used yet.</p>\n" : try await renderer.list(redemptions)
+            ? HTML.paragraph(tr("Nothing has been redeemed yet."))
+            : try await renderer.list(redemptions)
         return """
-            <section class="w6"><h2>Latest statements of use</h2>
-            \(list)<p><a href="/redemptions">All statements</a></p></section>
+            <section class="w6"><h2>\(tr("Latest redemption statements"))</h2>
+            \(list)<p><a href="/redemptions">\(tr("All statements"))</a></p></section>
 
             """
     }
 
-    /// What an empty network waits for.
-    private static let firstSteps: HTML = """
-        <section><h2>Nothing is certified here yet</h2>
-        <ol>
-        <li>The initiative admits accounts: <code>drec account register --help</code></li>
-        <li>Developers register their devices: <code>drec device import devices.xlsx</code></li>
-        <li>They send what the devices have generated: <code>drec reads submit june.csv</code></li>
-        </ol>
-        <p>Each whole kilowatt-hour becomes a certificate, and appears here at once.</p></section>
-
-        """
+    /// The steps to an empty network's first certificate.
+    private static var firstSteps: HTML {
+        let steps = [
+            tr(
+                "The initiative admits accounts: {command}",
+                ["command": HTML.code("drec account register --help")]),
+            tr(
+                "Developers register their devices: {command}",
+                ["command": HTML.code("drec device import devices.xlsx")]),
+            tr(
+                "They send what the devices have generated: {command}",
+                ["command": HTML.code("drec reads submit june.csv")]),
+        ].map { "<li>\($0)</li>\n" as HTML }
+        return .section(
+            tr("Nothing is certified here yet"),
+            "<ol>\n\(steps)</ol>\n"
+                + .paragraph(
+                    tr("Each whole kilowatt-hour becomes a certificate, and appears here at once."))
+        )
+    }
 }

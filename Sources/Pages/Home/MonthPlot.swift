@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 
@@ -49,21 +50,25 @@ struct MonthPlot {
 
     var html: HTML {
         let width = 2 * MonthPlot.left + UInt64(MonthPlot.shown) * MonthPlot.slot
+        let top = tr("Top: {energy}", ["energy": Words.energy(most)])
+        let key = HTML.key([
+            ("issued", tr("Issued")), ("used", tr("Redeemed")),
+            ("left", tr("Withdrawn without a claim")),
+        ])
         return """
             <figure>
             <svg class="small" viewBox="0 0 \(width) 220" role="img" \
             aria-labelledby="months-title months-desc">
-            <title id="months-title">Issued, redeemed and retired by month</title>
-            <desc id="months-desc">Bars for each month; the table below has the numbers.</desc>
-            <text class="soft" x="\(MonthPlot.left)" y="14">Top: \(Words.energy(most))</text>
+            <title id="months-title">\(tr("Issued, redeemed and withdrawn by month"))</title>
+            <desc \
+            id="months-desc">\(tr("Bars for each month; the table below has the numbers."))</desc>
+            <text class="soft" x="\(MonthPlot.left)" y="14">\(top)</text>
             \(slots)<path class="axis" d="M\(MonthPlot.left) \(MonthPlot.top + MonthPlot.height)\
             H\(width - MonthPlot.left)" fill="none"/>
             </svg>
-            <figcaption>\(HTML.key([
-                ("issued", "Issued"), ("used", "Redeemed"), ("left", "Retired"),
-            ]))</figcaption></figure>
+            <figcaption>\(key)</figcaption></figure>
             \(table)\(rest)
-            \(HTML.download("/v1/statistics/months", "All months as CSV"))
+            \(HTML.download("/v1/statistics/months", tr("All months as CSV")))
 
             """
     }
@@ -83,7 +88,7 @@ struct MonthPlot {
 
                     """
             }
-            let name = String(month.month.words.prefix(3))
+            let name = Language.current.shortMonthName(month.month.month).filter { $0 != "." }
             result += "<text class=\"soft\" x=\"\(x + 2)\" y=\"192\">\(name)</text>\n"
             if index == 0 || month.month.month == 1 {
                 result += """
@@ -97,13 +102,14 @@ struct MonthPlot {
 
     private var table: HTML {
         HTML.table(
-            "By the month (UTC) of the block, in kWh",
+            tr("By the month (UTC) of the block, in kWh"),
             [
-                .text("Month"), .number("Issued"), .number("Redeemed"), .number("Retired"),
+                .text(tr("Month")), .number(tr("Issued")), .number(tr("Redeemed")),
+                .number(tr("Withdrawn without a claim")),
             ],
             months.reversed().map { month in
                 [
-                    HTML(month.month.words),
+                    HTML(Language.current.month(month.month)),
                     HTML(Words.kilowattHours(month.issued.rawValue)),
                     HTML(Digits.grouped(month.redeemed)), HTML(Digits.grouped(month.retired)),
                 ]
@@ -114,25 +120,19 @@ struct MonthPlot {
         var result = HTML.empty
         let withdrawn = months.reduce(UInt64(0)) { $0 &+ $1.withdrawn }
         if withdrawn > 0 {
-            result += """
-                <p class="note">Of the retired energy, \(grouped: withdrawn) kWh were withdrawn as \
-                corrections.</p>
-
-                """
+            result += .note(
+                tr("Of the withdrawn energy, {amount} kWh were corrections.", ["amount": withdrawn])
+            )
         }
         if before > .zero {
-            result += """
-                <p class="note">\(Words.energy(before.rawValue)) were issued before the history \
-                that this node holds.</p>
-
-                """
+            result += .note(
+                tr(
+                    "{energy} were issued before the history that this node holds.",
+                    ["energy": Words.energy(before.rawValue)]))
         }
         if hasMore {
-            result += """
-                <p class="note">Earlier months are in <a href="/v1/statistics">the numbers as \
-                JSON</a>.</p>
-
-                """
+            result += .note(
+                tr("Earlier months are in <a>the numbers as JSON</a>.", link: "/v1/statistics"))
         }
         return result
     }

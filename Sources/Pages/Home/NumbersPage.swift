@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -15,24 +16,27 @@ struct NumbersPage: Sendable {
         let statistics = try await gateway.statistics()
         let energy = totals.energy
         let tiles: [(name: HTML, value: HTML)] = [
-            ("Solar energy certified", "\(grouped: energy.certifiedKilowattHours) kWh"),
-            ("kWh not used", HTML(Digits.grouped(energy.unused))),
-            ("kWh of these for sale", HTML(Digits.grouped(energy.offered))),
-            ("kWh used", HTML(Digits.grouped(energy.redeemed))),
-            ("kWh retired", HTML(Digits.grouped(energy.retired))),
-            ("kWh frozen, not certified", HTML(Digits.grouped(energy.frozen))),
-            ("kWh withdrawn, not certified", HTML(Digits.grouped(energy.withdrawn))),
-            ("Devices", HTML(Digits.grouped(totals.devices))),
-            ("Accounts", HTML(Digits.grouped(totals.accounts))),
+            (tr("Solar energy certified"), "\(grouped: energy.certifiedKilowattHours) kWh"),
+            (tr("kWh not redeemed"), HTML(Digits.grouped(energy.unused))),
+            (tr("kWh of these for sale"), HTML(Digits.grouped(energy.offered))),
+            (tr("kWh redeemed"), HTML(Digits.grouped(energy.redeemed))),
+            (tr("kWh withdrawn without a claim"), HTML(Digits.grouped(energy.retired))),
+            (tr("kWh frozen, not certified"), HTML(Digits.grouped(energy.frozen))),
             (
-                status.base == nil ? "Meter reads" : "Meter reads held here",
+                tr("kWh withdrawn as corrections, not certified"),
+                HTML(Digits.grouped(energy.withdrawn))
+            ),
+            (tr("Devices"), HTML(Digits.grouped(totals.devices))),
+            (tr("Accounts"), HTML(Digits.grouped(totals.accounts))),
+            (
+                status.base == nil ? tr("Meter readings") : tr("Meter readings held here"),
                 HTML(Digits.grouped(totals.reads))
             ),
-            ("Final blocks", HTML(Digits.grouped(status.height.rawValue))),
+            (tr("Final blocks"), HTML(Digits.grouped(status.height.rawValue))),
         ]
         let list = tiles.map { "<div><dt>\($0.name)</dt><dd>\($0.value)</dd></div>\n" as HTML }
         return Page(
-            title: "The network in numbers", heading: "The network in numbers",
+            title: Phrase("The network in numbers"),
             body: """
                 <dl class="tiles">
                 \(list)</dl>
@@ -42,11 +46,11 @@ struct NumbersPage: Sendable {
     }
 
     private func plots(_ statistics: NetworkStatistics) -> HTML {
-        let none: HTML = "<p>Nothing has been issued yet.</p>\n"
+        let none: HTML = HTML.paragraph(tr("Nothing has been issued yet."))
         return """
             <div class="plots">
-            \(HTML.section("By the month of the record", MonthPlot(statistics)?.html ?? none))\
-            \(HTML.section("By country", CountryPlot(statistics)?.html ?? none))</div>
+            \(HTML.section(tr("By the month of the record"), MonthPlot(statistics)?.html ?? none))\
+            \(HTML.section(tr("By country"), CountryPlot(statistics)?.html ?? none))</div>
 
             """
     }
@@ -59,10 +63,10 @@ struct NumbersPage: Sendable {
             ]
         }
         let countries = statistics.devicesByCountry.sorted { $0.count > $1.count }
-            .prefix(CountryPlot.shown).map { row in
+            .map { row in
                 let code = row.country.description
                 return [
-                    HTML.link("/devices?country=\(code)", HTML(CountryNames.label(of: code))),
+                    HTML.link("/devices?country=\(code)", HTML(Words.country(code))),
                     HTML(Digits.grouped(row.count)),
                 ]
             }
@@ -72,18 +76,17 @@ struct NumbersPage: Sendable {
                 HTML(Digits.grouped(row.count)),
             ]
         }
-        return """
-            <div class="plots">
-            \(HTML.section(
-                "Devices",
-                HTML.table("By kind", [.text("Kind"), .number("Devices")], devices)
-                    + HTML.table(
-                        "By country, highest first", [.text("Country"), .number("Devices")],
-                        Array(countries))))\
-            \(HTML.section(
-                "Accounts",
-                HTML.table("By kind", [.text("Kind"), .number("Accounts")], accounts)))</div>
-
-            """
+        let byKind = HTML.table(
+            tr("By kind"), [.text(tr("Kind")), .number(tr("Devices"))], devices)
+        let byCountry = HTML.table(
+            tr("By country, highest first"), [.text(tr("Country")), .number(tr("Devices"))],
+            countries)
+        let sections = [
+            HTML.section(tr("Devices"), byKind + byCountry),
+            HTML.section(
+                tr("Accounts"),
+                .table(tr("By kind"), [.text(tr("Kind")), .number(tr("Accounts"))], accounts)),
+        ]
+        return "<div class=\"plots\">\n\(sections)</div>\n"
     }
 }

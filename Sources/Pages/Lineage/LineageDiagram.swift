@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 
@@ -21,11 +22,11 @@ struct LineageDiagram {
     private let graph: LineageGraph
     private let layout: LineageLayout
     private let words: LineageWords
-    private let title: String
+    private let title: HTML
     /// Pixels a watt-hour.
     private let scale: Double
 
-    private init(_ graph: LineageGraph, title: String, names: [AccountID: String]) {
+    private init(_ graph: LineageGraph, title: HTML, names: [AccountID: String]) {
         self.graph = graph
         layout = LineageLayout(graph)
         words = LineageWords(names: names)
@@ -37,9 +38,9 @@ struct LineageDiagram {
     /// The picture of one range, or of the ranges of one redemption; nothing where neither devices
     /// nor steps are known.
     ///
-    /// - Parameter title: what the D-RECs are, for those who hear the picture.
+    /// - Parameter title: the picture's name for screen readers.
     static func figure(
-        of records: [ProvenanceRecord], title: String, names: inout AccountNames
+        of records: [ProvenanceRecord], title: HTML, names: inout AccountNames
     ) async throws -> HTML {
         guard records.contains(where: { !$0.sources.isEmpty || !$0.steps.isEmpty }) else {
             return .empty
@@ -54,18 +55,23 @@ struct LineageDiagram {
     }
 
     private var figure: HTML {
-        """
-        <figure><div class="scroll" role="group" aria-label="Diagram" tabindex="0">
-        <svg viewBox="0 0 960 340" role="img" aria-labelledby="flow-title flow-desc">
-        <title id="flow-title">Where \(title) came from and went</title>
-        <desc id="flow-desc">\(description)</desc>
-        \(headings)\(bands)\(bars)\(labels)</svg></div>
-        <figcaption>Heights are energy: what flows into a bar flows out of it. Events run from \
-        left to right.</figcaption></figure>
-        <details><summary>Show as a table</summary>
-        \(table)</details>
+        let caption = tr(
+            """
+            Heights are energy: what flows into a bar flows out of it. Events run from left to \
+            right.
+            """
+        )
+        return """
+            <figure><div class="scroll" role="group" aria-label="\(tr("Diagram"))" tabindex="0">
+            <svg viewBox="0 0 960 340" role="img" aria-labelledby="flow-title flow-desc">
+            <title id="flow-title">\(title)</title>
+            <desc id="flow-desc">\(description)</desc>
+            \(headings)\(bands)\(bars)\(labels)</svg></div>
+            <figcaption>\(caption)</figcaption></figure>
+            <details><summary>\(tr("Show as a table"))</summary>
+            \(table)</details>
 
-        """
+            """
     }
 
     // MARK: Words
@@ -80,8 +86,8 @@ struct LineageDiagram {
 
     private var table: HTML {
         HTML.table(
-            "Energy flows",
-            [.text("From"), .text("To"), .number("Energy (Wh)")],
+            tr("Energy flows"),
+            [.text(tr("Source")), .text(tr("Destination")), .number(tr("Energy (Wh)"))],
             graph.links.map { link in
                 [
                     words.name(graph.nodes[link.from]), words.name(graph.nodes[link.to]),

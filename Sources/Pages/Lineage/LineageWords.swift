@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 
@@ -18,21 +19,21 @@ struct LineageWords {
     /// What a column is about.
     func heading(_ column: Int, of graph: LineageGraph) -> String {
         switch column {
-        case 0: "Devices"
-        case 1: "Minted by"
-        case graph.columnCount - 1: "Now"
-        default: column == 2 ? "Traded to" : "Then to"
+        case 0: Phrase("Devices").localized
+        case 1: Phrase("Issued to").localized
+        case graph.columnCount - 1: Phrase("Now").localized
+        case 2: Phrase("Transferred to").localized
+        default: Phrase("Then to").localized
         }
     }
 
     func label(_ node: LineageGraph.Node) -> String {
         switch node.stop {
         case .device(let id): id.description
-        case .untoldDevice, .untoldMint: "Not shown here"
-        case .mint(let entry, let owner): "\(entry) for \(name(owner))"
-        case .trade(let entry, let owner): "\(name(owner)), \(entry)"
-        case .furtherTrades, nil: further(node)
-        case .now(let status, let owner, _): "\(word(status)): \(name(owner))"
+        case .untoldDevice, .untoldMint: Phrase("Not shown here").localized
+        case .mint(let entry, let owner), .trade(let entry, let owner): "\(name(owner)), \(entry)"
+        case .furtherTrades, nil: further(node).localized
+        case .now(let status, let owner, _): "\(word(status).localized): \(name(owner))"
         }
     }
 
@@ -48,18 +49,26 @@ struct LineageWords {
     /// With links, for tables.
     func name(_ node: LineageGraph.Node) -> HTML {
         switch node.stop {
-        case .device(let id): "Device \(HTML.link(id))"
-        case .untoldDevice: "Devices that are not shown here"
-        case .mint(let entry, let owner): "Mint \(HTML.link(entry: entry)) for \(link(owner))"
-        case .untoldMint: "Mints that are not shown here"
-        case .trade(let entry, let owner): "Trade \(HTML.link(entry: entry)) to \(link(owner))"
+        case .device(let id): tr("Device {id}", ["id": HTML.link(id)])
+        case .untoldDevice: tr("Devices that are not shown here")
+        case .mint(let entry, let owner):
+            tr(
+                "Issued to {owner}, {entry}",
+                ["owner": link(owner), "entry": HTML.link(entry: entry)])
+        case .untoldMint: tr("Issuances that are not shown here")
+        case .trade(let entry, let owner):
+            tr(
+                "Transferred to {owner}, {entry}",
+                ["owner": link(owner), "entry": HTML.link(entry: entry)])
         case .furtherTrades, nil: HTML(further(node))
-        case .now(.held, let owner, _): "Held by \(link(owner))"
-        case .now(.faulty(let verdict), let owner, _): "\(verdict.label), with \(link(owner))"
+        case .now(.held, let owner, _): tr("Held by {owner}", ["owner": link(owner)])
+        case .now(.faulty(let verdict), let owner, _):
+            tr("{standing}, with {owner}", ["standing": verdict.phrase, "owner": link(owner)])
         case .now(.redeemed, let owner, let entry):
-            "Redeemed by \(link(owner))\(spent(entry, isStatement: true))"
+            tr("Redeemed by {owner}", ["owner": link(owner)]) + spent(entry, isStatement: true)
         case .now(.retired, let owner, let entry):
-            "Retired by \(link(owner))\(spent(entry, isStatement: false))"
+            tr("Withdrawn without a claim by {owner}", ["owner": link(owner)])
+                + spent(entry, isStatement: false)
         }
     }
 
@@ -69,24 +78,27 @@ struct LineageWords {
         return ", \(HTML.link(path, HTML(entry.description)))"
     }
 
-    private func further(_ node: LineageGraph.Node) -> String {
-        let count = UInt64(node.count)
-        return switch node.column {
-        case 0: "and \(Digits.count(count, "more device", "more devices"))"
-        case 1: "and \(Digits.count(count, "more mint", "more mints"))"
-        default:
-            node.stop == .furtherTrades
-                ? Digits.count(count, "trade between", "trades between")
-                : "and \(Digits.grouped(count)) more"
+    private func further(_ node: LineageGraph.Node) -> Phrase {
+        switch node.column {
+        case 0:
+            Phrase("and {count} more device", plural: "and {count} more devices", count: node.count)
+        case 1:
+            Phrase(
+                "and {count} more issuance", plural: "and {count} more issuances", count: node.count
+            )
+        case _ where node.stop == .furtherTrades:
+            Phrase(
+                "{count} transfer between", plural: "{count} transfers between", count: node.count)
+        default: Phrase("and {number} more", ["number": node.count])
         }
     }
 
-    private func word(_ status: LineageStop.Outcome) -> String {
+    private func word(_ status: LineageStop.Outcome) -> Phrase {
         switch status {
-        case .held: "Held"
-        case .faulty(let verdict): verdict.label
-        case .redeemed: "Redeemed"
-        case .retired: "Retired"
+        case .held: Phrase("Held")
+        case .faulty(let verdict): verdict.phrase
+        case .redeemed: Standing.Verdict.redeemed.phrase
+        case .retired: Standing.Verdict.retired.phrase
         }
     }
 

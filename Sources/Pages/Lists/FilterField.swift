@@ -1,4 +1,5 @@
 import Catalogue
+import Localization
 import Markup
 import Primitives
 
@@ -51,29 +52,30 @@ struct FilterField {
         case .domain(.choice(let choices)): select(choices)
         case .domain(.country):
             """
-            <input \(field) maxlength="60" size="12" placeholder="Kenya" \
-            title="A country’s name or its three letters" autocomplete="off" spellcheck="false">
+            <input \(field) maxlength="60" size="12" placeholder="\(Words.country("KEN"))" \
+            title="\(tr("A country’s name or its three letters"))" \
+            autocomplete="off" spellcheck="false">
             """
         case .domain(.year):
             """
             <input \(field) maxlength="4" size="6" pattern="[0-9]{4}" placeholder="2021" \
-            title="A year" inputmode="numeric" autocomplete="off">
+            title="\(tr("A year"))" inputmode="numeric" autocomplete="off">
             """
         case .month:
             """
             <input \(field) maxlength="7" size="9" pattern="[0-9]{4}-[0-9]{2}" \
-            placeholder="2021-11" title="A year and a month" autocomplete="off">
+            placeholder="2021-11" title="\(tr("A year and a month"))" autocomplete="off">
             """
         case .domain(.account):
             """
-            <input \(field) maxlength="200" size="12" placeholder="Name or A17" \
-            title="A participant’s name, or its number such as A17" autocomplete="off" \
+            <input \(field) maxlength="200" size="12" placeholder="\(tr("Name or A17"))" \
+            title="\(tr("A participant’s name, or its number such as A17"))" autocomplete="off" \
             spellcheck="false">
             """
         case .domain(.series):
             """
             <input \(field) maxlength="31" size="10" pattern="([Dd][Rr][Ee][Cc])?[0-9]+-[0-9]{4}" \
-            placeholder="101-2021" title="A project and a year" autocomplete="off">
+            placeholder="101-2021" title="\(tr("A project and a year"))" autocomplete="off">
             """
         case .domain(.name): "<input \(field) maxlength=\"200\" size=\"20\" autocomplete=\"off\">"
         }
@@ -83,7 +85,7 @@ struct FilterField {
     private var field: HTML { "id=\"f-\(name)\" name=\"\(name)\" value=\"\(text)\"" }
 
     private func select(_ choices: [Choice]) -> HTML {
-        let all: HTML = "<option value=\"\">Any</option>"
+        let all: HTML = "<option value=\"\">\(tr("Any"))</option>"
         let rest = choices.map { choice -> HTML in
             let name = choice.name ?? ""
             let mark: HTML = name == text ? " selected" : ""
@@ -94,6 +96,18 @@ struct FilterField {
 }
 
 extension FilterDomain {
+    /// The message for a value that cannot be read.
+    var advice: Phrase {
+        switch self {
+        case .account: Phrase("Enter a participant’s full name, or an id such as A17.")
+        case .country: Phrase("Enter a country’s name, or its three letters such as KEN.")
+        case .year: Phrase("Enter a year from 1970 on, such as 2021.")
+        case .series: Phrase("Enter a project and a year, such as 101-2021.")
+        case .name: Phrase("Enter a shorter name.")
+        case .choice: Phrase("Choose one of the listed values.")
+        }
+    }
+
     /// What people write, as the list's JSON has it: countries by name too, ids in small letters.
     func written(_ text: String) -> String {
         switch self {
@@ -106,11 +120,9 @@ extension FilterDomain {
 
 /// A filter that cannot be read.
 struct BadFilter: Error {
-    /// Its label.
-    let name: String
+    let label: HTML
     let text: String
-    /// What would be right, with its article.
-    let wanted: String
+    let advice: Phrase
     /// The list's path.
     let list: String
     /// The list's form, filled in as it was.

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -16,14 +17,14 @@ extension LotRecord: ListItem {
             }
         // The badge of a fault would hide that the lot is also used or for sale.
         let uses = Set(parts.faults.map(\.use)).subtracting([.available]).sorted()
-        let notes = (uses.map { $0.label.lowercased() } + parts.noted.map(\.note.label)).map {
+        let notes = (uses.map(\.label) + parts.noted.map(\.note.label)).map {
             HTML($0)
         }
         return HTML.item(
             icon, tone: tone,
             HTML.link(
                 "/drecs/\(range)",
-                "\(grouped: range.count) kWh \(try await renderer.origin(of: range.series))"),
+                "\(grouped: range.count) kWh, \(try await renderer.origin(of: range.series))"),
             [try await renderer.other(owner.rawValue), HTML(range.description)] + notes,
             HTML.badge(parts))
     }
@@ -38,24 +39,19 @@ extension ProjectRecord: ListItem {
             .sun,
             HTML.link(
                 "/projects/\(id)",
-                """
-                \(try await renderer.name(value.owner)) in \(CountryNames.name(of: value.country))
-                """),
+                "\(try await renderer.name(value.owner)), \(Words.country(value.country))"),
             [
                 HTML(
                     years.count > 3
-                        ? "\(years[0]) to \(years[years.count - 1])" : Words.list(years)),
+                        ? "\(years[0])–\(years[years.count - 1])" : Language.current.list(years)),
                 HTML(id.description),
-                frozen == 0 ? .empty : HTML.badge("\(Digits.grouped(frozen)) kWh frozen", .bad),
-            ], series.isEmpty ? "Nothing yet" : HTML(Words.about(issued)))
+                frozen == 0
+                    ? .empty : HTML.badge(tr("{amount} kWh frozen", ["amount": frozen]), .bad),
+            ], series.isEmpty ? tr("Nothing yet") : HTML(Words.about(issued)))
     }
 }
 
 extension OfferRecord: ListItem {
-    /// How much a unit has: a whole official certificate, or a kWh.
-    var unit: (one: String, many: String) {
-        value.whole ? ("official certificate", "official certificates") : ("kWh", "kWh")
-    }
     var kilowattHours: UInt64 { DRECRange(value.terms.range)?.count ?? 0 }
 
     func html(by renderer: inout ListRenderer) async throws -> HTML {
@@ -65,15 +61,15 @@ extension OfferRecord: ListItem {
             .transfer,
             HTML.link(
                 "/offers/\(entry.rawValue)",
-                "\(grouped: kilowattHours) kWh \(try await renderer.origin(of: series))"),
+                "\(grouped: kilowattHours) kWh, \(try await renderer.origin(of: series))"),
             [
                 try await renderer.other(value.seller),
-                value.whole ? HTML(Digits.count(value.units, unit.one, unit.many)) : .empty,
+                value.whole ? Words.registryCertificates(value.units) : .empty,
                 HTML.faultBadge(parts),
             ] + HTML.notes(parts),
-            """
-            \(value.terms.price.millionth) EDM <small>for \(value.whole ? "1000" : "1") kWh</small>
-            """
+            HTML(Words.money(value.terms.price))
+                + .small(
+                    tr("for {amount} kWh", ["amount": value.whole ? WattHours.drecsPerEAC : 1]))
         )
     }
 }
@@ -81,26 +77,22 @@ extension OfferRecord: ListItem {
 extension CertificateRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         let count = value.last - first + 1
-        let numbers =
-            count == 1
-            ? "number \(value.number)" : "numbers \(value.number) to \(value.number + (count - 1))"
+        let numbers = Words.serials(value.number...value.number + (count - 1))
         let isRetired = retired != nil
         let parts = parts
         let state =
             isRetired
-            ? HTML.badge("Retired there", .spent)
-            : value.issued > 0 ? HTML.badge("Issued", .good) : HTML.badge("Requested", .waiting)
+            ? HTML.badge(tr("Retired there"), .spent)
+            : value.issued > 0
+                ? HTML.badge(tr("Issued"), .good) : HTML.badge(tr("Requested"), .waiting)
         return HTML.item(
             .document, tone: parts.worst.isFault ? "bad" : isRetired ? "spent" : .empty,
             HTML.link(
                 DRECRange(range).map { "/drecs/\($0)" } ?? "/eacs",
-                """
-                \(Digits.count(count, "official certificate", "official certificates")) \
-                \(try await renderer.origin(of: series))
-                """),
+                "\(Words.registryCertificates(count)), \(try await renderer.origin(of: series))"),
             [
                 try await renderer.programme(value.programme),
-                value.issued > 0 ? HTML(numbers) : .empty,
+                value.issued > 0 ? numbers : .empty,
                 HTML(series.name(of: first...value.last)),
             ],
             parts.worst.isFault ? HTML.badge(parts) : state)
@@ -110,19 +102,22 @@ extension CertificateRecord: ListItem {
 extension ReservationRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         let terms = value.terms
-        let target: HTML = terms.target == 0 ? "all energy" : "\(grouped: terms.target) kWh"
+        let buyer = try await renderer.name(value.buyer)
+        let during = Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end))
         return HTML.item(
             .clock,
             HTML.link(
                 "/reservations/\(entry.rawValue)",
-                "\(try await renderer.name(value.buyer)) wants \(target)"),
+                terms.target == 0
+                    ? tr("{buyer} wants all energy", ["buyer": buyer])
+                    : tr("{buyer} wants {amount} kWh", ["buyer": buyer, "amount": terms.target])),
             [
-                "generated \(Words.during(from: Timestamp(terms.start), to: Timestamp(terms.end)))",
-                """
-                \(grouped: UInt64(value.given)) of \
-                \(count: UInt64(value.devices.count), "device", "devices") given
-                """,
-            ], "\(grouped: value.completed) kWh <small>delivered</small>")
+                tr("generated {during}", ["during": during]),
+                tr(
+                    "{given} of {count} device given", plural: "{given} of {count} devices given",
+                    count: value.devices.count, ["given": value.given]),
+            ],
+            "\(grouped: value.completed) kWh" + .small(tr("delivered")))
     }
 }
 
@@ -135,18 +130,18 @@ extension RedemptionRecord: ListItem {
 extension RetirementRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         var ranges = value.ranges.prefix(3).map { HTML.link($0) }
-        if value.ranges.count > 3 { ranges.append("and \(value.ranges.count - 3) more") }
+        if value.ranges.count > 3 { ranges.append(Words.more(value.ranges.count - 3)) }
         let holder = try await renderer.name(value.account)
         let sentence: HTML =
             registryID == nil
-            ? "\(holder) retired \(grouped: count) kWh"
-            : "The registry retired \(grouped: count) kWh of \(holder)"
+            ? tr("{who} withdrew {amount} kWh without a claim", ["who": holder, "amount": count])
+            : tr(
+                "The registry retired {amount} kWh of {holder}",
+                ["amount": count, "holder": holder])
         let reason = registryID.map { HTML(user: $0) } ?? HTML(value.reason.label)
         return HTML.event(
             .cross, "spent", "<strong>\(sentence)</strong> \(HTML.faultBadge(parts))",
-            """
-            \(reason) · \(ranges.joined(by: ", ")) · \
-            \(HTML.link("/entries/\(entry.rawValue)", "entry \(entry.rawValue)"))
-            """, HTML.ago(Timestamp(value.time)))
+            "\(reason) · \(ranges.joined(by: ", ")) · \(HTML.entry(entry))",
+            HTML.ago(Timestamp(value.time)))
     }
 }

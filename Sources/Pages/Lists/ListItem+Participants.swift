@@ -1,13 +1,14 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
 
 extension AccountRecord: ListItem {
-    /// `Buyer in Germany`
+    /// `Buyer, Germany`
     var inWords: HTML {
-        let country = value.country.isEmpty ? "" : " in \(CountryNames.name(of: value.country))"
+        let country = value.country.isEmpty ? "" : ", \(Words.country(value.country))"
         return "\(value.kind.label)\(country)"
     }
 
@@ -23,33 +24,29 @@ extension AttestorRecord: ListItem {
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         HTML.item(
             .check, HTML.link("/accounts/\(id)", try await renderer.name(id.rawValue)),
-            ["may vouch for readings until \(HTML.date(Timestamp(value.until)))"],
-            value.bannedAt == 0 ? .empty : HTML.badge("Banned", .bad))
+            [tr("may attest readings until {day}", ["day": HTML.date(Timestamp(value.until))])],
+            value.bannedAt == 0 ? .empty : HTML.badge(tr("Banned"), .bad))
     }
 }
 
 extension DeviceRecord: ListItem {
-    /// `Rooftop of 240 kW in Kenya`
-    var inWords: HTML {
-        let details = value.details
-        return """
-            \(details.kind.label) of \(Words.power(details.capacityWatts)) in \
-            \(CountryNames.name(of: details.country))
-            """
-    }
+    /// `Rooftop of 240 kW, Kenya`
+    var inWords: HTML { "\(value.details.summary), \(Words.country(value.details.country))" }
 
     func html(by renderer: inout ListRenderer) async throws -> HTML {
         let details = value.details
         let since = String(CivilDay(Timestamp(details.commissioned)).year)
-        let how: HTML = details.source == .paymentEvent ? "derived from payments" : "generated"
+        let how: HTML =
+            details.source == .paymentEvent
+            ? tr("derived from payments so far") : tr("generated so far")
         return HTML.item(
             .device, tone: value.status == .active ? .empty : "spent",
             HTML.link("/devices/\(id)", inWords),
             [
-                HTML(details.offTaker.label), "since \(since)",
+                HTML(details.offTaker.label), tr("since {year}", ["year": since]),
                 try await renderer.other(value.owner), HTML(id.description),
                 value.status == .active ? .empty : HTML.badge(value.status),
-            ], "\(Words.about(energy.rawValue)) <small>\(how) so far</small>")
+            ], "\(Words.about(energy.rawValue)) <small>\(how)</small>")
     }
 }
 
@@ -65,11 +62,11 @@ extension ReviewRecord: ListItem {
             .clock, tone: value.review == .held ? "waiting" : .empty,
             HTML.link(
                 "/entries/\(entry.rawValue)",
-                "Readings of \(try await renderer.name(value.account))"),
+                tr("Readings of {owner}", ["owner": try await renderer.name(value.account)])),
             [
-                HTML(Digits.count(UInt64(value.count), "reading", "readings")),
-                "sent on \(HTML.date(Timestamp(value.time)))",
-            ], HTML.badge(value.review.label, value.review == .held ? .waiting : .good))
+                tr("{count} reading", plural: "{count} readings", count: value.count),
+                tr("sent on {day}", ["day": HTML.date(Timestamp(value.time))]),
+            ], HTML.badge(HTML(value.review.phrase), value.review == .held ? .waiting : .good))
     }
 }
 
@@ -77,10 +74,10 @@ extension VerificationRecord: ListItem {
     /// How far they are, in a word.
     var badge: HTML {
         switch status {
-        case .open: HTML.badge("Not certified yet", .waiting)
-        case .issued: HTML.badge("Verified", .good)
-        case .frozen: HTML.badge("Frozen", .bad)
-        case .corrected: HTML.badge("Corrected", .spent)
+        case .open: HTML.badge(tr("Not issued yet"), .waiting)
+        case .issued: HTML.badge(tr("Verified"), .good)
+        case .frozen: HTML.badge(tr("Frozen"), .bad)
+        case .corrected: HTML.badge(tr("Corrected"), .spent)
         }
     }
 
@@ -95,12 +92,14 @@ extension VerificationRecord: ListItem {
             tone: status == .frozen ? "bad" : status == .open ? "waiting" : .empty,
             HTML.link(
                 "/verifications/\(entry.rawValue)",
-                "\(energy) of \(try await renderer.name(value.account))"),
+                tr(
+                    "{energy} of {owner}",
+                    ["energy": energy, "owner": try await renderer.name(value.account)])),
             [
-                "sent on \(HTML.date(Timestamp(value.time)))",
+                tr("sent on {day}", ["day": HTML.date(Timestamp(value.time))]),
                 names.isEmpty
-                    ? "nobody vouches for them yet"
-                    : "vouched for by \(names.joined(by: ", "))",
+                    ? tr("not attested yet")
+                    : tr("attested by {attestors}", ["attestors": names.joined(by: ", ")]),
             ], badge)
     }
 }

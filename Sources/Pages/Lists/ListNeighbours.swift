@@ -18,10 +18,10 @@ enum ListNeighbours {
         var links = group.map { address($0) }.filter { $0.name != name }
             .map { HTML.link("/" + $0.name, HTML($0.title)) }
         if [DeviceRecord.list.name, ReservationRecord.list.name].contains(name) {
-            links.insert(HTML.link(FindPage.path, "Find energy to reserve"), at: 0)
+            links.insert(HTML.link(FindPage.path, tr("Find energy to reserve")), at: 0)
         }
-        return links.isEmpty
-            ? .empty : "<p class=\"screen\">See also: \(links.joined(by: ", "))</p>\n"
+        let line = tr("See also: {links}", ["links": links.joined(by: ", ")])
+        return links.isEmpty ? .empty : "<p class=\"screen\">\(line)</p>\n"
     }
 
     private static func address<Item: Listed>(

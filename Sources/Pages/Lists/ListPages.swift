@@ -20,13 +20,13 @@ struct ListPages: Sendable {
         let description = Item.list
         let asked = try await withNumbers(asked, of: Item.self)
         var list = ListView(
-            asked, "/" + description.name, description.title.localized, one: "item", many: "items")
+            asked, "/" + description.name, description.title)
         list.verb = "drec \(description.verb)"
         list.note = description.note.map { HTML($0) } ?? .empty
         list.neighbours = ListNeighbours.links(of: description.name)
         let query = list.query(Item.self)
         let place = Item.isDescending ? "before" : "after"
-        let position = try list.position(place, "a place in the list") { Item.position($0) }
+        let position = try list.position(place) { Item.position($0) }
         let found = try await gateway.list(query, behind: position, limit: ListPages.size)
         var renderer = ListRenderer(gateway)
         if description.isHistory { list.end = try await end(found.next == nil) }
@@ -35,7 +35,8 @@ struct ListPages: Sendable {
             list.isLater
             ? nil : try await gateway.count(query, upTo: ListPages.countLimit)
         return list.page(
-            try await renderer.list(found.items), found, count: count, next: (place, \.description))
+            try await renderer.list(found.items), found,
+            count: count.map { ($0, description.count($0.number)) }, next: (place, \.description))
     }
 
     /// Participants that are asked for by a name which one alone has, by their numbers.
@@ -58,7 +59,7 @@ struct ListPages: Sendable {
     }
 
     func blocks(_ asked: PageRequest) async throws -> Page {
-        var list = ListView(asked, "/blocks", "Blocks", one: "block", many: "blocks")
+        var list = ListView(asked, "/blocks", Phrase("Blocks"))
         list.verb = "drec block list"
         let before = try list.number("before").map { Height($0) }
         let records = try await gateway.blocks(before: before, limit: ListPages.size + 1)
@@ -73,14 +74,17 @@ struct ListPages: Sendable {
     func reads(_ asked: PageRequest) async throws -> Page {
         let id = try asked.device()
         guard let device = try await gateway.device(id) else {
-            return Notices.notFound("Device \(id)")
+            return Notices.notFound(Phrase("Device {id}", ["id": id.description]))
         }
         var list = ListView(
-            asked, "/devices/\(id)/reads", "Reads of \(id)", one: "read", many: "reads")
-        let derived = device.value.details.source == .paymentEvent ? ", derived from payments" : ""
-        list.heading = "Reads of \(HTML.link(id))\(derived)"
+            asked, "/devices/\(id)/reads",
+            Phrase("Readings of {device}", ["device": id.description]))
+        list.heading =
+            device.value.details.source == .paymentEvent
+            ? tr("Readings of {device}, derived from payments", ["device": HTML.link(id)])
+            : tr("Readings of {device}", ["device": HTML.link(id)])
         list.verb = "drec device reads \(id)"
-        let month = list.month("month", "Month (UTC)")
+        let month = list.month("month", Phrase("Month (UTC)").localized)
         let before = try list.number("before").map { Timestamp($0) }
         let records = try await gateway.reads(
             of: id, in: month, before: before, limit: ListPages.size + 1)

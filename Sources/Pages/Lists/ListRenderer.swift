@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -59,10 +60,10 @@ struct ListRenderer {
         return value
     }
 
-    /// `from Kenya, 2025`
+    /// `Kenya, 2025`
     mutating func origin(of series: SeriesID) async throws -> HTML {
         let country = try await project(series.project).country
-        return "from \(CountryNames.name(of: country)), \(String(series.vintage))"
+        return "\(Words.country(country)), \(String(series.vintage))"
     }
 
     mutating func programme(_ number: UInt64) async throws -> HTML {
@@ -71,6 +72,7 @@ struct ListRenderer {
                 try await gateway.programmes().map { ($0.number, $0.value) },
                 uniquingKeysWith: { $1 })
         }
-        return programmes?[number].map { HTML(user: $0.title) } ?? "programme \(number)"
+        return programmes?[number].map { HTML(user: $0.title) }
+            ?? tr("programme {number}", ["number": String(number)])
     }
 }

@@ -1,6 +1,7 @@
 import Catalogue
 import Foundation
 import Ledger
+import Localization
 import Markup
 import Primitives
 import SwiftProtobuf
@@ -12,8 +13,7 @@ import Wire
 struct ListView {
     private let asked: PageRequest
     private let path: String
-    private let title: String
-    private let nouns: (one: String, many: String)
+    private let title: Phrase
     var heading: HTML
     /// What has to be known to read the list.
     var note = HTML.empty
@@ -30,11 +30,10 @@ struct ListView {
     /// The first filter that cannot be read; told when all are known, with the form.
     private var problem: BadFilter?
 
-    init(_ asked: PageRequest, _ path: String, _ title: String, one: String, many: String) {
+    init(_ asked: PageRequest, _ path: String, _ title: Phrase) {
         self.asked = asked
         self.path = path
         self.title = title
-        nouns = (one, many)
         heading = HTML(title)
     }
 
@@ -42,14 +41,14 @@ struct ListView {
 
     /// Reads a filter, nil where it is not set.
     private mutating func field<Value>(
-        _ name: String, _ label: String, _ control: FilterField.Control, wanted: String,
+        _ name: String, _ label: String, _ control: FilterField.Control, advice: Phrase,
         _ read: (String) -> Value?
     ) -> Value? {
         let text = asked.parameter(name)
         fields.append(FilterField(name: name, label: label, control: control, text: text ?? ""))
         guard let text else { return nil }
         if let value = read(text) { return value }
-        problem = problem ?? BadFilter(name: label, text: text, wanted: wanted, list: path)
+        problem = problem ?? BadFilter(label: HTML(label), text: text, advice: advice, list: path)
         return nil
     }
 
@@ -59,7 +58,7 @@ struct ListView {
         for filter in Item.list.filters {
             let domain = filter.domain
             query[filter.facet] = field(
-                filter.name, filter.label, .domain(domain), wanted: domain.wanted
+                filter.name, filter.label, .domain(domain), advice: domain.advice
             ) { text in
                 domain.read(domain.written(text))
             }
@@ -68,7 +67,7 @@ struct ListView {
     }
 
     mutating func month(_ name: String, _ label: String) -> CivilMonth? {
-        field(name, label, .month, wanted: "a month, such as 2021-11") { text in
+        field(name, label, .month, advice: Phrase("Enter a month, such as 2021-11.")) { text in
             let parts = text.split(separator: "-", omittingEmptySubsequences: false)
             guard parts.count == 2, parts[0].count == 4, parts[1].count == 2,
                 let day = Int(parts[0]).flatMap({ year in
@@ -82,11 +81,11 @@ struct ListView {
     // MARK: Where the page is
 
     mutating func number(_ name: String) throws -> UInt64? {
-        try position(name, "a number") { UInt64(decimal: $0) }
+        try position(name) { UInt64(decimal: $0) }
     }
 
     mutating func position<Position>(
-        _ name: String, _ wanted: String, _ read: (String) -> Position?
+        _ name: String, _ read: (String) -> Position?
     ) throws -> Position? {
         positions.insert(name)
         try asked.refuseOthers(than: positions.union(fields.map(\.name)), of: path)
@@ -96,7 +95,9 @@ struct ListView {
         }
         guard let text = asked.parameter(name) else { return nil }
         guard let position = read(text) else {
-            throw BadFilter(name: name, text: text, wanted: wanted, list: path)
+            throw BadFilter(
+                label: .code(name), text: text, advice: Phrase("Start again from the first page."),
+                list: path)
         }
         isLater = true
         return position
@@ -108,7 +109,7 @@ struct ListView {
     ///   - count: nil where nothing was counted.
     ///   - next: the parameter of the next page's place, and its text.
     func page<Item, Position, Text: CustomStringConvertible>(
-        _ table: HTML, _ found: ListPage<Item, Position>, count: ListCount?,
+        _ table: HTML, _ found: ListPage<Item, Position>, count: (value: ListCount, items: Phrase)?,
         next: (name: String, text: (Position) -> Text)
     ) -> Page {
         let isEmpty = found.items.isEmpty && found.next == nil
@@ -118,7 +119,7 @@ struct ListView {
         return Page(
             title: title, heading: heading,
             body: """
-                \(hasNothing ? .empty : count.map { counted($0) } ?? .empty)\
+                \(hasNothing ? .empty : count.map { counted($0.value, $0.items) } ?? .empty)\
                 \(note.isEmpty ? .empty : "<p>\(note)</p>\n")\(neighbours)\
                 \(hasNothing ? .empty : folded)\
                 \(isEmpty ? nothing : "<div class=\"card\">\(table)</div>\n")\(rest)\
@@ -149,7 +150,7 @@ struct ListView {
         guard !fields.isEmpty else { return .empty }
         return """
             <details class="filters screen"\(filters.isEmpty ? .empty : " open")>\
-            <summary>Filter this list</summary>
+            <summary>\(tr("Filter this list"))</summary>
             \(form)</details>
 
             """
@@ -158,35 +159,35 @@ struct ListView {
     private var form: HTML {
         guard !fields.isEmpty else { return .empty }
         let clear: HTML =
-            filters.isEmpty ? .empty : " <a href=\"\(path)\">Show all</a>"
+            filters.isEmpty ? .empty : " <a href=\"\(path)\">\(tr("Show all"))</a>"
         return """
-            <form class="filter" action="\(path)" method="get" aria-label="Filter">
-            \(fields.map(\.html))<div><button type="submit">Filter</button>\(clear)</div>
+            <form class="filter" action="\(path)" method="get" aria-label="\(tr("Filter"))">
+            \(fields.map(\.html))<div><button type="submit">\(tr("Filter"))</button>\(clear)</div>
             </form>
 
             """
     }
 
-    private func counted(_ count: ListCount) -> HTML {
-        let noun = count.number == 1 ? nouns.one : nouns.many
-        let number = Digits.grouped(count.number)
-        let limit = UInt64(ListPages.countLimit)
-        let text =
+    private func counted(_ count: ListCount, _ items: Phrase) -> HTML {
+        let amount =
             count.isExact
-            ? "\(number) \(noun)"
-            : count.number >= limit ? "More than \(number) \(noun)" : "At least \(number) \(noun)"
-        return
-            "<p class=\"lead count\">\(text)\(filters.isEmpty ? "" : " with these filters").</p>\n"
+            ? HTML(items)
+            : count.number >= ListPages.countLimit
+                ? tr("More than {items}", ["items": items])
+                : tr("At least {items}", ["items": items])
+        let text =
+            filters.isEmpty ? amount + "." : tr("{items} with these filters.", ["items": amount])
+        return "<p class=\"lead count\">\(text)</p>\n"
     }
 
     private var nothing: HTML {
         let (isFiltered, first) = (!filters.isEmpty, Self.address(path, filters))
         let text: HTML =
             isLater
-            ? "The list ends here. <a href=\"\(first)\">Back to the start</a>"
+            ? tr("The list ends here. <a>Back to the start</a>", link: first)
             : isFiltered
-                ? "No \(nouns.many) match. <a href=\"\(path)\">Show all</a>"
-                : "There are no \(nouns.many) yet."
+                ? tr("Nothing matches these filters. <a>Show all</a>", link: path)
+                : tr("This list is still empty.")
         return "<p class=\"empty\">\(text)</p>\n"
     }
 
@@ -196,15 +197,16 @@ struct ListView {
         let target = Self.address(
             path, filters + [(next.name, next.text(position).description)])
         let hint: HTML =
-            isEmpty ? "<p>No match so far. The search continues on the next page.</p>\n" : .empty
+            isEmpty
+            ? HTML.paragraph(tr("No match so far. The search continues on the next page.")) : .empty
         return """
-            \(hint)<p class="next screen"><a rel="next" href="\(target)">Next page</a></p>
+            \(hint)<p class="next screen"><a rel="next" href="\(target)">\(tr("Next page"))</a></p>
 
             """
     }
 
     private var download: HTML {
-        HTML.download("/v1" + path, "Download the whole list as CSV", filters: filters) + "\n"
+        HTML.download("/v1" + path, tr("Download the whole list as CSV"), filters: filters) + "\n"
     }
 
     static func address(_ path: String, _ pairs: [(name: String, value: String)]) -> String {

@@ -1,3 +1,4 @@
+import Localization
 import Markup
 import Primitives
 
@@ -40,27 +41,32 @@ enum WorldMap {
             shapes +=
                 "<circle class=\"mark\" cx=\"\(outline.x)\" cy=\"\(outline.y)\" r=\"\(radius)\"/>\n"
         }
+        let countries = names(of: places)
+        let title = tr("Map of the world, marked: {countries}", ["countries": countries])
+        let caption = tr("The map marks countries only. Outlines: Natural Earth, public domain.")
         return """
             <figure class="map">
             <svg viewBox="0 0 720 280" role="img" aria-labelledby="map-title">
-            <title id="map-title">Map of the world, marked: \(names(of: places))</title>
+            <title id="map-title">\(title)</title>
             \(land)\(shapes)</svg>
-            <figcaption>\(names(of: places)). The map marks countries only. Outlines: Natural
-            Earth, public domain.</figcaption></figure>
+            <figcaption>\(countries). \(caption)</figcaption></figure>
 
             """
     }
 
     private static func names(of places: [Place]) -> String {
         var names = places.prefix(maximumNames).map { place in
-            let name = CountryNames.label(of: place.country)
+            let name = Words.country(place.country)
             return place.words.isEmpty ? name : "\(name) (\(place.words))"
         }
         if places.count > maximumNames {
             names.append(
-                "\((places.count - maximumNames).counted("more country", "more countries"))")
+                Phrase(
+                    "{count} more country", plural: "{count} more countries",
+                    count: places.count - maximumNames
+                ).localized)
         }
-        return Words.list(names)
+        return Language.current.list(names)
     }
 
     private static let land: HTML = {

@@ -2,6 +2,7 @@ import Catalogue
 import Foundation
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -27,25 +28,25 @@ struct NetworkPage: Sendable {
         var names = AccountNames(gateway)
         let set = sets.first?.set
         return Page(
-            title: "Network", heading: "Who keeps this ledger",
+            title: Phrase("Network"), heading: tr("Who keeps this ledger"),
             body: """
                 \(lead(set, doubles))
                 \(status.notice)\
-                <div class="grid"><section class="w7"><h2>Authorities</h2>
+                <div class="grid"><section class="w7"><h2>\(tr("Authorities"))</h2>
                 \(try await authorities(set, blocks, &names))</section>
-                <section class="w5"><h2>Latest blocks</h2>
+                <section class="w5"><h2>\(tr("Latest blocks"))</h2>
                 \(Rows.blocks(Array(blocks.prefix(5))))
-                <p><a href="/blocks">All blocks</a> · \
-                <a href="/transactions">All transactions</a></p></section></div>
+                <p><a href="/blocks">\(tr("All blocks"))</a> · \
+                <a href="/transactions">\(tr("All transactions"))</a></p></section></div>
                 \(doubles.isEmpty
                     ? .empty
-                    : HTML.section("Signed twice", try await doubleVotes(doubles, &names)))
+                    : HTML.section(tr("Signed twice"), try await doubleVotes(doubles, &names)))
                 \(changes.isEmpty
                     ? .empty
-                    : HTML.section("Changes of authorities", changesTable(changes, set)))
-                \(HTML.folded("Its rules in numbers", try await facts(parameters, &names)))
-                \(HTML.folded("The authorities’ keys", keys(of: set)))
-                \(HTML.folded("Hashes and technical details", ledger(status, isCosigned)))
+                    : HTML.section(tr("Changes of authorities"), changesTable(changes, set)))
+                \(HTML.folded(tr("Its rules in numbers"), try await facts(parameters, &names)))
+                \(HTML.folded(tr("The authorities’ keys"), keys(of: set)))
+                \(HTML.folded(tr("Hashes and technical details"), ledger(status, isCosigned)))
                 """,
             json: "/v1/authorities", path: "/network",
             commands: ["drec authority show", "drec parameters show"])
@@ -56,38 +57,43 @@ struct NetworkPage: Sendable {
         let count = UInt64(set.members.count)
         let alarm: HTML =
             doubles.contains { $0.epoch == set.epoch }
-            ? " \(HTML.badge("An authority signed twice", .bad))" : .empty
+            ? HTML.badge(tr("An authority signed twice"), .bad) : .empty
         let quorum: HTML =
             count == 1
-            ? "One authority decides alone."
-            : "\(grouped: count) authorities take turns; a block is final when "
-                + "\(grouped: UInt64(set.quorum)) of them have signed it."
+            ? tr("One authority decides alone.")
+            : tr(
+                """
+                {total} authorities take turns; a block is final when {quorum} of them have signed \
+                it.
+                """,
+                ["total": count, "quorum": set.quorum])
         let honest: HTML =
-            count > 1 && doubles.isEmpty ? " None of them has ever signed two versions." : .empty
-        return "<p class=\"lead\">\(quorum)\(honest)\(alarm)</p>"
+            count > 1 && doubles.isEmpty ? tr("None of them has ever signed two versions.") : .empty
+        return .lead(quorum, honest, alarm)
     }
 
     private func authorities(
         _ set: AuthoritySet?, _ blocks: [BlockRecord], _ names: inout AccountNames
     ) async throws -> HTML {
-        guard let set else { return "<p>None are known here.</p>\n" }
+        guard let set else { return HTML.paragraph(tr("None are known here.")) }
         let signed = NetworkPage.lastSigned(in: blocks, by: set)
         var items: [HTML] = []
         for (place, member) in set.members.enumerated() {
             let last: HTML =
-                signed[place].map { "signed block \(HTML.link(height: $0))" }
-                ?? "no signature in the last \(NetworkPage.blocks) blocks"
+                signed[place].map { tr("signed block {number}", ["number": HTML.link(height: $0)]) }
+                ?? tr("no signature in the last {number} blocks", ["number": NetworkPage.blocks])
             items.append(
                 HTML.item(
                     .people, tone: signed[place] == nil ? "waiting" : .empty,
                     HTML(user: member.name),
                     [try await names.link(AccountID(member.account)), last]))
         }
-        return """
-            \(HTML.feed(items))<p class="note">A block has \(set.quorum) signatures: later \
-            signatures are not included.</p>
-
-            """
+        return .feed(items)
+            + .note(
+                tr(
+                    "A block has {count} signature: later signatures are not included.",
+                    plural: "A block has {count} signatures: later signatures are not included.",
+                    count: set.quorum))
     }
 
     private func keys(of set: AuthoritySet?) -> HTML {
@@ -95,13 +101,13 @@ struct NetworkPage: Sendable {
             """
             <h3>\(user: member.name)</h3>
             \(HTML.facts([
-                ("Vote key", HTML.hex(member.voteKey)),
-                ("TLS key", HTML.hex(member.tlsKey)),
-                ("Log key", HTML.hex(member.logKey)),
+                (tr("Vote key"), HTML.hex(member.voteKey)),
+                (tr("TLS key"), HTML.hex(member.tlsKey)),
+                (tr("Log key"), HTML.hex(member.logKey)),
             ]))
             """
         }
-        return "\(keys)\(HTML.download("/v1/authorities", "All epochs’ authorities as CSV"))\n"
+        return "\(keys)" + .download("/v1/authorities", tr("All epochs’ authorities as CSV"))
     }
 
     /// The newest block that has the signature of each authority, by its place in the set.
@@ -119,10 +125,11 @@ struct NetworkPage: Sendable {
 
     private func changesTable(_ changes: [AuthorityChange], _ set: AuthoritySet?) -> HTML {
         HTML.table(
-            "Proposed, the newest first",
+            tr("Proposed, the newest first"),
             [
-                .text("Proposal"), .text("Seats"), .text("Status"), .text("Not before"),
-                .number("Approvals"),
+                .text(tr("Proposal")), .text(tr("Seats")), .text(tr("Status")),
+                .text(tr("Not before")),
+                .number(tr("Approvals")),
             ],
             changes.map { change in
                 let value = change.value
@@ -132,22 +139,29 @@ struct NetworkPage: Sendable {
                     HTML.link(entry: change.number),
                     value.changes.map { seat($0) }.joined(by: "<br>\n"),
                     HTML.badge(
-                        value.status.label,
+                        HTML(value.status.phrase),
                         isOpen ? .waiting : value.status == .inForce ? .good : .spent),
                     HTML.time(seconds: value.effective),
                     isOpen
-                        ? "\(grouped: count) of \(grouped: UInt64(set?.quorum ?? 0))"
+                        ? tr("{part} of {total}", ["part": count, "total": set?.quorum ?? 0])
                         : HTML(String(value.approvals.count)),
                 ]
-            })
+            }) + limitNote(changes.count)
+    }
+
+    private func limitNote(_ count: Int) -> HTML {
+        count < NetworkPage.shown
+            ? .empty
+            : .note(tr("These are the latest {shown}. The API has all of them.", ["shown": count]))
     }
 
     private func seat(_ change: ProtoSeatChange) -> HTML {
-        guard change.hasTo else { return "\(user: change.seat) leaves" }
-        if change.seat.isEmpty { return "\(user: change.to.name) joins" }
+        let (old, new) = (HTML(user: change.seat), HTML(user: change.to.name))
+        guard change.hasTo else { return tr("{authority} leaves", ["authority": old]) }
+        if change.seat.isEmpty { return tr("{authority} joins", ["authority": new]) }
         return change.seat == change.to.name
-            ? "New keys for \(user: change.seat)"
-            : "\(user: change.to.name) for \(user: change.seat)"
+            ? tr("New keys for {authority}", ["authority": old])
+            : tr("{new} replaces {old}", ["new": new, "old": old])
     }
 
     private func doubleVotes(
@@ -156,55 +170,59 @@ struct NetworkPage: Sendable {
         var rows: [[HTML]] = []
         for record in records {
             rows.append([
-                record.authority.map { HTML(user: $0.name) } ?? "Seat \(record.seat)",
+                record.authority.map { HTML(user: $0.name) }
+                    ?? tr("Seat {number}", ["number": record.seat]),
                 record.fault.map { HTML($0.label) } ?? "–",
-                "\(grouped: record.epoch.rawValue), \(grouped: record.value.first.view)",
+                "\(record.epoch.rawValue), \(record.value.first.view)",
                 try await names.link(AccountID(record.value.account)),
                 HTML.link(entry: LogIndex(record.value.entry)),
                 HTML.time(seconds: record.value.time),
             ])
         }
         return HTML.table(
-            "Authorities that cast conflicting votes, as proved by members",
+            tr("Authorities that cast conflicting votes, as proved by members"),
             [
-                .text("Authority"), .text("What"), .text("Epoch and view"), .text("Reported by"),
-                .text("On record"), .text("Time"),
-            ], rows)
+                .text(tr("Authority")), .text(tr("Fault")), .text(tr("Epoch and view")),
+                .text(tr("Reported by")),
+                .text(tr("On record")), .text(tr("Time")),
+            ], rows) + limitNote(rows.count)
     }
 
     private func ledger(_ status: NodeStatus, _ isCosigned: Bool) -> HTML {
         HTML.facts([
-            ("Network", HTML(user: gateway.network.name)),
+            (tr("Network"), HTML(user: gateway.network.name)),
             (
-                "Founding document",
+                tr("Genesis file"),
                 """
                 \(HTML.code(gateway.network.hash.hex)) \
-                <a href="/v1/genesis">as JSON</a>
+                <a href="/v1/genesis">\(tr("as JSON"))</a>
                 """
             ),
             (
-                "Newest block",
+                tr("Newest block"),
                 """
                 \(HTML.link(height: status.height)), \
                 \(HTML.time(seconds: status.headTimeMilliseconds / 1_000))
                 """
             ),
             (
-                "History",
-                status.base.map { "Blocks after \(grouped: $0.header.height) are held here" }
+                tr("History"),
+                status.base.map {
+                    tr("Blocks after {number} are held here", ["number": $0.header.height])
+                }
                     ?? .empty
             ),
-            ("Pending transactions", HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
-            ("Entries in the log", HTML(Digits.grouped(status.logSize))),
-            ("Root of the log", HTML.code(status.logRoot.hex)),
+            (tr("Pending transactions"), HTML(Digits.grouped(UInt64(status.pendingTransactions)))),
+            (tr("Entries in the log"), HTML(Digits.grouped(status.logSize))),
+            (tr("Root of the log"), HTML.code(status.logRoot.hex)),
             (
-                "Cosigned by the authorities",
+                tr("Cosigned by the authorities"),
                 isCosigned
-                    ? "<a href=\"/log/checkpoint\">The newest checkpoint, as a signed note</a>"
-                    : "Not yet"
+                    ? HTML.link("/log/checkpoint", tr("The newest checkpoint, as a signed note"))
+                    : tr("Not yet")
             ),
-            ("Root of the state", HTML.code(status.stateRoot.hex)),
-            ("This node’s version", HTML(status.version)),
+            (tr("Root of the state"), HTML.code(status.stateRoot.hex)),
+            (tr("This node’s version"), HTML(user: status.version)),
         ])
     }
 
@@ -212,13 +230,15 @@ struct NetworkPage: Sendable {
         _ records: [ParametersRecord], _ names: inout AccountNames
     ) async throws -> HTML {
         guard let record = records.first(where: { $0.status == .inForce }) else {
-            return "<p>None are known here.</p>\n"
+            return HTML.paragraph(tr("None are known here."))
         }
-        let since = record.effective.rawValue == 0 ? "The founding" : HTML.time(record.effective)
+        let since =
+            record.effective.rawValue == 0
+            ? tr("The start of the network") : HTML.time(record.effective)
         let pending = records.filter { $0.status == .pending }.map { HTML.time($0.effective) }
         let fields = GovernanceActions.parameters
         return try await HTML.facts(
             fields.type, fields.values(of: record.value), names: &names,
-            after: [("In force since", since), ("Others from", pending.joined(by: ", "))])
+            after: [(tr("In force since"), since), (tr("Others from"), pending.joined(by: ", "))])
     }
 }

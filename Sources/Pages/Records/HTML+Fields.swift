@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -61,21 +62,21 @@ extension HTML {
         case .transaction(let id): link(transaction: id)
         case .record(let type, let values): try await facts(type, values, names: &names)
         case .list(let values): try await list(values, names: &names)
-        case .country(let code): HTML(CountryNames.label(of: code))
+        case .country(let code): HTML(Words.country(code))
         case .time(let moment): time(moment)
         case .wattHours(let energy): HTML(Words.energy(energy))
         case .kilowattHours(let count): "\(grouped: count) kWh"
         case .watts(let power): HTML(Words.power(power))
-        case .units(let micro): HTML("\(micro.millionth) EDM")
+        case .units(let micro): HTML(Words.money(micro))
         case .number(let number): HTML(Digits.grouped(number))
         case .small(let number): HTML(String(number))
-        case .flag(let flag): flag ? "Yes" : "No"
+        case .flag(let flag): flag ? tr("Yes") : tr("No")
         case .bytes(let bytes): hex(bytes)
         case .text(let text): HTML(user: text)
-        case .code(let text): HTML(text)
+        case .code(let text): code(text)
         case .choice(let choice):
-            choice.tone == .plain ? HTML(choice.label) : badge(choice.label, choice.tone)
-        case .roles(let bits): bits == 0 ? "None" : HTML(Words.roles(bits))
+            choice.tone == .plain ? HTML(choice.label) : badge(HTML(choice.phrase), choice.tone)
+        case .roles(let bits): bits == 0 ? tr("None") : HTML(Words.roles(bits))
         }
     }
 
@@ -86,7 +87,7 @@ extension HTML {
         for value in values.prefix(shown) {
             parts.append(try await HTML.value(value, names: &names))
         }
-        if values.count > shown { parts.append("and \(values.count - shown) more") }
+        if values.count > shown { parts.append(Words.more(values.count - shown)) }
         return lines(parts)
     }
 }

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -19,6 +20,13 @@ extension HTML {
     static func link(entry: LogIndex) -> HTML {
         link("/entries/\(entry.rawValue)", HTML(entry.description))
     }
+    static func link(entry: LogIndex, row: UInt32) -> HTML {
+        tr("{entry}, row {row}", ["entry": link(entry: entry), "row": row])
+    }
+    /// `entry 12`
+    static func entry(_ entry: LogIndex) -> HTML {
+        link("/entries/\(entry.rawValue)", tr("entry {number}", ["number": String(entry.rawValue)]))
+    }
     static func link(height: Height) -> HTML {
         link("/blocks/\(height)", HTML(Digits.grouped(height.rawValue)))
     }
@@ -35,8 +43,8 @@ extension HTML {
     static func proof(of id: String, at file: String) -> HTML {
         let asked = id.hasPrefix("#") ? "%23" + id.dropFirst() : id
         return """
-            <a href="\(VerificationPage.path)?id=\(asked)">Check in this browser</a>, \
-            <a href="\(file)" download="\(id).proof.json">proof file</a>
+            <a href="\(VerifierPage.path)?id=\(asked)">\(tr("Check in this browser"))</a>, \
+            <a href="\(file)" download="\(id).proof.json">\(tr("proof file"))</a>
             """
     }
 
@@ -51,9 +59,9 @@ extension HTML {
     static func hex(_ bytes: some Sequence<UInt8>) -> HTML { code(Array(bytes).hex) }
 
     /// A word in a coloured frame; the colour repeats what the word says.
-    static func badge(_ word: String, _ tone: Choice.Tone) -> HTML {
+    static func badge(_ word: HTML, _ tone: Choice.Tone) -> HTML {
         "<strong class=\"badge \(tone.rawValue)\">\(word)</strong>"
     }
 
-    static func badge(_ value: some Labelled) -> HTML { badge(value.label, value.tone) }
+    static func badge(_ value: some Labelled) -> HTML { badge(HTML(value.phrase), value.tone) }
 }

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -10,8 +11,8 @@ enum Rows {
         HTML.feed(
             records.map { record in
                 let height = record.height
-                let count = Digits.count(record.transactionCount, "transaction", "transactions")
-                let name: HTML = "Block \(grouped: height.rawValue)"
+                let count = TransactionRecord.list.count(record.transactionCount)
+                let name = tr("Block {number}", ["number": height.rawValue])
                 let time = Timestamp(record.header.timeMilliseconds / 1_000)
                 return HTML.event(
                     .check, .empty,
@@ -22,13 +23,13 @@ enum Rows {
 
     static func reads(_ records: [ReadRecord]) -> HTML {
         HTML.table(
-            "Newest first, in UTC",
-            [.text("From"), .text("Until"), .number("kWh"), .text("Ledger entry")],
+            tr("Newest first, in UTC"),
+            [.text(tr("From")), .text(tr("Until")), .number("kWh"), .text(tr("Ledger entry"))],
             records.map { read in
                 [
                     HTML.minute(read.window.start), HTML.minute(read.window.end),
                     HTML(Words.kilowattHours(read.window.energy.rawValue)),
-                    "\(HTML.link(entry: read.entry)), row \(read.row)",
+                    HTML.link(entry: read.entry, row: read.row),
                 ]
             })
     }

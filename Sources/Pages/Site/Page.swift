@@ -1,13 +1,14 @@
 import HTTPTypes
+import Localization
 import Markup
 import Primitives
 
 /// One page before it is written out.
 struct Page: Sendable {
-    /// Plain text for the window's title.
-    let title: String
-    /// The one first-level heading.
-    let heading: HTML
+    /// The window's title.
+    let title: Phrase
+    /// The first-level heading; nil if it is the title.
+    var heading: HTML?
     /// Everything below the heading.
     let body: HTML
     /// The path of the same facts as JSON, or nil.
@@ -20,8 +21,6 @@ struct Page: Sendable {
     var status: HTTPResponse.Status = .ok
     /// Whether the body has its own heading, over the whole width.
     var isWide = false
-    /// What a link to the page says of it where it is shared; plain text.
-    var summary = "Where solar energy came from, who owns it, and whether it has been used."
     /// How long the page may be kept.
     var lifetime = Lifetime.live
 
@@ -48,22 +47,24 @@ struct Page: Sendable {
             json.map {
                 "<link rel=\"alternate\" type=\"application/json\" href=\"\($0)\">\n"
             } ?? .empty
-        let data: HTML = json.map { "<p><a href=\"\($0)\">This page as JSON</a></p>\n" } ?? .empty
+        let data: HTML =
+            json.map { "<p><a href=\"\($0)\">\(tr("This page as JSON"))</a></p>\n" } ?? .empty
+        let about = tr("A D-REC is 1 kWh of solar energy. Times are UTC.")
+        let source = tr("Shown by one member’s node: compare it with another’s.")
         return HTML.document(
-            title: title, head: "\(sharing(own))\(alternate)", home: "/", menu: menu,
-            tools: "\(isWide ? .empty : Page.search)\(entrance(site))",
-            heading: isWide ? nil : heading, body: body,
+            title: title.localized, head: "\(sharing(own))\(alternate)", home: "/", menu: menu,
+            tools: "\(isWide ? .empty : Search.form(isLarge: false))\(entrance(site))",
+            heading: isWide ? nil : heading ?? HTML(title), body: body,
             footer: """
-                <p>\(user: network) · A D-REC is 1 kWh of solar energy. Times are UTC. Shown by one
-                member’s node: compare it with another’s.</p>
+                <p>\(user: network) · \(about) \(source)</p>
                 \(elsewhere(site, own))\(details(data + equals(own)))
                 """)
     }
 
     private func details(_ content: HTML) -> HTML {
-        content.isEmpty
-            ? .empty
-            : "<details class=\"screen\"><summary>For programs</summary>\n\(content)</details>\n"
+        guard !content.isEmpty else { return .empty }
+        let summary = tr("For programs")
+        return "<details class=\"screen\"><summary>\(summary)</summary>\n\(content)</details>\n"
     }
 
     /// The commands that tell the same.
@@ -74,10 +75,8 @@ struct Page: Sendable {
             let asksNobody = command.hasPrefix("drec verify") || command.hasPrefix("drec node")
             return HTML.code(asksNobody ? command : command + node)
         }
-        return """
-            <p class="screen">On the command line: \(shown.joined(by: ", then "))</p>
-
-            """
+        let line = tr("On the command line: {commands}", ["commands": shown.joined(by: "; ")])
+        return "<p class=\"screen\">\(line)</p>\n"
     }
 
     /// The same page at other members.
@@ -87,28 +86,17 @@ struct Page: Sendable {
         let links = others.map { other -> HTML in
             "<a href=\"\(other.address.text)\(path)\">\(user: other.name)</a>"
         }
-        return """
-            <p class="screen">Check at another member: \(links.joined(by: ", "))</p>
-
-            """
+        let line = tr("Check at another member: {members}", ["members": links.joined(by: ", ")])
+        return "<p class=\"screen\">\(line)</p>\n"
     }
 
     private func entrance(_ site: PublicSite) -> HTML {
-        if site.isInPortal { return "<a class=\"screen\" href=\"/my\">Your account</a>" }
-        return site.portal.map { "<a class=\"screen\" href=\"\($0)/my\">Log in</a>" } ?? .empty
+        if site.isInPortal { return "<a class=\"screen\" href=\"/my\">\(tr("Your account"))</a>" }
+        return site.portal.map { "<a class=\"screen\" href=\"\($0)/my\">\(tr("Log in"))</a>" }
+            ?? .empty
     }
 
     // MARK: What all pages have
-
-    private static let search: HTML = """
-        <form action="/search" method="get" role="search">
-        <input id="q" name="q" type="search" maxlength="200" autocomplete="off"
-        aria-label="Certificate number or company" placeholder="Number or name"
-        spellcheck="false">
-        <button type="submit">Find</button>
-        </form>
-
-        """
 
     /// Where the page belongs is marked.
     private var menu: [HTML] {
@@ -122,13 +110,19 @@ struct Page: Sendable {
         }
     }
 
-    private static let places: [(name: HTML, path: HTML, folders: Set<Substring>)] = [
-        ("Certificates", "/lots", ["lots", "drecs", "offers"]),
-        ("Statements", "/redemptions", ["redemptions", "retirements", "reservations"]),
-        ("Devices", "/devices", ["devices", "find", "projects", "reviews", "verifications"]),
-        ("Participants", "/accounts", ["accounts", "attestors"]),
-        ("Ledger", "/network", ["network", "transactions", "entries", "blocks", "numbers"]),
-        ("Verify", "/verify", ["verify"]),
+    private static let places: [(name: Phrase, path: HTML, folders: Set<Substring>)] = [
+        (Phrase("Certificates"), "/lots", ["lots", "drecs", "offers"]),
+        (Phrase("Statements"), "/redemptions", ["redemptions", "retirements", "reservations"]),
+        (
+            Phrase("Devices"), "/devices",
+            ["devices", "find", "projects", "reviews", "verifications"]
+        ),
+        (Phrase("Participants"), "/accounts", ["accounts", "attestors"]),
+        (
+            Phrase("Ledger"), "/network",
+            ["network", "transactions", "entries", "blocks", "numbers"]
+        ),
+        (Phrase("Verify"), "/verify", ["verify"]),
     ]
 
     /// Its address.
@@ -139,9 +133,11 @@ struct Page: Sendable {
         let picture: HTML =
             own.map { "<meta property=\"og:image\" content=\"\($0.text)\(Page.picture)\">\n" }
             ?? .empty
+        let summary = tr(
+            "Where solar energy came from, who owns it, and whether it has been redeemed.")
         return """
             <meta name="description" content="\(summary)">
-            <meta property="og:title" content="\(title)">
+            <meta property="og:title" content="\(title.localized)">
             <meta property="og:description" content="\(summary)">
             \(picture)
             """

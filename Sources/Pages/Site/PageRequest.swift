@@ -1,5 +1,6 @@
 import Foundation
 import Hummingbird
+import Localization
 import Primitives
 
 /// What a page is asked for: the id in the path and the query.
@@ -21,6 +22,8 @@ struct PageRequest: Sendable {
                 }
             query[parts[0]] = parts.count > 1 ? parts[1] : ""
         }
+        // Every page takes this parameter, so no list may mistake it for a filter.
+        query[LanguageChoice.parameter] = nil
         id = raw.removingPercentEncoding ?? raw
         host = request.head.authority
     }
@@ -46,24 +49,24 @@ struct PageRequest: Sendable {
     ///
     /// - Throws: ``BadParameter`` when `pick` does not take it.
     func identified<Value>(
-        _ wanted: String, _ pick: (Identifier) -> Value?
+        _ advice: Phrase, _ pick: (Identifier) -> Value?
     ) throws -> Value {
         guard let identifier = Identifier(id), let value = pick(identifier) else {
-            throw BadParameter(text: id, wanted: wanted)
+            throw BadParameter(text: id, advice: advice)
         }
         return value
     }
 
     /// The device that the path names.
     func device() throws -> DeviceID {
-        try identified("a device’s id, such as D5") {
+        try identified(Phrase("Enter a device’s id, such as D5.")) {
             if case .device(let id) = $0 { id } else { nil }
         }
     }
 
     /// The entry that the path names, with its mark or as a plain number.
-    func entry(_ wanted: String) throws -> LogIndex {
-        try identified(wanted) { identifier in
+    func entry(_ advice: Phrase) throws -> LogIndex {
+        try identified(advice) { identifier in
             switch identifier {
             case .logEntry(let index): index
             case .block(let number): LogIndex(number.rawValue)
@@ -76,6 +79,5 @@ struct PageRequest: Sendable {
 /// A part of an address that cannot be read.
 struct BadParameter: Error {
     let text: String
-    /// What would be right, with its article.
-    let wanted: String
+    let advice: Phrase
 }

@@ -1,6 +1,7 @@
 import Gateway
 import HTTPTypes
 import Hummingbird
+import Localization
 import Markup
 import NIOCore
 import Primitives
@@ -23,6 +24,24 @@ enum PageResponse {
         return response
     }
 
+    /// Responds in the request's language, and tells caches that the response depends on it.
+    static func localized(for request: Request, _ respond: () async throws -> Response)
+        async rethrows -> Response
+    {
+        let choice = LanguageChoice(
+            query: request.uri.query, cookies: request.headers[values: .cookie],
+            acceptLanguage: request.headers[.acceptLanguage])
+        var response = try await choice.apply(respond)
+        response.headers[.vary] = LanguageChoice.vary
+        response.headers[.contentLanguage] = choice.language.code
+        if let cookie = choice.cookie {
+            response.headers[.setCookie] = cookie
+            // A cached copy would not set the cookie again.
+            response.headers[.cacheControl] = "no-store"
+        }
+        return response
+    }
+
     static func stylesheet(for request: Request) -> Response {
         make(
             style, type: "text/css; charset=utf-8", lifetime: "public, max-age=3600", for: request)
@@ -34,11 +53,12 @@ enum PageResponse {
     }
 
     /// The page that runs a script, under a policy of its own.
-    static func verification(for request: Request) -> Response {
+    static func verifier(for request: Request) -> Response {
+        let page = verifierPages[Language.current.code] ?? Tagged(VerifierPage.bytes(in: .current))
         var response = make(
-            verificationPage, type: "text/html; charset=utf-8",
+            page, type: "text/html; charset=utf-8",
             lifetime: Page.Lifetime.numbered.rawValue, for: request)
-        response.headers[.contentSecurityPolicy] = VerificationPage.contentSecurityPolicy
+        response.headers[.contentSecurityPolicy] = VerifierPage.contentSecurityPolicy
         return response
     }
 
@@ -56,7 +76,8 @@ enum PageResponse {
     // The same as long as the process runs.
     private static let picture = Tagged(PackageResources.share_png)
     private static let style = Tagged(Stylesheet.bytes)
-    private static let verificationPage = Tagged(VerificationPage.bytes)
+    private static let verifierPages = Dictionary(
+        uniqueKeysWithValues: Language.all.map { ($0.code, Tagged(VerifierPage.bytes(in: $0))) })
 
     /// 303: the answer to the search is at another address.
     static func redirect(to path: String) -> Response {

@@ -3,6 +3,7 @@ package import Gateway
 import HTTPTypes
 package import Hummingbird
 import Ledger
+import Localization
 import Primitives
 
 /// The pages for people: a read-only explorer under `/`, without third parties, that says
@@ -23,8 +24,8 @@ package struct PageRoutes: Sendable {
         self.site = site
     }
 
-    /// Where the answer is a part of the program, and the same for everybody.
-    package static let lastingPaths: Set = ["/style.css", Page.picture, VerificationPage.path]
+    /// Paths whose response is built into the program, and depends at most on the language.
+    package static let lastingPaths: Set = ["/style.css", Page.picture, VerifierPage.path]
 
     /// Adds every page, the stylesheet, and a page for addresses that lead nowhere.
     ///
@@ -33,8 +34,8 @@ package struct PageRoutes: Sendable {
     package func add(to router: Router<some RequestContext>) {
         read("/style.css", router) { request, _ in PageResponse.stylesheet(for: request) }
         read(Page.picture, router) { request, _ in PageResponse.sharedPicture(for: request) }
-        read(VerificationPage.path, router) { request, _ in
-            PageResponse.verification(for: request)
+        read(VerifierPage.path, router) { request, _ in
+            await PageResponse.localized(for: request) { PageResponse.verifier(for: request) }
         }
         addThings(to: router)
         addLists(to: router)
@@ -129,26 +130,28 @@ package struct PageRoutes: Sendable {
         _ request: Request, _ context: some RequestContext,
         _ make: (PageRequest) async throws -> Answer
     ) async throws -> Response {
-        let answer: Answer
-        do {
-            answer = try await make(PageRequest(request, context))
-        } catch let problem as BadParameter {
-            answer = .page(Notices.notAnID(problem.text, wanted: problem.wanted))
-        } catch let problem as BadFilter {
-            answer = .page(Notices.badFilter(problem))
-        } catch let problem as UnknownFilter {
-            answer = .page(Notices.unknownFilter(problem))
-        } catch let error as RangeTooWideError {
-            answer = .page(Notices.tooWide(error))
-        } catch is GatewayError {
-            answer = .page(Notices.unavailable)
+        try await PageResponse.localized(for: request) {
+            switch try await explainingErrors({ try await make(PageRequest(request, context)) }) {
+            case .page(let page):
+                PageResponse.make(page, network: gateway.network.name, site: site, for: request)
+            case .redirect(let path): PageResponse.redirect(to: path)
+            }
         }
-        switch answer {
-        case .page(let page):
-            return PageResponse.make(
-                page, network: gateway.network.name, site: site, for: request)
-        case .redirect(let path):
-            return PageResponse.redirect(to: path)
+    }
+
+    private func explainingErrors(_ make: () async throws -> Answer) async throws -> Answer {
+        do {
+            return try await make()
+        } catch let problem as BadParameter {
+            return .page(Notices.notAnID(problem))
+        } catch let problem as BadFilter {
+            return .page(Notices.badFilter(problem))
+        } catch let problem as UnknownFilter {
+            return .page(Notices.unknownFilter(problem))
+        } catch let error as RangeTooWideError {
+            return .page(Notices.tooWide(error))
+        } catch is GatewayError {
+            return .page(Notices.unavailable)
         }
     }
 }

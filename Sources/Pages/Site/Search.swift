@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -8,6 +9,21 @@ import Wire
 /// Finds the page of any id that people may have at hand.
 struct Search: Sendable {
     let gateway: any LedgerGateway
+
+    /// The search box: small in the header, large in a page's body.
+    static func form(isLarge: Bool) -> HTML {
+        let style: HTML = isLarge ? " class=\"find\"" : .empty
+        let id: HTML = isLarge ? .empty : " id=\"q\""
+        return """
+            <form\(style) action="/search" method="get" role="search">
+            <input\(id) name="q" type="search" maxlength="200" autocomplete="off" spellcheck="false"
+            aria-label="\(tr("Certificate number or company"))"
+            placeholder="\(tr("Number or name"))">
+            <button type="submit">\(isLarge ? tr("Check") : tr("Find"))</button>
+            </form>
+
+            """
+    }
 
     func answer(_ asked: PageRequest) async throws -> Answer {
         guard let asked = asked.parameter("q") else { return .page(Notices.search) }
@@ -24,7 +40,7 @@ struct Search: Sendable {
             return try await names(text)
         }
         guard let path = try await path(of: id) else {
-            return .page(Notices.notFound(text, hint: hint(for: id)))
+            return .page(Notices.notFound(Phrase(value: .user(text)), hint: hint(for: id)))
         }
         return .redirect(path)
     }
@@ -32,7 +48,7 @@ struct Search: Sendable {
     /// Leads to the D-RECs of its EAC, as far as they are minted.
     private func granule(_ id: String) async throws -> Answer {
         guard let eac = try await gateway.eac(withGranule: id) else {
-            return .page(Notices.notFound(id))
+            return .page(Notices.notFound(Phrase(value: .user(id))))
         }
         let project = try await gateway.project(eac.series.project)
         let minted = project?.series.first { $0.id == eac.series }?.minted?.intersection(eac)
@@ -54,7 +70,15 @@ struct Search: Sendable {
     /// The number of a statement, alone or as people write it: `statement 49`.
     private static func statement(_ text: String) -> LogIndex? {
         let words = text.lowercased().filter(\.isLetter)
-        let names = ["statement", "statementno", "redemptionstatement", "no", "nr"]
+        let titles = [
+            Phrase("statement {number}", ["number": ""]),
+            Phrase("Redemption statement {number}", ["number": ""]),
+        ]
+        let names =
+            ["statementno", "statementofuse", "no", "nr"]
+            + Language.all.flatMap { language in
+                titles.map { $0.text(in: language).lowercased().filter(\.isLetter) }
+            }
         guard names.contains(words) || (words.isEmpty && !text.contains("#")) else { return nil }
         // A range has two numbers.
         guard text.split(whereSeparator: { !$0.isNumber }).count == 1 else { return nil }
@@ -65,29 +89,39 @@ struct Search: Sendable {
     private func names(_ text: String) async throws -> Answer {
         let matches = try await gateway.named(text, limit: Search.shown)
         let places = try await gateway.statistics().devicesByCountry.map(\.country.description)
-        let countries = CountryNames.codes(named: text).filter { places.contains($0) }
+        let countries = places.filter { Search.isCountry($0, named: text) }.sorted()
         var rows = matches.accounts.map { account -> HTML in
-            let country = CountryNames.name(of: account.value.country)
-            return Search.row(
+            Search.row(
                 .people, "/accounts/\(account.id)", HTML(user: account.value.legalName),
-                "\(account.value.kind.label) in \(country)")
+                account.inWords)
         }
         rows += matches.beneficiaries.map { record in
             Search.row(
                 .document,
                 ListView.address("/redemptions", [("beneficiary", record.value.beneficiary)]),
-                HTML(user: record.value.beneficiary), "Statements of use")
+                HTML(user: record.value.beneficiary), tr("Redemption statements"))
         }
-        rows += countries.prefix(5).map { code in
+        rows += countries.map { code in
             Search.row(
-                .device, "/devices?country=\(code)", HTML(CountryNames.label(of: code)),
-                "Devices there")
+                .device, "/devices?country=\(code)", HTML(Words.country(code)),
+                tr("Devices there"))
         }
         guard !rows.isEmpty else { return .page(Notices.nothingFound(text)) }
+        let isCut = max(matches.accounts.count, matches.beneficiaries.count) >= Search.shown
+        let more = isCut ? HTML.note(tr("There may be more. Type more of the name.")) : .empty
         return .page(
             Page(
-                title: "Search", heading: "Results for “\(user: text)”",
-                body: "<section><ul class=\"feed\">\n\(rows)</ul></section>\n"))
+                title: Phrase("Search"),
+                heading: tr("Results for “{text}”", ["text": HTML(user: text)]),
+                body: "<section>\(HTML.feed(rows))\(more)</section>\n"))
+    }
+
+    /// Whether a text is a country's code or name, or starts its name; two letters are too few.
+    private static func isCountry(_ code: String, named text: String) -> Bool {
+        let words = NameWords.words(of: text)
+        guard words.contains(where: { $0.count > 2 }) else { return false }
+        return Country.named(text)?.code.description == code
+            || [Language.current, .english].contains { NameWords.fits($0.country(code), words) }
     }
 
     /// Most accounts, and most beneficiaries, of an answer.
@@ -137,13 +171,15 @@ struct Search: Sendable {
 
     private func hint(for id: Identifier) -> HTML {
         switch id {
-        case .drecs: "<p>A part of the range, or all of it, was never minted.</p>\n"
+        case .drecs: HTML.paragraph(tr("A part of the range, or all of it, was never issued."))
         case .digest:
-            """
-            <p>A transaction that was sent just now may not have reached this node. Claim ids are
-            found only for readings that were submitted to attestors.</p>
-
-            """
+            .paragraph(
+                tr(
+                    """
+                    A transaction that was sent just now may not have reached this node. Claim ids \
+                    are found only for readings that were submitted to attestors.
+                    """
+                ))
         default: .empty
         }
     }

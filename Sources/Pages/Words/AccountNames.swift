@@ -1,6 +1,7 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -41,7 +42,9 @@ struct AccountNames {
     /// The one who has all of some lots, or how many they are.
     mutating func owner(of lots: [LotRecord]) async throws -> HTML {
         let owners = Set(lots.map(\.owner))
-        guard let one = owners.first, owners.count == 1 else { return "\(owners.count) owners" }
+        guard let one = owners.first, owners.count == 1 else {
+            return tr("{count} owner", plural: "{count} owners", count: owners.count)
+        }
         return try await link(one)
     }
 }

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
@@ -13,11 +14,11 @@ enum AuthorityWords {
         var seats: [HTML] = []
         for change in proposal.changes { seats.append(try await seat(change, names: &names)) }
         return HTML.facts([
-            ("Seats", seats.joined(by: "<br>\n")),
+            (tr("Seats"), seats.joined(by: "<br>\n")),
             (
-                "Not before",
+                tr("Not before"),
                 proposal.effective == 0
-                    ? "The network’s minimum delay has passed"
+                    ? tr("The network’s minimum delay has passed")
                     : HTML.time(seconds: proposal.effective)
             ),
         ])
@@ -26,32 +27,43 @@ enum AuthorityWords {
     private static func seat(
         _ change: ProtoSeatChange, names: inout AccountNames
     ) async throws -> HTML {
-        guard change.hasTo else { return "\(user: change.seat) leaves" }
-        let holder: HTML = """
-            \(user: change.to.name) of \
-            \(try await names.link(AccountID(change.to.account))), vote key \
-            \(HTML.hex(change.to.voteKey))
-            """
-        guard !change.seat.isEmpty else { return "New: \(holder)" }
+        let old = HTML(user: change.seat)
+        guard change.hasTo else { return tr("{authority} leaves", ["authority": old]) }
+        let holder = tr(
+            "{authority} of {account}, vote key {key}",
+            [
+                "authority": HTML(user: change.to.name),
+                "account": try await names.link(AccountID(change.to.account)),
+                "key": HTML.hex(change.to.voteKey),
+            ])
+        guard !change.seat.isEmpty else { return tr("New: {holder}", ["holder": holder]) }
         return change.seat == change.to.name
-            ? "New keys: \(holder)" : "In the place of \(user: change.seat): \(holder)"
+            ? tr("New keys: {holder}", ["holder": holder])
+            : tr("In the place of {old}: {holder}", ["old": old, "holder": holder])
     }
 
     static func sentence(_ moved: ProtoAuthorityChangeMoved) -> HTML {
-        let change: HTML = "Authority change \(HTML.link(entry: LogIndex(moved.change)))"
-        let count: HTML = "\(grouped: UInt64(moved.approvals)) of \(grouped: UInt64(moved.quorum))"
-        switch moved.status {
+        let number = HTML.link(entry: LogIndex(moved.change))
+        let time = HTML.time(seconds: moved.effective)
+        return switch moved.status {
         case .proposed:
-            return """
-                \(change) waits for approvals, \(count) so far; not before \
-                \(HTML.time(seconds: moved.effective)).
+            tr(
                 """
+                Authority change {number} waits for approvals, {approvals} of {quorum} so far; not \
+                before {time}.
+                """,
+                [
+                    "number": number, "approvals": moved.approvals, "quorum": moved.quorum,
+                    "time": time,
+                ])
         case .approved:
-            return """
-                \(change) is approved; it takes effect after \
-                \(HTML.time(seconds: moved.effective)).
-                """
-        default: return "\(change): \(moved.status.label)."
+            tr(
+                "Authority change {number} is approved; it takes effect after {time}.",
+                ["number": number, "time": time])
+        default:
+            tr(
+                "Authority change {number}: {status}.",
+                ["number": number, "status": moved.status.phrase])
         }
     }
 }

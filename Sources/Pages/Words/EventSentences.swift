@@ -1,214 +1,260 @@
 import Catalogue
 import Foundation
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
 
 /// What the rules made of a transaction: a sentence for each event of its receipt.
 struct EventSentences {
+    private static let unknown = Phrase("An event that this version of the program does not know.")
+
     private var names: AccountNames
 
     init(names: AccountNames) { self.names = names }
 
     func list(_ events: [ProtoEvent]) async throws -> HTML {
-        guard !events.isEmpty else { return "<p>Nothing.</p>\n" }
+        guard !events.isEmpty else { return HTML.paragraph(tr("Nothing.")) }
         var copy = self
         var items = HTML.empty
         for event in events { items += "<li>\(try await copy.sentence(event.event))</li>\n" }
         return "<ul>\n\(items)</ul>\n"
     }
 
+    private mutating func link(_ account: UInt64) async throws -> HTML {
+        try await names.link(AccountID(account))
+    }
+
     private mutating func sentence(_ event: ProtoEvent.OneOf_Event?) async throws -> HTML {
         switch event {
         case .devicesRegistered(let registered): devices(registered)
         case .projectCreated(let created):
-            """
-            Project \(HTML.link(ProjectID(created.project))) was created for \
-            \(try await names.link(AccountID(created.owner))) in \
-            \(CountryNames.name(of: created.country)).
-            """
-        case .deviceChanged(let changed):
-            """
-            Device \(HTML.link(DeviceID(changed.device))) \
-            \(changed.status == .closed ? "closes" : "changes") at \
-            \(HTML.time(seconds: changed.effective)).
-            """
-        case .governanceChanged(let changed):
-            """
-            \(changed.country.isEmpty
-                ? "Parameters" : "The yield of \(CountryNames.name(of: changed.country))") \
-            for \(HTML.time(seconds: changed.effective)) \(changed.cancelled ? "cancelled" : "set").
-            """
+            tr(
+                "Project {id} was created for {owner} ({country}).",
+                [
+                    "id": HTML.link(ProjectID(created.project)),
+                    "owner": try await link(created.owner),
+                    "country": Words.country(created.country),
+                ])
+        case .deviceChanged(let changed): device(changed)
+        case .governanceChanged(let changed): governance(changed)
         case .authorityChangeMoved(let moved): AuthorityWords.sentence(moved)
         case .authorityJoined(let joined):
-            """
-            \(try await names.link(AccountID(joined.account))) proved that it holds the keys of \
-            the authority \(user: joined.name).
-            """
-        case .doubleVoteReported(let reported):
-            """
-            It is on record that the authority \(user: reported.name) signed twice in epoch \
-            \(grouped: reported.epoch), view \(grouped: reported.view).
-            """
+            tr(
+                "{account} proved that it holds the keys of the authority {name}.",
+                ["account": try await link(joined.account), "name": HTML(user: joined.name)])
+        case .doubleVoteReported(let vote):
+            tr(
+                """
+                It is on record that the authority {name} signed twice in epoch {epoch}, view \
+                {view}.
+                """,
+                ["name": HTML(user: vote.name), "epoch": vote.epoch, "view": vote.view])
         case .energyPlaced(let placed): try await placement(placed.issues)
+        case .energyIssued(let issued): try await placement(issued.issues)
         case .lotsMoved(let moved): try await lots(moved)
-        case .readsAccepted, .readsWithdrawn, .evidenceReviewed: try await readsSentence(event)
-        case .reservationChanged(let changed):
-            """
-            Reservation \
-            \(HTML.link("/reservations/\(changed.reservation)", "\(changed.reservation)")) of \
-            \(try await names.link(AccountID(changed.buyer))): \
-            \(Digits.count(changed.given, "device", "devices")) given\
-            \(changed.declined > 0 ? ", \(changed.declined) declined" : "").
-            """
+        case .readsAccepted(let accepted): readings(accepted)
+        case .readsWithdrawn(let withdrawn): readings(withdrawn)
+        case .evidenceReviewed(let reviewed): try await review(reviewed)
+        case .reservationChanged(let changed): try await reservation(changed)
         case .accountRegistered, .accountStatusChanged, .keyChanged, .delegationChanged,
             .profileCommitted, nil:
             try await accountSentence(event)
-        case .energyIssued, .evidenceMoved, .certificatesMoved, .sold, .unitsMoved:
-            try await saleSentence(event)
+        case .evidenceMoved(let moved): try await evidence(moved)
+        case .certificatesMoved(let moved): certificates(moved)
+        case .sold(let sold): try await sale(sold)
+        case .unitsMoved(let moved): try await payment(moved)
         case .some(let event):
-            // Its label and its fields say it.
             """
-            \(HTML(event.described.type.label)).
-            \(try await HTML.facts(
-                event.described.type, event.described.values(), names: &names))
+            \(event.described.type.phrase).
+            \(try await HTML.facts(event.described.type, event.described.values(), names: &names))
             """
         }
     }
 
-    /// Verified energy on its way to a buyer.
-    private mutating func saleSentence(
-        _ event: ProtoEvent.OneOf_Event?
-    ) async throws -> HTML {
-        switch event {
-        case .energyIssued(let issued): return try await placement(issued.issues)
-        case .evidenceMoved(let moved):
-            let readings = HTML.link("/verifications/\(moved.verification)", "Readings")
-            let owner = try await names.link(AccountID(moved.owner))
-            guard moved.attestor > 0 else {
-                return "\(readings) of \(owner): \(moved.step.label.lowercased())."
+    private func device(_ changed: ProtoDeviceChanged) -> HTML {
+        let (id, time) = (
+            HTML.link(DeviceID(changed.device)), HTML.time(seconds: changed.effective)
+        )
+        return changed.status == .closed
+            ? tr("Device {id} closes at {time}.", ["id": id, "time": time])
+            : tr("Device {id} changes at {time}.", ["id": id, "time": time])
+    }
+
+    private func governance(_ changed: ProtoGovernanceChanged) -> HTML {
+        let (country, time) = (
+            Words.country(changed.country), HTML.time(seconds: changed.effective)
+        )
+        return switch (changed.country.isEmpty, changed.cancelled) {
+        case (true, false): tr("Parameters for {time} set.", ["time": time])
+        case (true, true): tr("Parameters for {time} cancelled.", ["time": time])
+        case (false, false):
+            tr("{country}: the yield for {time} was set.", ["country": country, "time": time])
+        case (false, true):
+            tr(
+                "{country}: the yield for {time} was cancelled.",
+                ["country": country, "time": time])
+        }
+    }
+
+    private mutating func reservation(_ changed: ProtoReservationChanged) async throws -> HTML {
+        let number = HTML.link("/reservations/\(changed.reservation)", "\(changed.reservation)")
+        let given = tr(
+            "Reservation {number} of {buyer}: {count} device given.",
+            plural: "Reservation {number} of {buyer}: {count} devices given.", count: changed.given,
+            ["number": number, "buyer": try await link(changed.buyer)])
+        guard changed.declined > 0 else { return given }
+        return .sentences([
+            given,
+            tr(
+                "{count} device declined.", plural: "{count} devices declined.",
+                count: changed.declined),
+        ])
+    }
+
+    private mutating func evidence(_ moved: ProtoEvidenceMoved) async throws -> HTML {
+        let sentence =
+            switch moved.step {
+            case .submitted: Phrase("<a>Readings</a> of {owner}: submitted.")
+            case .corrected: Phrase("<a>Readings</a> of {owner}: corrected.")
+            case .attested: Phrase("<a>Readings</a> of {owner}: attested by {attestor}.")
+            case .revoked:
+                Phrase("<a>Readings</a> of {owner}: the attestation of {attestor} was revoked.")
+            case .unspecified, .UNRECOGNIZED: EventSentences.unknown
             }
-            return """
-                \(readings) of \(owner): \(moved.step.label.lowercased()) by \
-                \(try await names.link(AccountID(moved.attestor))).
-                """
-        case .certificatesMoved(let moved):
-            let series = SeriesID(project: ProjectID(moved.project), vintage: moved.vintage)
-            let name = series.name(of: moved.first...max(moved.first, moved.last))
-            let status = moved.status.label.lowercased()
-            let place = status.hasSuffix("registry") ? "" : " at the registry"
-            return "\(HTML.link("/eacs", HTML(name))): \(status)\(place)."
-        case .sold(let sold):
-            return """
-                \(HTML.link(sold.range)) went from \(try await names.link(AccountID(sold.seller))) \
-                to \(try await names.link(AccountID(sold.buyer))) for \
-                \(decimal: sold.gross.millionth) EDM.
-                """
-        case .unitsMoved(let moved):
-            let amount: HTML = "\(decimal: moved.micro.millionth) EDM"
-            let to = try await names.link(AccountID(moved.to))
-            guard moved.from > 0 else { return "\(amount) was created for \(to)." }
-            return """
-                \(amount) went from \(try await names.link(AccountID(moved.from))) to \(to).
-                """
-        default: return .empty
+        let attestor = moved.attestor > 0 ? try await link(moved.attestor) : .empty
+        return HTML(
+            sentence, ["owner": try await link(moved.owner), "attestor": attestor],
+            link: "/verifications/\(moved.verification)")
+    }
+
+    private func certificates(_ moved: ProtoCertificatesMoved) -> HTML {
+        let series = SeriesID(project: ProjectID(moved.project), vintage: moved.vintage)
+        let range = HTML.link(
+            "/eacs", HTML(series.name(of: moved.first...max(moved.first, moved.last))))
+        return switch moved.status {
+        case .requested: tr("{range}: requested from the registry.", ["range": range])
+        case .issued: tr("{range}: issued by the registry.", ["range": range])
+        case .refused: tr("{range}: refused by the registry.", ["range": range])
+        case .cancelled: tr("{range}: cancelled by the registry.", ["range": range])
+        case .retired: tr("{range}: retired by the registry.", ["range": range])
+        case .unspecified, .UNRECOGNIZED: HTML(EventSentences.unknown)
         }
     }
 
-    private mutating func readsSentence(
-        _ event: ProtoEvent.OneOf_Event?
-    ) async throws -> HTML {
-        switch event {
-        case .readsAccepted(let accepted):
-            """
-            \(Digits.count(UInt64(accepted.count), "read", "reads")) accepted, \
-            \(Words.energy(accepted.wattHours))\(accepted.deferred ? ", to be minted later" : "").
-            """
-        case .readsWithdrawn(let withdrawn):
-            """
-            \(Digits.count(UInt64(withdrawn.count), "read", "reads")) of entry \
-            \(HTML.link("/entries/\(withdrawn.entry)", "\(withdrawn.entry)")) taken back, \
-            \(Words.energy(withdrawn.wattHours)).
-            """
-        case .evidenceReviewed(let reviewed):
-            """
-            Readings of entry \
-            \(HTML.link("/entries/\(reviewed.evidence)", "\(reviewed.evidence)")) of \
-            \(try await names.link(AccountID(reviewed.owner))) exceed the expected generation: \
-            \(HTML.badge(reviewed.status))
-            """
-        default: .empty
-        }
+    private mutating func sale(_ sold: ProtoSold) async throws -> HTML {
+        tr(
+            "{range} went from {seller} to {buyer} for {price}.",
+            [
+                "range": HTML.link(sold.range), "seller": try await link(sold.seller),
+                "buyer": try await link(sold.buyer), "price": Words.money(sold.gross),
+            ])
     }
 
-    private mutating func accountSentence(
-        _ event: ProtoEvent.OneOf_Event?
-    ) async throws -> HTML {
+    private mutating func payment(_ moved: ProtoUnitsMoved) async throws -> HTML {
+        let (amount, recipient) = (Words.money(moved.micro), try await link(moved.to))
+        guard moved.from > 0 else {
+            return tr(
+                "{amount} was created for {recipient}.", ["amount": amount, "recipient": recipient])
+        }
+        return tr(
+            "{amount} went from {sender} to {recipient}.",
+            ["amount": amount, "sender": try await link(moved.from), "recipient": recipient])
+    }
+
+    private func readings(_ accepted: ProtoReadsAccepted) -> HTML {
+        let sentence = tr(
+            "{count} reading accepted, {energy}.", plural: "{count} readings accepted, {energy}.",
+            count: accepted.count, ["energy": Words.energy(accepted.wattHours)])
+        return .sentences([
+            sentence, accepted.deferred ? tr("The certificates are issued later.") : .empty,
+        ])
+    }
+
+    private func readings(_ withdrawn: ProtoReadsWithdrawn) -> HTML {
+        tr(
+            "{count} reading of entry <a>{entry}</a> withdrawn, {energy}.",
+            plural: "{count} readings of entry <a>{entry}</a> withdrawn, {energy}.",
+            count: withdrawn.count,
+            ["entry": String(withdrawn.entry), "energy": Words.energy(withdrawn.wattHours)],
+            link: "/entries/\(withdrawn.entry)")
+    }
+
+    private mutating func review(_ reviewed: ProtoEvidenceReviewed) async throws -> HTML {
+        tr(
+            "Readings of entry <a>{entry}</a> of {owner} exceed the expected generation: {status}",
+            [
+                "entry": String(reviewed.evidence), "owner": try await link(reviewed.owner),
+                "status": HTML.badge(reviewed.status),
+            ], link: "/entries/\(reviewed.evidence)")
+    }
+
+    private mutating func accountSentence(_ event: ProtoEvent.OneOf_Event?) async throws -> HTML {
         switch event {
-        case .accountRegistered(let registered):
-            """
-            \(try await names.link(AccountID(registered.account))) registered: \
-            \(HTML.badge(registered.status))
-            """
+        case .accountRegistered(let new):
+            return tr(
+                "{account} registered: {status}",
+                ["account": try await link(new.account), "status": HTML.badge(new.status)])
         case .accountStatusChanged(let changed):
-            """
-            \(try await names.link(AccountID(changed.account))) is now \
-            \(HTML.badge(changed.status))
-            """
+            return tr(
+                "{account} is now {status}",
+                ["account": try await link(changed.account), "status": HTML.badge(changed.status)])
         case .keyChanged(let changed):
-            """
-            Key \(HTML.hex(changed.publicKey)) of \
-            \(try await names.link(AccountID(changed.account))) \
-            \(changed.roles == 0 ? "removed" : "may act as: \(Words.roles(changed.roles))").
-            """
+            let (key, account) = (HTML.hex(changed.publicKey), try await link(changed.account))
+            return changed.roles == 0
+                ? tr("Key {key} of {account} removed.", ["key": key, "account": account])
+                : tr(
+                    "Key {key} of {account} has the roles: {roles}.",
+                    ["key": key, "account": account, "roles": Words.roles(changed.roles)])
         case .delegationChanged(let changed):
-            """
-            \(try await names.link(AccountID(changed.delegate))) \
-            \(changed.roles == 0
-                ? "may no longer act" : "may act (\(Words.roles(changed.roles)))") \
-            for \(try await names.link(AccountID(changed.account))).
-            """
-        case .profileCommitted(let committed):
-            """
-            A profile of \(committed.device == 0
-                ? try await names.link(AccountID(committed.account))
-                : HTML.link(DeviceID(committed.device))) \
-            \(committed.root.isEmpty ? "withdrawn" : "committed to").
-            """
-        default: "An event that this version of the program does not know."
+            let (delegate, account) = try await (link(changed.delegate), link(changed.account))
+            return changed.roles == 0
+                ? tr(
+                    "{delegate} may no longer act for {account}.",
+                    ["delegate": delegate, "account": account])
+                : tr(
+                    "{delegate} may act ({roles}) for {account}.",
+                    ["delegate": delegate, "roles": Words.roles(changed.roles), "account": account])
+        case .profileCommitted(let profile):
+            let subject =
+                profile.device == 0
+                ? try await link(profile.account) : HTML.link(DeviceID(profile.device))
+            return profile.root.isEmpty
+                ? tr("The profile of {subject} was withdrawn.", ["subject": subject])
+                : tr("The hash of a profile of {subject} was recorded.", ["subject": subject])
+        default: return HTML(EventSentences.unknown)
         }
     }
 
     private func devices(_ registered: ProtoDevicesRegistered) -> HTML {
-        guard registered.count > 1 else {
-            return "Device \(HTML.link(DeviceID(registered.first))) registered."
-        }
-        let last = registered.first &+ UInt64(registered.count) &- 1
-        return """
-            Devices \(HTML.link(DeviceID(registered.first))) to \(HTML.link(DeviceID(last))) \
-            registered.
-            """
+        let first = HTML.link(DeviceID(registered.first))
+        guard registered.count > 1 else { return tr("Device {id} registered.", ["id": first]) }
+        let last = HTML.link(DeviceID(registered.first &+ UInt64(registered.count) &- 1))
+        return tr("Devices {first} to {last} registered.", ["first": first, "last": last])
     }
 
     private mutating func placement(_ issues: [ProtoSeriesIssue]) async throws -> HTML {
         var parts: [HTML] = []
         for issue in issues {
             let series = SeriesID(project: ProjectID(issue.project), vintage: issue.vintage)
-            let range = DRECRange(
+            let completed = DRECRange(
                 series: series, first: DRECSerial(issue.first), last: DRECSerial(issue.last))
-            var minted: HTML = "no D-REC was completed"
-            if let range {
-                minted = """
-                    minted \(HTML.link(range)) for \(try await names.link(AccountID(issue.owner)))\
-                    \(issue.reservation > 0 ? ", who had reserved it" : "")
-                    """
+            let placed = tr(
+                "{energy} placed on series <a>{series}</a>.",
+                ["energy": Words.energy(issue.length), "series": series.description],
+                link: "/projects/\(series.project)")
+            var issued = tr("No D-REC was completed.")
+            if let completed {
+                let (range, owner) = (HTML.link(completed), try await link(issue.owner))
+                issued =
+                    issue.reservation > 0
+                    ? tr(
+                        "{range} issued to {owner}, who had reserved it.",
+                        ["range": range, "owner": owner])
+                    : tr("{range} issued to {owner}.", ["range": range, "owner": owner])
             }
-            parts.append(
-                """
-                \(Words.energy(issue.length)) placed on series \
-                \(HTML.link("/projects/\(series.project)", HTML(series.description))); \(minted).
-                """)
+            parts.append(.sentences([placed, issued]))
         }
         return HTML.lines(parts)
     }
@@ -217,17 +263,16 @@ struct EventSentences {
         var created: [HTML] = []
         for lot in moved.created {
             created.append(
-                """
-                \(HTML.link(lot.range)) \(HTML.badge(lot.status)) of \
-                \(try await names.link(AccountID(lot.owner)))
-                """)
+                tr(
+                    "{range} {status} of {owner}",
+                    [
+                        "range": HTML.link(lot.range), "status": HTML.badge(lot.status),
+                        "owner": try await link(lot.owner),
+                    ]))
         }
-        if moved.consumed.map(\.range) == moved.created.map(\.range) {
-            return "\(created.joined(by: ", "))."
-        }
-        let consumed = moved.consumed.map { HTML.link($0.range) }
-        return """
-            \(consumed.joined(by: ", ")) became \(created.joined(by: ", ")).
-            """
+        let after = created.joined(by: ", ")
+        if moved.consumed.map(\.range) == moved.created.map(\.range) { return after + "." }
+        let before = moved.consumed.map { HTML.link($0.range) }.joined(by: ", ")
+        return tr("{before} became {after}.", ["before": before, "after": after])
     }
 }

@@ -78,7 +78,7 @@ class AttestedCommandTests(AttestedNetwork):
         page = self.page(f"/drecs/{second}")
         self.assertRegex(page, "Requested.* by the registry: number 7002 of block B-1.*Requested.*number 7102 of")
         self.assertNotIn("Refused", page)
-        self.assertIn("cancelled 3 official certificates", self.page("/"))
+        self.assertIn("cancelled 3 registry certificates", self.page("/"))
 
     def test_frozen_energy_names_its_origin_and_cause_and_is_not_for_sale(self):
         project, device = self.project("FROZEN")
@@ -127,7 +127,8 @@ class AttestedCommandTests(AttestedNetwork):
                                "--purpose", "Report", "--year", "2025", *self.owner)
             page = self.page(f"/redemptions/{self.last_entry()}")
             self.assertEqual(["outside the period" not in result.stderr, "for its electricity" in page,
-                              "in 2025 and 2026, outside the period" not in page], [is_inside] * 3, page)
+                              "in 2025 and 2026 (" not in page, "outside the period" not in page],
+                             [is_inside] * 4, page)
 
     def test_a_registrar_is_shown_amounts_and_odd_dates_and_the_history_names_the_registry(self):
         project, _ = self.project("DATES")

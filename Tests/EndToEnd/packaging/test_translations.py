@@ -59,6 +59,17 @@ def test_a_fault_is_found(tmp_path, code, french, finding):
     assert [finding in line for line in output.splitlines()] == [True]
 
 
+@pytest.mark.parametrize("name, code, missing", [
+    ("page.js", 'tr("One "\n  + "line"); tr("{count} row", { plural: "{count} rows", count })', "One line"),
+    ("Catalogue/Record.swift", 'Field("owner", "Owner", .account)', "Owner"),
+    ("Catalogue/List.swift", 'Filter(\n    .lotOwner, "owner", "Holder", .account)', "Holder"),
+], ids=["script", "field", "filter"])
+def test_scripts_and_declared_labels_need_translations(tmp_path, name, code, missing):
+    (tmp_path / "Catalogue").mkdir()
+    (tmp_path / name).write_text(code, encoding="utf-8")
+    assert run("check", sources(tmp_path, CODE, FRENCH)) == (1, f"fr.po: missing: {missing}\n")
+
+
 def test_an_update_keeps_translations_and_removes_unused_ones(tmp_path):
     option = sources(tmp_path, CODE, FRENCH + '\nmsgid "Old"\nmsgstr "Vieux"\n')
     assert run("update", option) == (0, "")

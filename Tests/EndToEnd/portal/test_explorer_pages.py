@@ -228,7 +228,7 @@ class ExplorerPageTests(RunningNetwork):
                     (self.statement, "tlog-proof", "c2sp.org/tlog-proof@v1\n")):
                 page = self.open(path, java_script_enabled=script)
                 # What is folded in what is folded is seen later.
-                folded = page.locator("details:not([open]) > summary:visible")
+                folded = page.locator("main details:not([open]) > summary:visible")
                 while folded.count():
                     folded.first.click()
                 with page.expect_download() as download:
@@ -249,9 +249,9 @@ class ExplorerPageTests(RunningNetwork):
         self.assertRegex(facts, r"Page size: +59[45][.0-9]* x 84[12]")
         text = " ".join(processes.run(["pdftotext", "-layout", path, "-"], check=True)
                         .stdout.split())
-        for fact in ("A school – Nairobi has used 161 kWh of solar energy from Kenya for its "
+        for fact in ("A school – Nairobi has redeemed 161 kWh of solar energy (Kenya) for its "
                      "electricity in 2022", "Redeemed by Buyer", "Redeemed on 20", PURPOSE,
-                     "Generated 5 January – 5 June 2022", "DREC101-2022-1..150",
+                     "Period of generation 5 January – 5 June 2022", "DREC101-2022-1..150",
                      "DREC101-2022-230..240", self.home + self.statement,
                      "nobody can sell or claim them again"):
             self.assertIn(fact, text)

@@ -25,7 +25,9 @@ class LargeStatementTests(PortalNetwork):
         self.assertIn("outside the market and period of its use", result.stderr)
         entry = self.json("redemption", "list")["items"][0]["entry"]
         page = words(self.member("reader", self.buyer).ask("GET", f"/redemptions/{entry}")[2])
-        for fact in ("has redeemed 10165 kWh of solar energy generated in Kenya in 2023, outside the market and period",
-                     "10.165 MWh", "Generated 24 January – 9 November 2023", "and 67 more, 70 in all: D4..70",
+        for fact in ("has redeemed 10165 kWh of solar energy generated in 2023 (Kenya).",
+                     "generated outside the market and period",
+                     "10.165 MWh", "Period of generation 24 January – 9 November 2023",
+                     "and 67 more, 70 in all: D4..70",
                      "on behalf of Acme", f"Permanent link: http://127.0.0.1:{self.network.public}/redemptions/"):
             self.assertIn(fact, page)

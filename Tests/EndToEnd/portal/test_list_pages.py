@@ -320,7 +320,7 @@ class ListPageTests(ListTests):
 
     def test_nothing_and_nonsense_are_told_in_words(self):
         page = self.open(PAGES["devices-none"])
-        self.assertIn("No devices match.", page.inner_text("main"))
+        self.assertIn("Nothing matches these filters.", page.inner_text("main"))
         for name, words in (("bad", "“windmill” is not"), ("unknown", "“colour”")):
             page = self.open(PAGES[name])
             self.assertIn(words, page.inner_text("main"))

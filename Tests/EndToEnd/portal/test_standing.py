@@ -22,7 +22,7 @@ from harness.running_network import FAILED, REFUSED
 
 ORDER = ["withdrawn", "frozen", "doubted", "redeemed", "retired", "requested", "offered", "available"]
 FAULTS = ORDER[:3]
-LABELS = {"redeemed": "used", "requested": "requested", "offered": "for sale", "available": "not used"}
+LABELS = {"retired": "withdrawn without a claim", "offered": "for sale", "available": "not redeemed"}
 LISTS = ["/v1/lots", "/v1/redemptions", "/v1/retirements", "/v1/offers", "/v1/eacs"]
 OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{id}", "/v1/eacs/{id}",
                 "/v1/drecs/{id}", "/v1/drecs/{id}/provenance"]
@@ -184,7 +184,7 @@ class StandingTests(PortalNetwork):
 
     def shows(self, text, verdicts, where):
         """The text names the worst fault, with its amount in a mixed range, and invents none."""
-        worst, text = min(verdicts, key=ORDER.index), text.lower()
+        worst, text = min(verdicts, key=ORDER.index), text.lower().replace(LABELS["retired"], "retired")
         for fault in set(FAULTS) - set(verdicts):
             self.assertNotIn(fault, text, where)
         if worst in FAULTS:
@@ -253,7 +253,7 @@ class StandingTests(PortalNetwork):
             page = self.text(f"/drecs/{name}")
             headline = words("<main>" + re.search(r'(?s)class="answer.*?</strong>', page).group(0))
             worst = min(verdicts, key=ORDER.index)
-            self.assertRegex(headline.lower(), {"retired": "out of circulation"}.get(worst, LABELS.get(worst, worst)))
+            self.assertRegex(headline.lower(), LABELS.get(worst, worst))
             self.shows(headline, [worst if one == worst else "available" for one in verdicts], name)
             self.assertEqual("Valid, and" in page, set(verdicts) in [{one} for one in ORDER[5:]], name)
         for name in names[1:4] + names[7:10] + names[-3:]:
@@ -319,7 +319,7 @@ class StandingTests(PortalNetwork):
                          totals["retiredKilowattHours"])
         self.assertIn(f"{certified} kWh certified solar", words(self.text("/")))
         self.assertIn(f"kWh frozen, not certified {frozen}", words(self.text("/numbers")))
-        self.assertIn("45 kWh certified", words(self.text("/projects/P" + self.plain[4:].split("-")[0])))
+        self.assertIn("Certified 45 kWh", words(self.text("/projects/P" + self.plain[4:].split("-")[0])))
         self.drec("project", "list", says=[f"{frozen} of them frozen", f"{withdrawn} of them withdrawn"])
 
     def test_a_registrys_retirement_splits_its_run(self):

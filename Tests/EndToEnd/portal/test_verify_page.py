@@ -4,10 +4,12 @@ DREC_SCREENSHOTS names a folder for pictures of the page.
 """
 
 import base64
+import calendar
 import datetime
 import json
 import os
 import random
+import re
 import subprocess
 import unittest
 
@@ -229,7 +231,7 @@ class VerificationPageTests(RunningNetwork):
         self.choose(self.raw(f"#{self.redemption}"))
         self.assertEqual(
             self.page.inner_text("#sentence"),
-            "2 kWh from 1 device, generated on 2 May 2022 in KEN, redeemed by A3 on behalf of "
+            "2 kWh from 1 device, generated on 2 May 2022 (Kenya). It was redeemed by A3 on behalf of "
             "A school – Nairobi for the use of electricity from 1 January 2022 to "
             "31 December 2022.")
         self.assertEqual(self.page.inner_text("#command"),
@@ -290,12 +292,12 @@ class VerificationPageTests(RunningNetwork):
 
     def test_verified_energy_is_told(self):
         drec, redeemed, evidence, auditor = self.sold()
-        verified = ("The proof holds\n", "(auditor) and ", "(metering operator)")
-        numbers = "-2023-1..2 has the numbers 501 to 502 at PJM-GATS"
+        verified = ("The proof holds\n", "(Auditor) and ", "(Metering operator)")
+        numbers = "-2023-1..2 at PJM-GATS: numbers 501 to 502"
         for serials, texts in (
                 ("1..1000", (*verified, "redeemed by A3", numbers, f"on 1 September 2023 as {PURPOSE}")),
                 ("1500", (*verified, "owned by A3 and bound to certificates", numbers)),
-                ("2500", (*verified, "not used yet"))):
+                ("2500", (*verified, "not redeemed yet"))):
             self.judge(self.raw(drec + serials), True, serials)
             for text in texts:
                 self.assertIn(text, self.page.inner_text("#state"), serials)
@@ -305,12 +307,17 @@ class VerificationPageTests(RunningNetwork):
         self.page.goto(f"{self.home}/verify?id={drec.replace('DREC', 'EAC')}2")
         self.assertTrue(self.outcome()["holds"])
         self.drec("verification", "revoke", evidence, "--reason", "clerical", "--yes", *auditor)
-        for serials, text in (("2500", "Do not pay for it"), ("1", "It stays used")):
+        for serials, text in (("2500", "Do not pay for it"), ("1", "It stays redeemed")):
             self.judge(self.raw(drec + serials), True, serials)
             told = self.page.inner_text("#state")
             self.assertIn("The proof holds, but the energy is frozen", told)
             self.assertIn(text, told)
             self.assertNotIn("Verified", told)
+        self.assertNotEqual(self.page.title(), "harm")
+        self.open("/verify?lang=en-XA")
+        for raw in statement, self.raw(drec + "1..2500"):
+            self.judge(raw, True)
+            self.assertEqual(self.english(), [])
         self.assertNotEqual(self.page.title(), "harm")
 
     def test_reserved_energy_holds_up_to_the_second_that_met_the_target(self):
@@ -435,7 +442,7 @@ class VerificationPageTests(RunningNetwork):
         note = self.checkpoint(self.json("node", "status"))
         path = self.write("earlier.note", note)
         raw = self.raw(SUBJECT, "--after-checkpoint", path)
-        self.page.click("summary")
+        self.page.click("main summary")
         self.give("#checkpoint", self.file("earlier.note", note.encode()))
         self.agree(self.choose(raw), self.told(raw, "--min-checkpoint", path))
         other = note.replace("\n", "0\n", 2).replace("0\n", "\n", 1)
@@ -464,7 +471,7 @@ class VerificationPageTests(RunningNetwork):
         with open(self.genesis, "rb") as file:
             genesis = file.read()
         self.page.set_input_files("#proof", self.file("one.json", self.valid))
-        self.page.wait_for_selector("text=the genesis document is missing")
+        self.page.wait_for_selector("text=the genesis file is missing")
         self.drop(("genesis.json", genesis))
         self.agree(self.outcome(), self.told(self.valid))
         # Another network's document.
@@ -479,6 +486,43 @@ class VerificationPageTests(RunningNetwork):
                      genesis.replace(b"{", b'{"a":1.0,', 1)):
             self.assertFalse(self.choose(self.valid, text, f"{len(text)}.json")["holds"])
         self.assertEqual(self.asked, [])
+
+    def english(self):
+        """The words of a page in the pseudo-language that are not translated. The browser names the months."""
+        text = self.page.evaluate(
+            """() => {
+              const main = document.querySelector("main").cloneNode(true);
+              main.querySelectorAll("bdi, code, pre, noscript").forEach((one) => one.remove());
+              main.querySelectorAll("*").forEach((one) => one.append(" "));
+              return main.textContent;
+            }""")
+        return sorted(set(re.findall(r"\b[A-Z]?[a-z]{2,}\b", text)) - set(calendar.month_name))
+
+    def test_a_saved_copy_keeps_its_language_and_its_report_stays_english(self):
+        self.open("/verify?lang=en-XA")
+        with self.page.expect_download() as download:
+            self.page.click("a[download]")
+        saved = self.path("translated.html")
+        download.value.save_as(saved)
+        self.open("file://" + saved.replace(" ", "%20"), offline=True)
+        self.page.set_input_files("#genesis", self.genesis)
+        for raw in self.valid, self.statement(), self.raw("A4"), self.raw("D1"), b"{}":
+            self.judge(raw, raw != b"{}")
+            self.assertEqual(self.english(), [])
+
+    def test_a_switch_of_language_keeps_the_id_and_reaches_no_other_visitor(self):
+        self.open(f"/verify?id={SUBJECT}")
+        self.outcome()
+        self.page.click("header summary")
+        with self.page.expect_navigation():
+            self.page.click("text=Français")
+        self.assertTrue(self.outcome()["holds"])
+        self.assertIn("mai 2022", self.page.inner_text("#sentence"))
+        self.page.goto(f"{self.home}/verify")
+        self.assertEqual(self.page.get_attribute("html", "lang"), "fr")
+        for locale in "es-MX", "en-GB", "fr-SN", "es-ES":
+            self.open(locale=locale)
+            self.assertEqual(self.page.get_attribute("html", "lang"), locale[:2])
 
     def test_a_statement_is_taken_like_the_file_in_it(self):
         page = self.statement()
@@ -529,7 +573,7 @@ class VerificationPageTests(RunningNetwork):
     def test_signatures_are_judged_as_everywhere(self):
         vectors = list(signature_vectors.vectors())
         self.assertGreater(len(vectors), 90)
-        with open(os.path.join(ROOT, "Sources", "Pages", "Verification", "bytes.js"),
+        with open(os.path.join(ROOT, "Sources", "Pages", "BrowserVerifier", "bytes.js"),
                   encoding="utf-8") as file:
             module = file.read()
         blank = f"{self.home}/blank"
@@ -572,7 +616,7 @@ class VerificationPageTests(RunningNetwork):
             # axe's own script would be refused by the page's policy.
             self.open(viewport={"width": width, "height": 800}, color_scheme=scheme,
                       bypass_csp=True)
-            self.page.click("summary")
+            self.page.click("main summary")
             for name, raw in (("empty", None), ("holds", self.valid),
                               ("fails", sealed(broken)), ("unreadable", b"{}")):
                 if raw is not None:

@@ -1,4 +1,5 @@
 import Catalogue
+import Foundation
 import Gateway
 import HTTPTypes
 import Hummingbird
@@ -6,6 +7,7 @@ import HummingbirdTesting
 import Ledger
 import NIOCore
 import Node
+import PageText
 import Pages
 import Primitives
 import SampleNetworks
@@ -71,6 +73,51 @@ extension NodeSuites {
                     }
                 }
             }
+        }
+
+        @Test("No page that links lead to has English left in the pseudo-language")
+        func translated() async throws {
+            try await recorded { gateway in
+                let entries = (0..<(try await gateway.status().logSize)).map { "/entries/\($0)" }
+                let names = try await all(AccountRecord.self, gateway).map(\.value.legalName)
+                let statements = try await all(RedemptionRecord.self, gateway)
+                let sheet =
+                    "/redemptions/" + statements.map { String($0.position) }.joined(separator: ",")
+                let router = Router()
+                PageRoutes(gateway: gateway, isForMembers: true).add(to: router)
+                try await Application(router: router).test(.router) { client in
+                    var pending = ["/", "/operation", "/search", sheet] + entries
+                    var seen = Set(pending)
+                    while let path = pending.popLast() {
+                        let body = try await client.execute(
+                            uri: path, method: .get, headers: [.acceptLanguage: "en-XA"]
+                        ).body
+                        // Titles and diagrams cannot mark names as users' text, and cut them.
+                        let english = PageText(Array(buffer: body)).untranslated(except: [
+                            "http://localhost" + path
+                        ]).filter { word in
+                            !names.contains { $0.hasPrefix(word) || $0.contains(" " + word) }
+                        }
+                        #expect(english.isEmpty, "\(path): \(english)")
+                        pending += pageLinks(in: String(buffer: body)).filter {
+                            seen.insert($0).inserted
+                        }
+                    }
+                    let folders = [
+                        "drecs", "devices", "accounts", "projects", "blocks", "offers",
+                        "redemptions", "reservations", "verifications",
+                    ]
+                    for folder in folders { #expect(seen.contains { $0.hasPrefix("/\(folder)/") }) }
+                }
+            }
+        }
+
+        /// Links to pages, without their queries and without the second URLs that hashes give them.
+        private func pageLinks(in body: String) -> [String] {
+            body.components(separatedBy: "<a href=\"/").dropFirst().map {
+                "/" + $0.prefix { !"\"?".contains($0) }
+            }
+            .filter { !$0.hasPrefix("/v1/") && !$0.hasPrefix("/log/") && $0.count < 64 }
         }
 
         @Test("Every lot has a proof that holds, and was minted by an entry")

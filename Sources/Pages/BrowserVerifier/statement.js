@@ -2,17 +2,18 @@
 import { projectsOf } from "./mints.js";
 import { count, isSameSeries } from "./ranges.js";
 import { isEstimated, standingOf, verifiedOf } from "./verified.js";
+import { Phrase } from "./words.js";
 
 /** What a file of each depth does not show. */
 const DEPTH_LIMITS = {
   readings: [],
-  issuance: ["This file stops at the entries that issued the energy. It shows no readings, devices "
-    + "or dates of generation; proofs of smaller ranges do."],
-  holdings: ["This file shows only the present state. It shows no readings, earlier owners, "
-    + "attestors, or registry numbers of redeemed D-RECs; proofs of smaller ranges do."],
+  issuance: [new Phrase("This file stops at the entries that issued the energy. It shows no "
+    + "readings, devices or dates of generation; proofs of smaller ranges do.")],
+  holdings: [new Phrase("This file shows only the present state. It shows no readings, earlier "
+    + "owners, attestors, or registry numbers of redeemed D-RECs; proofs of smaller ranges do.")],
 };
 DEPTH_LIMITS.totals = DEPTH_LIMITS.holdings;
-const GENERAL_LIMIT = "A proof cannot show that no other range has the same energy.";
+const GENERAL_LIMIT = new Phrase("A proof cannot show that no other range has the same energy.");
 
 export const ACCOUNT_KINDS = [
   "unknown", "initiative", "authority", "developer", "aggregator", "buyer", "intermediary",
@@ -102,10 +103,12 @@ export function statementOf(replay) {
 }
 
 function limitsOf({ unlocated, depth }) {
-  const frozen = unlocated.map(({ range: { project, vintage }, total }) =>
-    `${total} Wh of DREC${project}-${vintage} are frozen, and this file does not show where. `
-    + "So it counts these D-RECs as doubted; the node and smaller proofs can tell.");
-  return [...new Set(frozen), ...DEPTH_LIMITS[depth], GENERAL_LIMIT];
+  const frozen = unlocated.map(({ range: { project, vintage }, total }) => new Phrase(
+    "{total} Wh of {series} are frozen, and this file does not show where. "
+    + "So it counts these D-RECs as doubted; the node and smaller proofs can tell.",
+    { total, series: `DREC${project}-${vintage}` }));
+  const distinct = new Map(frozen.map((limit) => [limit.english, limit]));
+  return [...distinct.values(), ...DEPTH_LIMITS[depth], GENERAL_LIMIT];
 }
 
 /** The steps in their order, with one of those that an entry did to neighbours. */

@@ -158,18 +158,3 @@ export async function isSigned(signature, key, message) {
 export function isSignedAs(tag, signature, key, payload) {
   return isSigned(signature, key, joined(ZERO, tag, ZERO, payload));
 }
-
-/** Why this browser cannot check anything, or null. */
-export async function missingCryptography() {
-  if (!globalThis.crypto?.subtle) {
-    return "This browser cannot compute hashes on pages served without TLS. Save this page and "
-      + "open the saved file, or use https.";
-  }
-  const key = fromHex("d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
-  try {
-    await crypto.subtle.importKey("raw", key, "Ed25519", false, ["verify"]);
-    return null;
-  } catch {
-    return "This browser does not support Ed25519 signatures. Newer ones do.";
-  }
-}

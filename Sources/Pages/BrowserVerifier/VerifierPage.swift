@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Markup
 import Primitives
 
@@ -6,25 +7,26 @@ import Primitives
 ///
 /// It is one document with its style and its script inside, and asks nobody but the node that it
 /// came from, so a copy that was saved to disk checks files without any node. It is the same bytes
-/// for every network and moment.
-enum VerificationPage {
+/// for every network and moment, and only its texts differ between languages.
+enum VerifierPage {
     static let path = "/verify"
 
-    /// The document.
-    static let bytes: [UInt8] = {
-        var document = Array(head.utf8)
+    static let title = Phrase("Verify a proof")
+
+    /// The document. It has nothing of the request, since it is cached.
+    static func bytes(in language: Language) -> [UInt8] {
+        let (head, body) = LanguageChoice.$current.withValue(LanguageChoice(language)) {
+            Language.$current.withValue(language) { (self.head, self.body) }
+        }
+        var document = head.bytes
         document += Array("\n<meta http-equiv=\"Content-Security-Policy\" content=\"".utf8)
         document += Array(policy.joined(separator: "; ").utf8)
         document += Array("\">\n<style>".utf8) + style
-        let content = String(decoding: PackageResources.verify_html, as: UTF8.self)
-            .replacing(
-                "<!--menu-->",
-                with: String(
-                    decoding: Page.menu(at: "verify").joined(by: .empty).bytes, as: UTF8.self))
-        document += Array("</style>\n</head>\n\(content)".utf8)
+        document += Array("</style>\n</head>\n<body>\n".utf8) + body.bytes
+        document += ScriptCatalogue(language, patterns: patterns).element
         document += Array("<script type=\"module\">".utf8) + script
         return document + Array("</script>\n</body>\n</html>\n".utf8)
-    }()
+    }
 
     /// Only the style and the script that are in it, by their hashes, and nobody but this node.
     static let contentSecurityPolicy =
@@ -36,21 +38,26 @@ enum VerificationPage {
         "require-trusted-types-for 'script'", "trusted-types 'none'",
     ]
 
-    private static let head = """
+    private static var head: HTML {
+        """
         <!DOCTYPE html>
-        <html lang="en" dir="ltr">
+        <html lang="\(Language.current.code)" dir="ltr">
         <head>
         <meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <meta name="color-scheme" content="light dark">
-        <title>Verify a proof – D-REC explorer</title>
+        <title>\(title) – D-REC</title>
         <link rel="icon" href="data:,">
         """
+    }
+
+    private static let patterns = ScriptCatalogue.patterns(in: script)
 
     private static let style = Stylesheet.bytes + PackageResources.verify_css
 
     /// In the order of their imports.
     private static let script = joined([
+        PackageResources.words_js,
         PackageResources.bytes_js, PackageResources.strict_json_js, PackageResources.fields_js,
         PackageResources.kinds_js, PackageResources.messages_js, PackageResources.trees_js,
         PackageResources.proof_file_js, PackageResources.disclosure_js,

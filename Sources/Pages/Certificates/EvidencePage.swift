@@ -1,21 +1,25 @@
 import Catalogue
 import Gateway
 import Ledger
+import Localization
 import Markup
 import Primitives
 import Wire
 
-/// Readings that others vouch for: how much, whose, and who does.
+/// Readings that were submitted to attestors: their energy, owner and attestations.
 struct EvidencePage: Sendable {
     let gateway: any LedgerGateway
 
     func page(_ asked: PageRequest) async throws -> Page {
         guard let number = UInt64(decimal: asked.id),
             let record: VerificationRecord = try await gateway.item(number)
-        else { return Notices.notFound("Readings \(asked.id)") }
+        else {
+            return Notices.notFound(
+                Phrase("Submission {number}", ["number": PhraseValue.user(asked.id)]))
+        }
         var names = AccountNames(gateway)
         let value = record.value
-        let plant = try await gateway.project(ProjectID(value.project))?.value.facility ?? ""
+        let facility = try await gateway.project(ProjectID(value.project))?.value.facility ?? ""
         let path = "/verifications/\(number)"
         let all = try await HTML.facts(of: record, names: &names)
         let claims = ClaimTable(
@@ -24,19 +28,28 @@ struct EvidencePage: Sendable {
                 .map(\.window) ?? [], network: gateway.network.hash)
         let doubted = try await doubted(of: value)
         let badge = doubted.isEmpty ? record.badge : HTML.badge(doubted)
+        let owner = try await names.link(AccountID(value.account))
+        let day = HTML.date(Timestamp(value.time))
+        let sent =
+            facility.isEmpty
+            ? tr(
+                "{owner} sent {count} reading on {day}.",
+                plural: "{owner} sent {count} readings on {day}.", count: value.count,
+                ["owner": owner, "day": day])
+            : tr(
+                "{owner} sent {count} reading of {facility} on {day}.",
+                plural: "{owner} sent {count} readings of {facility} on {day}.", count: value.count,
+                ["owner": owner, "facility": HTML(user: facility), "day": day])
         return Page(
-            title: "Readings \(number)",
-            heading: "\(HTML(Words.energy(value.wattHours))) of solar energy \(badge)",
+            title: Phrase("Readings {number}", ["number": String(number)]),
+            heading: tr("{energy} of solar energy", ["energy": Words.energy(value.wattHours)])
+                + " \(badge)",
             body: """
-                <p class="lead">\(try await names.link(AccountID(value.account))) sent \
-                \(count: UInt64(value.count), "reading", "readings")\
-                \(plant.isEmpty ? .empty : " of \(user: plant)") on \
-                \(HTML.date(Timestamp(value.time))).\
-                \(doubted.isEmpty ? EvidencePage.meaning(of: record) : .empty)</p>
+                \(HTML.lead(sent, doubted.isEmpty ? EvidencePage.meaning(of: record) : .empty))\
                 \(HTML.warning(doubted))\
-                \(HTML.section("Who vouches for them", try await attestors(value, &names)))
+                \(HTML.section(tr("Attestations"), try await attestors(value, &names)))
                 \(claims.html(all: "/v1/entries/\(number)/reads"))\
-                \(HTML.folded("Hashes and entries", all))
+                \(HTML.folded(tr("Hashes and entries"), all))
                 """,
             json: "/v1\(path)", path: path)
     }
@@ -61,16 +74,19 @@ struct EvidencePage: Sendable {
 
     private static func meaning(of record: VerificationRecord) -> HTML {
         switch record.status {
-        case .open: " There are no certificates for them yet."
-        case .issued: " The certificates can be sold and used."
+        case .open: tr("There are no certificates for them yet.")
+        case .issued: tr("The certificates can be sold and redeemed.")
         case .frozen:
-            " An attestation was revoked: the certificates cannot be sold or used until others "
-                + "vouch for the readings."
+            tr(
+                """
+                An attestation was revoked: the certificates cannot be sold or redeemed until \
+                others attest the readings.
+                """
+            )
         case .corrected:
-            """
-             They were wrong: \
-            \(HTML.link("/verifications/\(record.value.correctedBy)", "others")) replaced them.
-            """
+            tr(
+                "They were wrong: <a>others</a> replaced them.",
+                link: "/verifications/\(record.value.correctedBy)")
         }
     }
 
@@ -79,20 +95,21 @@ struct EvidencePage: Sendable {
     ) async throws -> HTML {
         var items: [HTML] = []
         for attestation in value.attestations {
-            let isBack = attestation.revokedAt > 0
-            let entry = isBack ? attestation.revokedAt - 1 : attestation.entry
+            let isRevoked = attestation.revokedAt > 0
+            let entry = isRevoked ? attestation.revokedAt - 1 : attestation.entry
             let kind = try await gateway.account(AccountID(attestation.account))?.value.kind.label
             let listing: AttestorRecord? = try await gateway.item(attestation.account)
-            let mark = isBack ? "Taken back" : listing?.value.bannedAt ?? 0 > 0 ? "Banned" : nil
+            let mark =
+                isRevoked ? tr("Revoked") : listing?.value.bannedAt ?? 0 > 0 ? tr("Banned") : nil
             items.append(
                 HTML.item(
                     mark == nil ? .check : .cross, tone: mark == nil ? .empty : "bad",
                     try await names.link(AccountID(attestation.account)),
-                    [HTML(kind ?? ""), HTML.link("/entries/\(entry)", "entry \(entry)")],
+                    [HTML(kind ?? ""), HTML.entry(LogIndex(entry))],
                     mark.map { HTML.badge($0, .bad) } ?? .empty))
         }
         return items.isEmpty
-            ? "<p>Nobody yet. An auditor and a metering operator must attest them.</p>\n"
+            ? HTML.paragraph(tr("Nobody yet. An auditor and a metering operator must attest them."))
             : HTML.feed(items)
     }
 }

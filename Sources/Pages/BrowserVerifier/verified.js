@@ -4,6 +4,7 @@ import { isCorrection } from "./evidence.js";
 import { LISTED, REDEEMED, RETIRED } from "./movements.js";
 import { clamped, common, count, joinedSpans, spanOf, touchedBy } from "./ranges.js";
 import { ACCOUNT_KINDS, rangeText, timeText, told } from "./statement.js";
+import { Phrase } from "./words.js";
 
 /** In order of precedence: a D-REC gets the first verdict that applies. */
 export const FAULTS = ["withdrawn", "frozen", "doubted"];
@@ -157,7 +158,9 @@ function standingNumbers(range, run) {
   if (shared === null || run.issued === 0n) return [];
   const [first, last] = [shared.first, shared.last].map(
     (serial) => BigInt.asUintN(64, run.number + (serial - run.range.first) / 1000n));
-  const numbers = first === last ? `number ${first} still stands`
-    : `numbers ${first} to ${last} still stand`;
-  return [`${rangeText(shared)}: withdrawn, but registry ${numbers}.`];
+  const values = { range: rangeText(shared), first: String(first), last: String(last) };
+  return [first === last
+    ? new Phrase("{range}: withdrawn, but registry number {first} still stands.", values)
+    : new Phrase("{range}: withdrawn, but registry numbers {first} to {last} still stand.",
+      values)];
 }

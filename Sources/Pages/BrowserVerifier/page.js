@@ -1,5 +1,5 @@
 // The page: takes an id or files, checks them, and shows the report.
-import { Refused, hex, missingCryptography, textOf } from "./bytes.js";
+import { Refused, fromHex, hex, textOf } from "./bytes.js";
 import { readCheckpoint } from "./authorities.js";
 import { FILE_LIMIT, GENESIS_LIMIT, kindOfFile, readGenesis } from "./proof-file.js";
 import { checkProof } from "./proof-check.js";
@@ -7,6 +7,7 @@ import {
   element, facts, levels, meaning, sentence, shownFields, statementTables, steps, written,
 } from "./page-parts.js";
 import { evidenceLines, verdictOf, verifiedTables } from "./verified-parts.js";
+import { tr } from "./words.js";
 
 const isSaved = !location.protocol.startsWith("http");
 const byId = (id) => document.getElementById(id);
@@ -32,8 +33,8 @@ async function bytesOf(file, limit) {
 async function choose(kind, file) {
   const limit = kind === "genesis" ? GENESIS_LIMIT : FILE_LIMIT;
   if ((await file.slice(0, 5).text()) === "%PDF-") {
-    throw new Refused("A PDF is only a copy of a statement and contains no proof. Type the "
-      + "statement’s number above, such as #46, or scan the code on it.");
+    throw new Refused(tr("A PDF is only a copy of a statement and contains no proof. Type the "
+      + "statement’s number above, such as #46, or scan the code on it."));
   }
   chosen[kind] = { name: file.name, bytes: await bytesOf(file, limit), isOwn: true };
 }
@@ -41,12 +42,15 @@ async function choose(kind, file) {
 /** A document of this node. Nothing that it says is believed: it is checked. */
 async function fetched(path, name) {
   const answer = await fetch(path, { credentials: "omit" });
-  if (answer.status === 404) throw new Refused("This node has nothing under that id.");
-  if (!answer.ok) throw new Refused(`This node does not answer with a proof (${answer.status}).`);
+  if (answer.status === 404) throw new Refused(tr("This node has nothing under that id."));
+  if (!answer.ok) {
+    throw new Refused(
+      tr("This node does not answer with a proof ({status}).", { status: answer.status }));
+  }
   return { name, bytes: new Uint8Array(await answer.arrayBuffer()), isOwn: false };
 }
 
-/** An id as people write it down: `drec 101 2025 1 – 300`, `Statement of use #45`. */
+/** An id as people write it down: `drec 101 2025 1 – 300`, `Redemption statement #45`. */
 function asId(text) {
   const range = /^(drec|ett|eac)[\s–—-]*(\d+)[\s–—-]+(\d{4})[\s–—-]+(\d+)(?:(?:\s*(?:\.\.|to|[–—-])\s*|\s+)(\d+))?$/i
     .exec(text);
@@ -54,7 +58,7 @@ function asId(text) {
     const [, unit, project, year, first, last] = range;
     return `${unit.toUpperCase()}${project}-${year}-${first}${last ? `..${last}` : ""}`;
   }
-  const statement = /^(?:statement|redemption)[^0-9]*([0-9]+)$/i.exec(text);
+  const statement = /^(?:(?:statement|redemption)[^0-9]*|[^0-9]+#)([0-9]+)$/i.exec(text);
   return statement ? `#${statement[1]}` : text;
 }
 
@@ -66,16 +70,20 @@ function proofPath(id) {
   const entry = /^#?([0-9]+)$/.exec(id);
   if (entry) return `/v1/redemptions/${entry[1]}/proof`;
   throw new Refused(
-    "That is not the id of a D-REC (DREC101-2021-42), a redemption (#12), an account (A4) or a "
-      + "device (D7).");
+    tr("That is not the id of a D-REC (DREC101-2021-42), a redemption (#12), an account (A4) or a "
+      + "device (D7)."));
 }
 
 async function askFor(id) {
   const number = (latest += 1);
   chosen.proof = null;
   byId("proof").value = "";
+  // The page is cached without the id, which a switch of language must not lose.
+  for (const link of document.querySelectorAll("a[hreflang]")) {
+    link.search = new URLSearchParams({ id, lang: link.hreflang });
+  }
   byId("result").replaceChildren();
-  say("Asking this node for the proof …");
+  say(tr("Asking this node for the proof …"));
   try {
     const name = `${id.replace("#", "redemption-")}.proof.json`;
     const proof = await fetched(proofPath(id), name);
@@ -89,7 +97,30 @@ async function askFor(id) {
 
 function reason(error) {
   return error instanceof Refused ? error.message
-    : `The node could not be asked (${error.message}).`;
+    : tr("The node could not be asked ({reason}).", { reason: error.message });
+}
+
+function earlierCheckpoint() {
+  try {
+    return chosen.checkpoint ? readCheckpoint(textOf(chosen.checkpoint.bytes)) : null;
+  } catch (error) {
+    throw new Refused(tr("The checkpoint cannot be read ({reason}).", { reason: error.message }));
+  }
+}
+
+/** Why this browser cannot check anything, or null. */
+async function missingCryptography() {
+  if (!globalThis.crypto?.subtle) {
+    return tr("This browser cannot compute hashes on pages served without TLS. Save this page "
+      + "and open the saved file, or use https.");
+  }
+  const key = fromHex("d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
+  try {
+    await crypto.subtle.importKey("raw", key, "Ed25519", false, ["verify"]);
+    return null;
+  } catch {
+    return tr("This browser does not support Ed25519 signatures. Newer ones do.");
+  }
 }
 
 /** Checks what is chosen, as soon as it is enough. */
@@ -100,7 +131,7 @@ async function check() {
   result.removeAttribute("data-outcome");
   const missing = await missingCryptography();
   if (missing !== null) {
-    say(`Nothing was checked. ${missing}`, true);
+    say(`${tr("Nothing was checked.")} ${missing}`, true);
     return;
   }
   try {
@@ -108,12 +139,12 @@ async function check() {
       chosen.genesis = await fetched("/v1/genesis", "genesis.json");
     }
     if (chosen.proof === null || chosen.genesis === null) {
-      say(chosen.proof === null ? "" : "Nothing is checked yet: the genesis document is missing.");
+      say(chosen.proof === null ? "" : tr("Nothing is checked yet: the genesis file is missing."));
       return;
     }
     const demands = { witnesses: Math.max(0, Math.floor(Number(byId("witnesses").value)) || 0) };
-    demands.minimum = chosen.checkpoint ? readCheckpoint(textOf(chosen.checkpoint.bytes)) : null;
-    say("Checking …");
+    demands.minimum = earlierCheckpoint();
+    say(tr("Checking …"));
     const start = performance.now();
     const report = await checkProof(chosen.proof.bytes, chosen.genesis.bytes, demands);
     const milliseconds = performance.now() - start;
@@ -129,9 +160,9 @@ async function check() {
 /** What a file that does not hold lacks. */
 function failure(report) {
   const failed = report.steps.find((line) => line.verdict === "fails");
-  if (!failed) return "The disclosed profile fields do not match the registered ones.";
-  return `This file is not a valid proof. This check failed: “${meaning(failed.step)}” `
-    + "What it does establish is listed separately.";
+  if (!failed) return tr("The disclosed profile fields do not match the registered ones.");
+  return tr("This file is not a valid proof. This check failed: “{check}” "
+    + "What it does establish is listed separately.", { check: meaning(failed.step) });
 }
 
 function show(report, milliseconds, sources) {
@@ -139,23 +170,24 @@ function show(report, milliseconds, sources) {
   const json = element("pre", { id: "report", tabindex: "0" }, JSON.stringify(report, null, 1));
   const result = byId("result");
   const [tone, headline] = report.holds ? verdictOf(report.statement)
-    : ["state-failed", "The proof does not hold"];
+    : ["state-failed", tr("The proof does not hold")];
   tell(tone,
     element("h2", {}, headline),
     element("p", { class: "lead", id: "sentence" }, ...lead),
     ...(report.holds ? evidenceLines(report.statement) : []), ...shownFields(report.disclosed));
   result.replaceChildren(
-    ...(report.inPage ? [element("p", { class: "note" }, "The proof is embedded in a page. "
+    ...(report.inPage ? [element("p", { class: "note" }, tr("The proof is embedded in a page. "
       + "Anything else that page says was not checked: "
-      + "compare it with what is proved here.")] : []),
-    ...(report.statement?.limits ?? []).map((limit) => element("p", { class: "note" }, limit)),
+      + "compare it with what is proved here."))] : []),
+    ...(report.statement?.limits ?? []).map(
+      (limit) => element("p", { class: "note" }, limit.localized)),
     levels(report), sources,
     ...(report.holds ? [element("details", { id: "proves" },
-      element("summary", {}, "What it proves, in full"),
+      element("summary", {}, tr("What it proves, in full")),
       ...verifiedTables(report.statement), ...statementTables(report.statement))] : []),
     element("details", report.holds ? {} : { open: "" },
-      element("summary", {}, "Step by step"), steps(report)),
-    element("details", {}, element("summary", {}, "The report as JSON"), json));
+      element("summary", {}, tr("Step by step")), steps(report)),
+    element("details", {}, element("summary", {}, tr("The report as JSON")), json));
   result.setAttribute("data-milliseconds", milliseconds.toFixed(1));
   result.setAttribute("data-outcome", report.holds ? "holds" : "fails");
 }
@@ -166,19 +198,20 @@ async function sourceFacts(milliseconds, demands) {
   try {
     hash = element("code", { id: "genesis-hash" }, hex((await readGenesis(genesis.bytes)).network));
   } catch {
-    hash = "none: it is not a genesis document";
+    hash = tr("none: it is not a genesis file");
   }
   const command = ["drec verify", quoted(proof.name), "--genesis", quoted(genesis.name)];
   if (demands.witnesses > 0) command.push("--require-witness", demands.witnesses);
   if (checkpoint) command.push("--min-checkpoint", quoted(checkpoint.name));
-  const origin = genesis.isOwn ? ["your file ", written(genesis.name)]
-    : ["this node’s: compare the hash with one that you trust, or choose your own file"];
+  const origin = genesis.isOwn ? tr("your file {name}", { name: written(genesis.name) })
+    : tr("this node’s: compare the hash with one that you trust, or choose your own file");
   return [
-    ["Proof file", written(proof.name), `, ${proof.bytes.length.toLocaleString("en")} bytes`],
-    ["Genesis document", ...origin],
-    ["Its hash", hash],
-    ["To check it elsewhere", element("code", { id: "command" }, command.join(" "))],
-    ["Checked in", `${milliseconds.toFixed(0)} ms, in this browser`],
+    [tr("Proof file"), written(proof.name), ", ",
+      tr("{count} byte", { plural: "{count} bytes", count: proof.bytes.length })],
+    [tr("Genesis file"), origin],
+    [tr("Its hash"), hash],
+    [tr("To check it elsewhere"), element("code", { id: "command" }, command.join(" "))],
+    [tr("Checked in"), tr("{time} ms, in this browser", { time: Math.round(milliseconds) })],
   ];
 }
 
@@ -202,7 +235,7 @@ async function takeDropped(files) {
     isTaken = true;
   }
   if (isTaken) await check();
-  else say("That is neither a proof file nor a genesis document.", true);
+  else say(tr("That is neither a proof file nor a genesis file."), true);
 }
 
 function listen() {
@@ -244,7 +277,7 @@ function putAnswerFirst(id) {
   form.before(byId("state"), byId("result"));
   byId("about").hidden = true;
   byId("back").replaceChildren(
-    element("a", { href: `/search?q=${encodeURIComponent(id)}` }, `Back to ${id}`));
+    element("a", { href: `/search?q=${encodeURIComponent(id)}` }, tr("Back to {id}", { id })));
 }
 
 function askForAddress() {

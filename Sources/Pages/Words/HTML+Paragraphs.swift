@@ -1,0 +1,17 @@
+import Markup
+
+/// Paragraphs of whole sentences. Empty sentences are left out.
+extension HTML {
+    static func sentences(_ items: [HTML]) -> HTML { items.filter { !$0.isEmpty }.joined(by: " ") }
+
+    static func paragraph(_ items: HTML...) -> HTML { "<p>\(sentences(items))</p>\n" }
+
+    static func lead(_ items: HTML...) -> HTML { "<p class=\"lead\">\(sentences(items))</p>\n" }
+
+    static func note(_ items: HTML...) -> HTML { "<p class=\"note\">\(sentences(items))</p>\n" }
+
+    /// A technical message of the node. It stays English, as in the log and the API.
+    static func diagnostic(_ text: HTML) -> HTML {
+        text.isEmpty ? .empty : "<span lang=\"en\">\(text)</span>"
+    }
+}
