@@ -270,9 +270,15 @@ let package = Package(
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
             ], swiftSettings: house),
         .target(
+            name: "Workflows",
+            dependencies: [
+                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client", protobuf,
+            ], swiftSettings: house),
+        .target(
             name: "Portal",
             dependencies: [
                 "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
+                "Workflows",
                 "Markup",
                 "CSodium", "CZxcvbn", crypto, grdb, hummingbird, httpTypes, lifecycle, logging,
                 nioCore,
@@ -284,7 +290,8 @@ let package = Package(
                 "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
                 "Replica",
                 "Store",
-                "Registry", "Gateway", "Intake", "Client", "Peering", "Node", "API", "Markup",
+                "Registry", "Gateway", "Intake", "Client", "Workflows", "Peering", "Node", "API",
+                "Markup",
                 "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite, crypto,
                 hummingbird, httpTypes, lifecycle, logging, metrics, protobuf, nioCore, nioPosix,
                 nioSSL,
@@ -415,13 +422,14 @@ let package = Package(
             name: "PortalTests",
             dependencies: [
                 "PageText", "Catalogue", "Ledger", "Markup", "Wire", httpTypes, "Localization",
-                "Portal", "Client", "Intake", "Primitives", grdb,
+                "Portal", "Client", "Workflows", "Intake", "Primitives", grdb,
             ],
             swiftSettings: house),
         .testTarget(
             name: "CommandsTests",
             dependencies: [
-                "Localization", "API", "Client", "Commands", "Ledger", "Catalogue", "Pages",
+                "Localization", "API", "Client", "Workflows", "Commands", "Ledger", "Catalogue",
+                "Pages",
                 "Peering",
                 "Primitives", "SampleNetworks", logging,
             ],

@@ -114,11 +114,14 @@ struct ImportMatrix {
                     "NIO", "NIOSSL", "AsyncHTTPClient", "Synchronization", "Glibc",
                 ]),
             Row(
-                "Portal", level: 6,
+                "Workflows", level: 6,
+                own: ["Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client"]),
+            Row(
+                "Portal", level: 7,
                 own: [
                     "Localization", "CSodium", "Primitives", "Wire", "Ledger", "Catalogue",
                     "Intake", "Client",
-                    "Markup", "CZxcvbn",
+                    "Workflows", "Markup", "CZxcvbn",
                 ],
                 // Mutex and atomics come with the toolchain.
                 others: [
@@ -129,7 +132,7 @@ struct ImportMatrix {
                 "Commands", level: 8,
                 own: toFour.union(shells).union([
                     "Localization", "Catalogue", "Client", "Node", "API", "Markup", "Pages",
-                    "Portal", "Webhooks",
+                    "Workflows", "Portal", "Webhooks",
                     "CStorage",
                 ]),
                 others: nil),

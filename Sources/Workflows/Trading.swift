@@ -1,0 +1,23 @@
+package import Client
+package import Primitives
+
+/// Checks an account's requests against the ledger and prepares their transactions.
+///
+/// A preview changes nothing. Its caller shows it, and submits its action with a `Signer`.
+/// Previews throw ``InvalidRequest`` for problems that the user can correct in a field.
+package struct Trading: Sendable {
+    package let account: AccountID
+    package let client: NodeClient
+    private let clock: @Sendable () -> Timestamp
+
+    package init(
+        _ account: AccountID, _ client: NodeClient,
+        clock: @escaping @Sendable () -> Timestamp = { SystemClock.now }
+    ) {
+        self.account = account
+        self.client = client
+        self.clock = clock
+    }
+
+    package var now: Timestamp { clock() }
+}
