@@ -48,7 +48,7 @@ package struct PortalRoutes: Sendable {
 
     package func add(to router: Router<some RequestContext>) {
         addEntrance(to: router)
-        MachineRoutes(routes: self).add(to: router)
+        PartnerRoutes(entrance: entrance, jobs: jobs).add(to: router)
         get("/my", router) { try await TodayPage($0).page() }
         get("/my/devices", router) {
             try await DevicesPage($0).page(finding: $0.values["q"], after: $0.values["after"])

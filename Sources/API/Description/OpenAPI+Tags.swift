@@ -9,6 +9,7 @@ extension OpenAPI {
         case governance
         case log
         case members
+        case tokens
 
         var json: CanonicalJSON { ["name": .string(rawValue), "description": .string(about)] }
 
@@ -20,6 +21,7 @@ extension OpenAPI {
             case .governance: "Parameters, yields, authorities and what they decide."
             case .log: "The log for transparency log tools (C2SP)."
             case .members: "Submissions and members' private data."
+            case .tokens: "Requests that the portal signs for an API token."
             }
         }
     }

@@ -53,7 +53,7 @@ enum OpenAPI {
         }
     }
 
-    static func document(of table: RouteTable) -> CanonicalJSON {
+    static func document(of table: RouteTable, for audience: Audience) -> CanonicalJSON {
         var paths: [String: CanonicalJSON] = [:]
         var tags: Set<Tag> = []
         var isSigned = false
@@ -68,10 +68,18 @@ enum OpenAPI {
             }
             paths[path] = .object(item)
         }
+        var schemas = schemas
+        var schemes = isSigned ? [signedRequest.name: signedRequest.scheme] : [:]
+        if audience == .portal {
+            paths.merge(tokenPaths) { own, _ in own }
+            schemas.merge(tokenSchemas) { own, _ in own }
+            schemes[bearerToken.name] = bearerToken.scheme
+            tags.insert(.tokens)
+        }
         var components: [String: CanonicalJSON] = [
             "schemas": .object(schemas.mapValues(\.schema))
         ]
-        if isSigned { components["securitySchemes"] = [signedRequest.name: signedRequest.scheme] }
+        if !schemes.isEmpty { components["securitySchemes"] = .object(schemes) }
         return [
             "openapi": "3.1.0",
             "info": [
@@ -127,7 +135,7 @@ enum OpenAPI {
             domain?.about ?? words(name, at: path))
     }
 
-    private static func parameter(
+    static func parameter(
         _ name: String, in place: String, _ shape: Shape, isRequired: Bool,
         _ words: String? = nil
     ) -> CanonicalJSON {

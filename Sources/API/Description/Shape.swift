@@ -25,6 +25,13 @@ indirect enum Shape: Sendable {
     case object([String: Shape], optional: Set<String> = [])
     /// Any object, its members named in words.
     case open(String)
+    /// A number that may have a fraction.
+    case decimal
+    /// A body of arbitrary bytes.
+    case file
+    case described(Shape, String)
+    /// An object that may have further members.
+    case extensible(Shape)
 
     /// A height, an index or a time.
     static let natural = Shape.whole(0...9_007_199_254_740_991)
@@ -74,7 +81,15 @@ indirect enum Shape: Sendable {
                 "additionalProperties": false,
             ]
         case .open(let about): ["type": "object", "description": .string(about)]
+        case .decimal: ["type": "number"]
+        case .file: ["type": "string", "format": "binary"]
+        case .described(let shape, let about): shape.schema(with: ["description": .string(about)])
+        case .extensible(let shape): shape.schema(with: ["additionalProperties": true])
         }
+    }
+
+    private func schema(with keywords: [String: CanonicalJSON]) -> CanonicalJSON {
+        .object(keywords.merging(schema.object ?? [:]) { new, _ in new })
     }
 
     /// This object with further members.

@@ -8,6 +8,8 @@ package enum Audience: Sendable {
     case everyone
     /// Members: the same reads, and what they submit.
     case members
+    /// The portal's users: the same reads, and token routes that the portal adds.
+    case portal
 }
 
 /// Builds all that a port of the node answers, but for the pages; application and tests use this.
@@ -54,7 +56,7 @@ private func routeTable(
     // A place first, so that the document describes its own address.
     let operation = OpenAPI.Operation.bytes("This document.", "application/json")
     table.add(.get, OpenAPI.path, operation) { _, _ in throw Problem.notFound }
-    let description = RouteDescription(of: table)
+    let description = RouteDescription(of: table, for: audience)
     table.add(.get, OpenAPI.path, operation) { request, _ in
         description.answer.response(to: request)
     }
@@ -64,14 +66,18 @@ private func routeTable(
 /// The description of a port's routes, made when it is first asked for.
 private final class RouteDescription: Sendable {
     private let table: RouteTable
+    private let audience: Audience
     private let made = Mutex<Answer?>(nil)
 
-    init(of table: RouteTable) { self.table = table }
+    init(of table: RouteTable, for audience: Audience) {
+        self.table = table
+        self.audience = audience
+    }
 
     var answer: Answer {
         made.withLock { made in
             if let made { return made }
-            let answer = Answer(OpenAPI.document(of: table), .head)
+            let answer = Answer(OpenAPI.document(of: table, for: audience), .head)
             made = answer
             return answer
         }

@@ -66,7 +66,7 @@ enum NodeRunner {
         if let portal = configuration.portal {
             site.isInPortal = true
             let router = router(
-                node, audience: .everyone, site: site, events: events, metrics: metrics,
+                node, audience: .portal, site: site, events: events, metrics: metrics,
                 logger: logger)
             services += try await self.portal(
                 portal, configuration, .init(node, store, profiles), router, limits, logger)
@@ -168,7 +168,7 @@ enum NodeRunner {
             addresses: peers.addresses, observers: peers.configuration.observers)
     }
 
-    /// Who gets profiles from this node, and whom it gets them from.
+    /// The peers that this node exchanges profiles with.
     private static func audience(
         _ configuration: NodeConfiguration, _ store: ChainStore
     ) throws -> ProfileAudience {

@@ -42,12 +42,7 @@ struct FormValues: Sendable {
 
     /// One line without blanks at its ends; empty where it is missing. What was pasted may have
     /// tabs and line breaks in it.
-    subscript(name: String) -> String {
-        let line = (values[name]?.first ?? "").unicodeScalars.map { scalar in
-            scalar.properties.generalCategory == .control ? " " : Character(scalar)
-        }
-        return String(line).trimmingCharacters(in: .whitespacesAndNewlines)
-    }
+    subscript(name: String) -> String { exact(name).singleLine }
 
     /// Nil where it is missing or blank.
     func filled(_ name: String) -> String? {

@@ -7,11 +7,10 @@ Needs openapi-spec-validator and openapi-python-client (PyPI).
 import importlib
 import json
 import os
-import sys
 
 import openapi_spec_validator
 
-from harness import processes
+from harness import generated_client
 from harness.running_network import RunningNetwork
 
 
@@ -23,28 +22,8 @@ class OpenAPIClient(RunningNetwork):
             port: json.loads(cls.network.get("/openapi.json", port)[1])
             for port in (cls.network.public, cls.network.member)}
         # The members' port has all operations.
-        with open(cls.path("openapi.json"), "w", encoding="utf-8") as file:
-            json.dump(cls.documents[cls.network.member], file)
-        # The generator knows bytes by this type alone.
-        with open(cls.path("generator.json"), "w", encoding="utf-8") as file:
-            json.dump({"content_type_overrides": {
-                "application/protobuf": "application/octet-stream"}}, file)
-        done = processes.run(
-            [sys.executable, "-m", "openapi_python_client", "generate", "--path",
-             cls.path("openapi.json"), "--meta", "none", "--output-path", cls.path("drec_client"),
-             "--config", cls.path("generator.json")],
-            cwd=cls.folder)
-        cls.told = done.stdout + done.stderr
-        if done.returncode != 0:
-            raise AssertionError(cls.told)
-        sys.path.insert(0, cls.folder)
-        cls.client = importlib.import_module("drec_client").Client(
-            base_url=f"http://127.0.0.1:{cls.network.public}")
-
-    @classmethod
-    def tearDownClass(cls):
-        sys.path.remove(cls.folder)
-        super().tearDownClass()
+        package, cls.told = generated_client.generate(cls.documents[cls.network.member], cls.folder, "drec_client")
+        cls.client = package.Client(base_url=f"http://127.0.0.1:{cls.network.public}")
 
     def operation(self, tag, name):
         return importlib.import_module(f"drec_client.api.{tag}.{name}")

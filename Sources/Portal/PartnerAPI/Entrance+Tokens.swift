@@ -4,23 +4,22 @@ import Ledger
 import Primitives
 import Wire
 
-/// A program that shows a token.
-struct Machine: Sendable {
+/// An API client with a valid token, and the token's decrypted signing key.
+struct TokenClient: Sendable {
     let token: [UInt8]
     let key: SigningKey
-    /// Whose key it is.
+    /// The account that the key belongs to.
     let account: AccountID
-    /// What it may do for that account.
     let roles: KeyRoles
 }
 
 extension Entrance {
     private static let tokenPrefix = "drec_"
 
-    /// Makes a key for a program, registers it, and gives the token that opens it, once.
+    /// Creates and registers a key, and returns the only copy of the token that decrypts it.
     ///
     /// - Parameters:
-    ///   - seconds: how long it holds; nil for no end.
+    ///   - seconds: the token's lifetime; nil for no expiry.
     ///   - signer: an admin key of the account.
     func makeToken(
         _ name: String, _ roles: KeyRoles, seconds: UInt64?, by signer: Signer
@@ -39,8 +38,8 @@ extension Entrance {
             transaction: try await grantKept(key, roles, by: signer))
     }
 
-    /// Nil where the token is none, has ended, or its key was removed from the ledger.
-    func machine(_ token: String) async throws -> Machine? {
+    /// Returns nil if the token is unknown or expired, or its key was removed from the ledger.
+    func tokenClient(_ token: String) async throws -> TokenClient? {
         guard token.hasPrefix(Entrance.tokenPrefix),
             let secret = [UInt8](hex: String(token.dropFirst(Entrance.tokenPrefix.count)))
         else { return nil }
@@ -50,14 +49,13 @@ extension Entrance {
             let key = SigningKey(seed: seed),
             let record = try await client.validKey(key.publicKey.hex)
         else { return nil }
-        return Machine(
+        return TokenClient(
             token: id, key: key, account: found.key.account, roles: KeyRoles(record))
     }
 
-    /// Whether a program may do something for an account.
-    func may(_ machine: Machine, _ role: KeyRoles, for account: AccountID) async throws -> Bool {
-        guard machine.roles.isSuperset(of: role) else { return false }
-        if account == machine.account { return true }
-        return try await roles(machine.account, for: account)?.isSuperset(of: role) ?? false
+    /// The token's roles for its own account, or for an account that has delegated to it.
+    func roles(of caller: TokenClient, for account: AccountID) async throws -> KeyRoles {
+        if account == caller.account { return caller.roles }
+        return try await roles(caller.account, for: account)?.intersection(caller.roles) ?? []
     }
 }

@@ -20,9 +20,8 @@ enum JSONTable {
                     verbatim:
                         """
                         The body is not an array of objects with strings and numbers, under at \
-                        most
-                        """
-                            + "\(nameLimit) different names."))
+                        most \(nameLimit) different names.
+                        """))
         }
         guard table.count <= Upload.byteLimit else {
             throw ImportProblem(Phrase(verbatim: "As a table the body is larger than 100 MB."))
@@ -33,7 +32,12 @@ enum JSONTable {
 
     /// CSV with a column for each name, nil where the bytes are something else.
     static func text(_ bytes: Data) -> String? {
-        guard let rows = try? JSONSerialization.jsonObject(with: bytes) as? [[String: Any]],
+        var body = try? JSONSerialization.jsonObject(with: bytes)
+        // Some generated clients cannot send a bare array to a route that also takes files.
+        if let object = body as? [String: Any], Array(object.keys) == ["rows"] {
+            body = object.values.first
+        }
+        guard let rows = body as? [[String: Any]],
             !rows.isEmpty
         else { return nil }
         let columns = Set(rows.flatMap(\.keys)).sorted()

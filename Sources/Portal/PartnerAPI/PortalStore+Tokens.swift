@@ -3,12 +3,12 @@ import GRDB
 import Ledger
 import Primitives
 
-/// What a program of an account shows instead of a login: it opens a signing key of its own.
+/// A stored API token. Its secret, which is not stored, decrypts its own signing key.
 struct Token: Sendable {
     let id: [UInt8]
     let key: PersonKey
     let name: String
-    /// Nil for one that holds until somebody ends it.
+    /// Nil if the token is valid until it is revoked.
     let ends: UInt64?
 
     static func place(_ key: PublicKey) -> Seal.Place { Seal.Place(table: "token", id: key.hex) }
@@ -24,7 +24,7 @@ extension PortalStore {
             """)
     }
 
-    /// Nil where there is none, or it has ended.
+    /// Returns nil if the token is unknown or expired.
     func token(_ id: [UInt8], at now: UInt64) async throws -> Token? {
         try await read(
             "SELECT * FROM token WHERE id = \(Data(id)) AND coalesce(ends, \(now)) >= \(now)"

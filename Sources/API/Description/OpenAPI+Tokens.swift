@@ -1,0 +1,165 @@
+import Primitives
+
+/// The routes that the portal serves to API tokens. Only the portal's port describes them.
+extension OpenAPI {
+    static let bearerToken: (name: String, scheme: CanonicalJSON) = (
+        "token",
+        [
+            "type": "http", "scheme": "bearer",
+            "description": "A token `drec_…`, which an administrator creates in the portal.",
+        ]
+    )
+
+    static var tokenPaths: [String: CanonicalJSON] {
+        let acting = "/v1/acting/{account}"
+        let readings = upload(
+            "submitReadings", "Submit meter readings.", "ReadingTable", options: readingOptions)
+        let transfers = transaction("transfer", "Transfer D-RECs.", "TransferRequest")
+        let devices = upload("registerDevices", "Register devices.", "DeviceTable")
+        let redemptions = transaction("redeem", "Redeem D-RECs.", "RedemptionRequest")
+        let reservations = transaction("reserve", "Reserve energy.", "ReservationRequest")
+        let job = parameter("id", in: "path", .natural, isRequired: true, "The job's number.")
+        let status = TokenOperation(
+            id: "getJob", summary: "The progress and result of an upload.", parameters: [job],
+            responses: jobResponses)
+        let refusedRows = TokenOperation(
+            id: "getRefusedRows", summary: "All refused rows of an upload, with their reasons.",
+            parameters: [job],
+            responses: ["200": response("The rows.", .text("A table."), as: "text/csv")])
+        return [
+            "\(acting)/devices": ["post": devices.json],
+            "\(acting)/devices/{externalId}": ["get": deviceLookup.json],
+            "\(acting)/readings": ["post": readings.json],
+            "\(acting)/reads": ["post": readings.alias("submitReads").json],
+            "\(acting)/transfers": ["post": transfers.json],
+            "\(acting)/trades": ["post": transfers.alias("trade").json],
+            "\(acting)/redemptions": ["post": redemptions.json],
+            "\(acting)/reservations": ["post": reservations.json],
+            "/v1/jobs/{id}": ["get": status.json],
+            "/v1/jobs/{id}/refused.csv": ["get": refusedRows.json],
+        ]
+    }
+
+    private struct TokenOperation {
+        var id: String
+        var summary: String
+        let parameters: [CanonicalJSON]
+        /// By media type; empty for a query.
+        var body: [String: Shape] = [:]
+        let responses: [String: CanonicalJSON]
+
+        func alias(_ name: String) -> TokenOperation {
+            var alias = self
+            (alias.id, alias.summary) = (name, "The earlier name of `\(id)`.")
+            return alias
+        }
+
+        var json: CanonicalJSON {
+            let problems = tokenProblems.mapValues {
+                response($0, .ref("TokenProblem"), as: "application/problem+json")
+            }
+            var members: [String: CanonicalJSON] = [
+                "operationId": .string(id), "summary": .string(summary),
+                "tags": [.string(Tag.tokens.rawValue)], "security": [[bearerToken.name: []]],
+                "parameters": .array(parameters),
+                "responses": .object(responses.merging(problems) { own, _ in own }),
+            ]
+            if !body.isEmpty {
+                members["requestBody"] = [
+                    "required": true, "content": .object(body.mapValues { ["schema": $0.schema] }),
+                ]
+            }
+            return .object(members)
+        }
+    }
+
+    private static let tokenProblems = [
+        "400": "The body or the query is malformed.",
+        "401": "The token is missing, expired or revoked.",
+        "403": "The token lacks the role for this account.",
+        "404": "The URL names nothing that this token can see.",
+        "409": "The ledger refused the request, or its Idempotency-Key is in use.",
+        "413": "The body is too large.",
+        "422": "A field, an option or the whole file is invalid. Nothing was recorded.",
+        "429": "A rate limit or the account's upload quota is exceeded.",
+        "503": "The node cannot handle the request now. Retry with the same Idempotency-Key.",
+    ]
+
+    private static let actingAccount = parameter(
+        "account", in: "path", .account, isRequired: true,
+        "The token's account, or an account that has delegated to it.")
+
+    private static let idempotencyKey = parameter(
+        "Idempotency-Key", in: "header",
+        .text("Requests with the same key run once. Keys are remembered for a week."),
+        isRequired: false)
+
+    private static let deviceLookup = TokenOperation(
+        id: "findDevice", summary: "Look up a device by its owner's own id.",
+        parameters: [
+            actingAccount,
+            parameter(
+                "externalId", in: "path", .text("The id given at registration, in any case."),
+                isRequired: true),
+        ], responses: ["200": response("The device.", .ref("Device"))])
+
+    private static let jobResponses = [
+        "200": response("The job has ended.", .ref("Job")),
+        "202": response("The job is still running. Poll `getJob`.", .ref("Job")),
+    ]
+
+    private static func upload(
+        _ id: String, _ summary: String, _ table: String,
+        options: KeyValuePairs<String, Shape> = [:]
+    ) -> TokenOperation {
+        let replace = parameter(
+            "replace", in: "query", .words(["no", "yes"]), isRequired: false,
+            "Whether rows correct recorded data that differs from them.")
+        let clients = parameter(
+            "clients", in: "query", .words(["no", "yes"]), isRequired: false,
+            "Whether rows may belong to the clients that have delegated to the account.")
+        let query = options.map { parameter($0.key, in: "query", $0.value, isRequired: false) }
+        return TokenOperation(
+            id: id, summary: summary,
+            parameters: [actingAccount, idempotencyKey, replace, clients] + query,
+            body: [
+                "application/json": .ref(table),
+                "application/octet-stream": .described(
+                    .file, "CSV or .xlsx, also as .gz or .zip, of at most 100 MB."),
+            ], responses: jobResponses)
+    }
+
+    private static func transaction(
+        _ id: String, _ summary: String, _ request: String
+    ) -> TokenOperation {
+        TokenOperation(
+            id: id, summary: summary, parameters: [actingAccount, idempotencyKey],
+            body: ["application/json": .ref(request)],
+            responses: [
+                "200": response("The transaction is final.", .ref("FinalRequest")),
+                "202": response("The transaction is not final yet.", .ref("PendingRequest")),
+            ])
+    }
+
+    private static func response(
+        _ description: String, _ shape: Shape, as type: String = "application/json"
+    ) -> CanonicalJSON {
+        ["description": .string(description), "content": [type: ["schema": shape.schema]]]
+    }
+
+    private static let readingOptions: KeyValuePairs<String, Shape> = [
+        "device": .text("The owner's id of the device, if the rows name none."),
+        "unit": .described(
+            .words(["Wh", "kWh", "MWh", "GWh"]), "The unit, if the rows have none."),
+        "timestamp": .described(
+            .words(["start", "end"]), "The side of its period that a row's only time marks."),
+        "interval": .described(.small, "The length of each row's period in seconds."),
+        "time-zone": .text("The zone of times without an offset, such as Asia/Kolkata."),
+        "kind": .described(
+            .words(["history", "delta", "aggregate"]), "`aggregate` for a meter's counter."),
+        "column": .text("The column that holds the generation."),
+        "only": .text("`COLUMN=TEXT`: read only the rows that have this text."),
+        "dates": .described(.words(["dmy", "mdy"]), "The order of day and month."),
+        "decimal": .described(.words(["point", "comma"]), "The decimal mark."),
+    ]
+}

@@ -1,0 +1,105 @@
+import Client
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Intake
+import Ledger
+import Localization
+import Primitives
+
+/// The routes for API tokens. The target `API` describes them in `OpenAPI+Tokens.swift`.
+struct PartnerRoutes: Sendable {
+    private enum Submission {
+        case upload(Job.Kind)
+        case trading(TradingBody.Kind)
+    }
+
+    private static let submissions: [String: Submission] = [
+        "devices": .upload(.devices), "readings": .upload(.reads), "reads": .upload(.reads),
+        "transfers": .trading(.transfer), "trades": .trading(.transfer),
+        "redemptions": .trading(.redemption), "reservations": .trading(.reservation),
+    ]
+
+    let entrance: Entrance
+    let jobs: JobService
+
+    func add(to router: Router<some RequestContext>) {
+        func route(
+            _ method: HTTPRequest.Method, _ path: String,
+            _ handle: @escaping @Sendable (PartnerRequest) async throws -> any PartnerResponse
+        ) {
+            router.on(RouterPath(path), method: method) { request, context in
+                try await respond { try await handle(authenticate(request, context.parameters)) }
+            }
+        }
+        let acting = "/v1/acting/{account}"
+        for (name, submission) in PartnerRoutes.submissions {
+            route(.post, "\(acting)/\(name)") { request in
+                switch submission {
+                case .upload(let kind): try await request.upload(kind)
+                case .trading(let kind): try await request.sign(kind)
+                }
+            }
+        }
+        route(.post, "\(acting)/{other}") {
+            PartnerProblem(
+                .notFound, unknown: $0.parameter("other"), among: PartnerRoutes.submissions.keys)
+        }
+        route(.get, "\(acting)/devices/{externalId}") { try await $0.findDevice() }
+        route(.get, JobResponse.path("{id}")) { try JobResponse(await $0.job(), files: jobs.files) }
+        router.get(RouterPath(JobResponse.refusedRowsPath("{id}"))) { request, context in
+            try await refusedRows(request, context.parameters)
+        }
+    }
+
+    private func refusedRows(_ request: Request, _ parameters: Parameters) async throws -> Response
+    {
+        let missing = PartnerProblem(.notFound, "There are no such rows.").response
+        do {
+            let job = try await authenticate(request, parameters).job()
+            guard
+                let bytes = try? KeyFile.readFile(
+                    jobs.files.refusals(job.id), limit: 2 * Upload.byteLimit)
+            else { return missing }
+            return PortalAnswer.file(bytes, name: "refused-\(job.id).csv")
+                .response(for: nil, isSecure: false)
+        } catch is PartnerProblem {
+            return missing
+        }
+    }
+
+    private func authenticate(_ request: Request, _ parameters: Parameters) async throws
+        -> PartnerRequest
+    {
+        let words = (request.headers[.authorization] ?? "").split(separator: " ")
+        guard words.count == 2, words[0].lowercased() == "bearer",
+            let caller = try await entrance.tokenClient(String(words[1]))
+        else {
+            throw PartnerProblem(
+                .unauthorized,
+                """
+                Send a token: Authorization: Bearer drec_…. An administrator creates one under \
+                People; a revoked token no longer works.
+                """)
+        }
+        return PartnerRequest(
+            http: request, parameters: parameters, caller: caller, entrance: entrance, jobs: jobs)
+    }
+
+    private func respond(_ handle: () async throws -> any PartnerResponse) async throws -> Response
+    {
+        do {
+            return try await handle().response
+        } catch let problem as PartnerProblem {
+            return problem.response
+        } catch let failure as ClientFailure {
+            return PartnerProblem(
+                failure.isRefusal ? .conflict : .serviceUnavailable, "\(failure.reason.phrase)"
+            ).response
+        } catch let full as UploadQuota.Exceeded {
+            return PartnerProblem(.tooManyRequests, full.description).response
+        } catch let error where FullDisk.isCause(of: error) {
+            return PartnerProblem(.serviceUnavailable, FullDisk.advice).response
+        }
+    }
+}

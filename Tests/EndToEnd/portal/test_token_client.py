@@ -1,0 +1,138 @@
+"""The token routes, used through a client that is generated from the portal's OpenAPI document."""
+
+import importlib
+import io
+import json
+import time
+
+import jsonschema
+import openapi_spec_validator
+
+from harness import generated_client, processes
+from harness.portal_client import PortalNetwork
+
+
+class TokenClient(PortalNetwork):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.document = json.loads(cls.network.get("/openapi.json", cls.port)[1])
+        cls.package, cls.output = generated_client.generate(cls.document, cls.folder, "token_client")
+        cls.models = importlib.import_module("token_client.models")
+
+    def sign_up(self, login):
+        """Creates a developer's account, and makes `call` use its token."""
+        account, signer = self.register("developer")
+        self.use(self.member(login, signer).token())
+        return account
+
+    def use(self, token):
+        self.client = self.enterContext(self.package.AuthenticatedClient(base_url=self.home, token=token))
+
+    def call(self, name, *arguments, status=(200,), **options):
+        """The parsed response, which must match its schema."""
+        operation = importlib.import_module(f"token_client.api.tokens.{name}")
+        response = operation.sync_detailed(*arguments, client=self.client, **options)
+        self.assertIn(response.status_code, status, response.content)
+        if "json" in response.headers["Content-Type"]:
+            schema = {"$ref": f"#/components/schemas/{type(response.parsed).__name__}", **self.document}
+            jsonschema.Draft202012Validator(schema).validate(json.loads(response.content))
+        return response.parsed
+
+    def upload(self, name, account, body, **options):
+        number = self.call(name, account, body=body, status=(200, 202), **options).id
+        return processes.poll(
+            f"the end of job {number}",
+            lambda: (job := self.call("get_job", number, status=(200, 202))).state != "working" and job)
+
+    def add_device(self, account, name, capacity):
+        row = self.models.DeviceRow(
+            external_id=name, latitude=-1.2, longitude=36.8, country_code="KEN", capacity=capacity,
+            commissioning_date="2020-01-01", device_description="Rooftop Solar", off_taker="School")
+        self.assertEqual(self.upload("register_devices", account, self.models.DeviceTable([row])).recorded, 1)
+
+    def test_only_the_portal_describes_token_routes(self):
+        openapi_spec_validator.validate(self.document)
+        self.assertNotIn("WARNING", self.output)
+        self.assertEqual(self.document["components"]["securitySchemes"]["token"]["scheme"], "bearer")
+        public = json.loads(self.network.get("/openapi.json", self.network.public)[1])
+        added = [item for path, item in self.document["paths"].items() if path not in public["paths"]]
+        self.assertEqual([one["security"] for item in added for one in item.values()], [[{"token": []}]] * 10)
+
+    def test_from_registration_to_redemption(self):
+        account, models = self.sign_up("ada"), self.models
+        self.add_device(account, "Roof 1", 24.5)
+        device = self.call("find_device", account, "roof 1")
+        self.assertEqual((device.owner, device.capacity_watts), (account, 24_500))
+
+        rows = [models.ReadingRow(device=name, start="2022-06-01", end="2022-06-02", wh=50_000)
+                for name in ("Roof 1", "Missing")]
+        job = self.upload("submit_readings", account, models.ReadingTable(rows))
+        self.assertEqual((job.recorded, job.refused, [(row.line, row.device) for row in job.refusals]),
+                         (1, 1, [(3, "Missing")]))
+        self.assertRegex(job.refusals[0].reason, "device|meter")
+        self.assertIn(job.refusals[0].reason, self.call("get_refused_rows", job.id))
+        latest = self.json("transaction", "list", "--account", account, "--limit", "2")["items"]
+        self.assertEqual([(item["action"]["name"], item["channel"]) for item in latest],
+                         [("submitReads", "api"), ("registerDevices", "api")])
+
+        claim = models.RedemptionRequest(
+            kilowatt_hours=30, beneficiary="Acme", location="Kenya", purpose="Scope 2", period="2022",
+            country="KEN", off_taker=models.RedemptionRequestOffTaker.SCHOOL)
+        entry, again = (self.call("redeem", account, body=claim, idempotency_key="2022").entry for _ in range(2))
+        statement = self.json("redemption", "show", str(entry))
+        self.assertEqual((again, statement["kilowattHours"], statement["beneficiary"]), (entry, 30, "Acme"))
+
+        for field, change in (("kilowattHours", {"kilowatt_hours": 21}), ("madeIn", {"made_in": "Atlantis"})):
+            request = models.TransferRequest(**{"kilowatt_hours": 1, "to": "A3", **change})
+            problem = self.call("transfer", account, body=request, status=(422,))
+            self.assertEqual(problem.fields.additional_keys, [field])
+        self.call("transfer", account, body=models.TransferRequest(kilowatt_hours=20, to="A3"))
+        self.assertEqual(self.json("lot", "list", "--owner", account, "--status", "active")["items"], [])
+
+        buyer, year = self.sign_up("bob"), time.gmtime().tm_year + 1
+        entry = self.call("reserve", buyer, body=models.ReservationRequest(
+            kilowatt_hours=500, from_=f"{year}-01-01", to=f"{year}-12-31", country="KEN",
+            least_kilowatts=24.4, most_kilowatts=24.6)).entry
+        self.assertEqual(self.json("reservation", "show", str(entry))["askedDevices"], 1)
+
+    def test_an_ambiguous_file_names_the_parameter_to_add(self):
+        account = self.sign_up("cleo")
+        self.add_device(account, "BARN", 20)
+
+        def file():
+            table = b"id,timestamp,value\nBARN,2025-01-03T00:00:00Z,10\nBARN,2025-01-04T00:00:00Z,9\n"
+            return importlib.import_module("token_client.types").File(io.BytesIO(table))
+
+        problem = processes.poll("the refusal of the file", lambda: getattr(
+            self.call("submit_readings", account, body=file(), idempotency_key="a", status=(202, 422)), "detail", None))
+        self.assertIn("?unit=", problem)
+        self.assertNotIn("--", problem)
+        job = self.upload("submit_readings", account, file(), unit=self.models.SubmitReadingsUnit.KWH)
+        self.assertEqual((job.recorded, job.refusals), (2, []))
+
+    def test_a_lookup_needs_a_token_of_the_account(self):
+        account = self.sign_up("dan")
+        self.call("find_device", account, "unknown", status=(404,))
+        self.call("find_device", "A4", "unknown", status=(403,))
+        self.use("drec_" + "0" * 64)
+        self.call("find_device", account, "unknown", status=(401,))
+
+    def test_the_document_has_exactly_the_names_that_the_portal_accepts(self):
+        account = self.sign_up("eva")
+        post = self.client.get_httpx_client().post
+
+        def accepted(path, body):
+            detail = post(f"/v1/acting/{account}/{path}", json=body).json()["detail"]
+            return set(detail.removeprefix("other must be one of ").rstrip(".").split(", "))
+
+        routes = {path.split("/")[-1]: item["post"] for path, item in self.document["paths"].items()
+                  if path.startswith("/v1/acting/") and "post" in item}
+        self.assertEqual(accepted("other", {}), set(routes))
+        for name, operation in routes.items():
+            if query := {one["name"] for one in operation["parameters"] if one["in"] == "query"}:
+                self.assertEqual(accepted(f"{name}?other=1", {}), query)
+            else:
+                schema = operation["requestBody"]["content"]["application/json"]["schema"]["$ref"].split("/")[-1]
+                self.assertEqual(
+                    accepted(name, {"other": 1}), set(self.document["components"]["schemas"][schema]["properties"]))
