@@ -3,7 +3,7 @@ import CStorage
 
 /// The entry point of the executable.
 public enum Program {
-    /// Reads the command line and runs the verb that it names.
+    /// Reads the command line and runs the command that it names.
     public static func main() async {
         FirstProcess.hearSignals()
         drec_storage_stop_counting_memory()

@@ -133,7 +133,7 @@ extension AuthorityCommand {
     }
 }
 
-/// The keys that accounts have shown for seats, as a node tells them.
+/// The keys that accounts have shown for seats, as the node reports them.
 struct ShownSeats {
     private let joins: [V1.Join]
 

@@ -78,7 +78,7 @@ extension AuthorityCommand {
                 }
                 guard let bytes = [UInt8](hex: latest.votes),
                     let report = try? ProtoReportDoubleVote(serializedBytes: bytes)
-                else { throw ClientFailure.failed("the node's answer has no votes") }
+                else { throw ClientFailure.failed("the node's response has no votes") }
                 return report
             }
         }

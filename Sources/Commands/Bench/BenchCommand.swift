@@ -19,7 +19,7 @@ struct BenchCommand: AsyncParsableCommand {
 
 /// One node's work, in this process and on files of its own.
 struct BenchNodeCommand: AsyncParsableCommand {
-    /// What is measured; each part makes its own files.
+    /// The benchmarks; each creates its own files.
     enum Part: String, CaseIterable, ExpressibleByArgument {
         case dense, sparse, replay, provenance, proofs, attested, sales, revocation, sizes
     }

@@ -9,7 +9,8 @@ import Wire
 /// Trades against a running network, from submission to finality.
 struct BenchLoadCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "load", abstract: "Measure transfers on a running network until they are final.",
+        commandName: "load",
+        abstract: "Measure transfers on a running network until they are final.",
         discussion: """
             Each transaction passes one D-REC of the account to the recipient. Without --rate \
             every client sends the next one as soon as the last is final; with it, transactions \

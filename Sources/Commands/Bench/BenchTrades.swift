@@ -83,7 +83,7 @@ struct BenchTrades: Sendable {
         }
     }
 
-    /// The trade of the account's D-REC of that number, from 0; nil where it has no more.
+    /// The trade of the account's D-REC of that number, from 0; nil if it has no more.
     func transaction(_ number: Int) throws -> Data? {
         signed.indices.contains(number) ? signed[number] : try make(number)
     }

@@ -5,6 +5,7 @@ import Foundation
 import Intake
 import Primitives
 import Wire
+import Workflows
 
 /// The D-RECs that a command acts on.
 struct CertificateArguments: ParsableArguments {
@@ -14,61 +15,40 @@ struct CertificateArguments: ParsableArguments {
             such as 120kWh.
             """)
     var drecs: [String]
-    @Option(name: [.customLong("country"), .long], help: ArgumentHelp("With an amount: country of generation, such as KEN.", valueName: "country")) var madeIn: String?
     @Option(
-        name: [.customLong("off-taker"), .long], help: ArgumentHelp("With an amount: the off-taker, such as school.", valueName: "type"))
+        name: [.customLong("country"), .long],
+        help: ArgumentHelp(
+            "With an amount: country of generation, such as KEN.", valueName: "country"))
+    var madeIn: String?
+    @Option(
+        name: [.customLong("off-taker"), .long],
+        help: ArgumentHelp("With an amount: the off-taker, such as school.", valueName: "type"))
     var madeFor: String?
-    @Option(name: [.customLong("device-kind"), .long], help: ArgumentHelp("With an amount: device type, such as mini-grid.", valueName: "type")) var madeBy: String?
+    @Option(
+        name: [.customLong("device-kind"), .long],
+        help: ArgumentHelp("With an amount: device type, such as mini-grid.", valueName: "type"))
+    var madeBy: String?
 
-    /// - Parameter vintage: the year of generation to take them from, where only a number is given.
-    func ranges(_ signing: SigningOptions, vintage: UInt32? = nil) async throws -> [DRECRange] {
+    /// - Parameter vintage: the year of generation for an amount.
+    func selection(vintage: UInt32? = nil) throws -> CertificateSelection {
         guard let count = try CertificateArguments.count(drecs) else {
-            // In the order in which the ledger wants them.
-            return try drecs.map { text in
+            let ranges = try drecs.map { text in
                 guard let range = DRECRange(text) else {
                     throw ValidationError(
                         "\(text) is not a D-REC or a range, such as DREC101-2021-1..250")
                 }
                 return range
-            }.sorted()
-        }
-        let country = try madeIn.map { try Country.argument($0, "--country") }
-        guard madeFor != nil || madeBy != nil else {
-            return try await Holdings(
-                of: signing.account(), vintage: vintage, country: country, signing.client
-            ).take(count)
+            }
+            return .ranges(ranges)
         }
         var origin = EnergyOrigin()
-        (origin.country, origin.vintage) = (country, vintage)
+        origin.vintage = vintage
+        origin.country = try madeIn.map { try Country.argument($0, "--country") }
         origin.offTaker = try madeFor.map { try Choice.named($0, "--off-taker") }
         origin.kind = try madeBy.map {
             try ProtoDeviceKind(written: $0) ?? Choice.named($0, "--device-kind")
         }
-        return try await Holdings.matching(
-            origin, of: try signing.account(), count, signing.client)
-    }
-
-    /// The same for a transfer or a redemption, which must not take frozen or doubted D-RECs.
-    ///
-    /// - Parameter country: where an amount is taken from, if the account holds enough from there
-    ///   and no origin is given.
-    func usableRanges(
-        _ signing: SigningOptions, vintage: UInt32? = nil, preferring country: CountryCode? = nil
-    ) async throws -> [DRECRange] {
-        if let country, madeIn == nil, madeFor == nil, madeBy == nil,
-            let count = try CertificateArguments.count(drecs),
-            let local = try? await Holdings(
-                of: signing.account(), vintage: vintage, country: country, signing.client
-            ).take(count)
-        {
-            return local
-        }
-        let ranges = try await ranges(signing, vintage: vintage)
-        // An amount takes only available D-RECs.
-        if try CertificateArguments.count(drecs) == nil {
-            try await signing.client.requireUsable(ranges)
-        }
-        return ranges
+        return .amount(count, origin)
     }
 
     /// `120kWh`, `120 kWh`, `1.5MWh`; nil for ids.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Primitives
+import Workflows
 
 /// The time for which energy is claimed.
 struct ClaimedPeriod: ParsableArguments {
@@ -13,13 +14,13 @@ struct ClaimedPeriod: ParsableArguments {
     var isInDays: Bool { [from, until].allSatisfy { $0?.isDay ?? true } }
 
     /// - Throws: a usage error unless one period is given.
-    func moments() throws -> (start: Timestamp, end: Timestamp) {
+    func moments() throws -> Period {
         if let year {
             guard from == nil, through == nil, until == nil,
                 let start = CivilDay(year: Int(year.value), month: 1, day: 1)?.start,
                 let last = CivilDay(year: Int(year.value), month: 12, day: 31)?.start
             else { throw ValidationError("--year covers the whole period: remove the other dates") }
-            return (start, Timestamp(last.rawValue + Timestamp.secondsPerDay))
+            return Period(start: start, end: Timestamp(last.rawValue + Timestamp.secondsPerDay))
         }
         guard let from, (through == nil) != (until == nil) else {
             throw ValidationError(
@@ -27,16 +28,15 @@ struct ClaimedPeriod: ParsableArguments {
         }
         if let through {
             let day = through.timestamp.rawValue / Timestamp.secondsPerDay
-            return (from.timestamp, Timestamp((day + 1) * Timestamp.secondsPerDay))
+            return Period(
+                start: from.timestamp, end: Timestamp((day + 1) * Timestamp.secondsPerDay))
         }
-        return (from.timestamp, until?.timestamp ?? from.timestamp)
+        return Period(start: from.timestamp, end: until?.timestamp ?? from.timestamp)
     }
 
-    /// With the last day that is part of it: "until" a day means both to people.
-    static func words(_ period: (start: Timestamp, end: Timestamp)) -> String {
+    /// Names the last day, because "until" a day is ambiguous.
+    static func words(_ period: Period) -> String {
         let last = Timestamp(max(period.start.rawValue, period.end.rawValue - 1))
-        return
-            "\(period.start.description.prefix(10)) to \(last.description.prefix(10)), both days "
-            + "included"
+        return "\(period.start.isoDate) to \(last.isoDate), both days included"
     }
 }

@@ -4,6 +4,7 @@ import Client
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 struct TradeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -17,21 +18,18 @@ struct TradeCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        var action = ProtoTrade()
-        let ranges = try await certificates.usableRanges(signing)
-        action.ranges = ranges.map { ProtoRange($0) }
-        action.to = to.rawValue
-        let count = action.ranges.kilowattHours
-        // Whose account it is shows a slip of one digit.
-        let name = try await signing.client.get(.account(to)).legalName ?? ""
-        let receiver = "\(to)" + (name.isEmpty ? "" : ", \(name)")
+        let request = TransferRequest(try certificates.selection(), to: .account(to))
+        let preview = try await signing.trading().preview(request)
+        let count = preview.certificates.kilowattHours
+        // The name reveals a mistyped number.
+        let receiver = "\(to)" + (preview.recipient.legalName.map { ", \($0)" } ?? "")
         let owner = try signing.account()
         try question.ask(
             """
             \(count) kWh will be transferred from \(owner) to \(receiver). This cannot be undone.
             """, mustBeAnswered: false)
         try await signing.submit(
-            .trade(action), saying: "\(count) D-REC\(count == 1 ? "" : "s") transferred to \(to)")
+            preview.action, saying: "\(count.counted("D-REC")) transferred to \(to)")
     }
 }
 
@@ -55,35 +53,26 @@ struct RedeemCommand: AsyncParsableCommand {
 
     func run() async throws {
         let period = try period.moments()
-        var action = ProtoRedeem()
         // The ledger takes any three letters, so a typo would stay for ever.
         guard let country = Country.named(self.location) else {
             throw ClientFailure.refused("--location: there is no country \(self.location)")
         }
-        let location = country.code.description
-        let ranges = try await certificates.usableRanges(
-            signing, vintage: self.period.year?.value, preferring: country.code)
-        action.ranges = ranges.map { ProtoRange($0) }
-        action.beneficiary = beneficiary
-        action.location = location
-        action.purpose = purpose
-        action.periodStart = period.start.rawValue
-        action.periodEnd = period.end.rawValue
-        let count = action.ranges.kilowattHours
-        let countries = try await Origins(signing.client).countries(of: ranges)
-        let scope = ClaimScope(
-            of: ranges, generatedIn: countries.map(\.code.description), usedIn: location,
-            from: period.start, to: period.end,
-            laterYears: try await signing.client.laterYears(of: ranges))
-        if let warning = scope.warning { Output.note("warning: \(warning)") }
-        let years = scope.years.map { "\($0)" }
+        let request = RedemptionRequest(
+            try certificates.selection(vintage: self.period.year?.value),
+            Claim(beneficiary: beneficiary, location: country.code, purpose: purpose),
+            period: period, preferring: .country)
+        let preview = try await signing.trading().preview(request)
+        if let warning = preview.scope.warning { Output.note("warning: \(warning)") }
+        let count = preview.certificates.kilowattHours
+        let countries = preview.certificates.countries.map {
+            Country.named("\($0)")?.name ?? "\($0)"
+        }
         try question.ask(
-            "\(count) kWh generated in \(countries.map(\.name).joined(separator: ", ")) in "
-                + "\(years.joined(separator: ", ")) are used for "
-                + "\(beneficiary) in \(location), \(purpose), \(ClaimedPeriod.words(period)). "
+            "\(count) kWh generated in \(countries.commaSeparated) in "
+                + "\(preview.scope.years.commaSeparated) will be redeemed for \(beneficiary) in "
+                + "\(country.code), \(purpose), \(ClaimedPeriod.words(period)). "
                 + "This is public and permanent.", mustBeAnswered: false)
-        try await signing.submit(
-            .redeem(action), saying: "\(count) kWh redeemed for \(beneficiary)")
+        try await signing.submit(preview.action, saying: "\(count) kWh redeemed for \(beneficiary)")
     }
 }
 
@@ -102,17 +91,17 @@ struct RetireCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        var action = ProtoRetire()
-        action.reason = try Choice.named(reason, "--reason")
-        let ranges = try await certificates.ranges(signing)
-        action.ranges = ranges.map { ProtoRange($0) }
-        let named = ranges.prefix(3).map { "\($0)" }.joined(separator: ", ")
+        let request = try WithdrawalRequest(
+            certificates.selection(), reason: Choice.named(reason, "--reason"))
+        let preview = try await signing.trading().preview(request)
+        let ranges = preview.certificates.ranges
+        let named = ranges.prefix(3).commaSeparated
         try question.ask(
-            "\(action.ranges.kilowattHours) kWh will be permanently taken out of circulation: "
+            "\(ranges.kilowattHours) kWh will be permanently taken out of circulation: "
                 + named
                 + (ranges.count > 3 ? " and \((ranges.count - 3).counted("more range"))." : "."),
             mustBeAnswered: false)
         try await signing.submit(
-            .retire(action), saying: "\(action.ranges.kilowattHours) kWh retired")
+            preview.action, saying: "\(ranges.kilowattHours) kWh withdrawn without a claim")
     }
 }

@@ -32,7 +32,7 @@ extension DeviceCommand {
                 }
                 return true
             }
-            // A sold plant and its successor are one registration.
+            // A sold device and its successor are one registration.
             let doubles = groups.values
                 .filter { group in group.count { $0.successor == nil } > 1 }
                 .sorted { $0[0].id.description < $1[0].id.description }
@@ -40,7 +40,7 @@ extension DeviceCommand {
                 return Output.json(["items": .array(doubles.map { .array($0.map(\.json)) })])
             }
             for group in doubles { Output.line(Doubles.sentence(group.map(\.value))) }
-            if doubles.isEmpty { Output.line("no two devices look like one plant") }
+            if doubles.isEmpty { Output.line("no two devices look like one facility") }
         }
 
         private static func sentence(_ group: [V1.Device]) -> String {

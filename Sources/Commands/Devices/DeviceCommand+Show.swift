@@ -35,7 +35,8 @@ extension DeviceCommand {
                 """)
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
-        @Option(help: "Only the device with this id in --owner's own system.") var externalId: String?
+        @Option(help: "Only the device with this id in --owner's own system.") var externalId:
+            String?
 
         func line(_ item: V1.Device) -> String {
             "\(item.id)  \(item.owner)  \(item.status)  \(item.country)  \(item.kind)  "
@@ -62,7 +63,8 @@ extension DeviceCommand {
         static let configuration = CommandConfiguration(
             commandName: "reads",
             abstract: "List a device's accepted readings, newest first.",
-            discussion: "Example: drec device readings D5 --month 2021-11 --limit 24", aliases: ["readings"])
+            discussion: "Example: drec device readings D5 --month 2021-11 --limit 24",
+            aliases: ["readings"])
         @OptionGroup var options: ListOptions
         @Argument(help: "The device.") var id: DeviceID
         @Option(help: "Only readings that start in this month (UTC), such as 2021-11.")

@@ -72,7 +72,7 @@ struct YieldCommand: AsyncParsableCommand {
         }
     }
 
-    /// A yield for people.
+    /// One line of text for a yield.
     static func line(_ item: V1.Yield) -> String {
         let months = item.monthFactorsPPM.isEmpty ? "" : " by month"
         return "\(item.country)  \(item.kilowattHoursPerKilowattPeak) kWh/kWp\(months)  "

@@ -15,7 +15,7 @@ struct NetworkSurvey: Sendable {
     private struct Finding: Sendable {
         let name: String
         let url: String
-        /// Nil where it did not answer.
+        /// Nil if it did not answer.
         var status: WithJSON<V1.Status>?
         /// Why it is not ready, or did not answer.
         var trouble: String?

@@ -55,7 +55,9 @@ struct ParametersCommand: AsyncParsableCommand {
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
         @Option(help: .effective) var effective: Moment?
-        @Flag(name: [.long, .customLong("although")], help: "With --rules, even if an authority's version does not support them.")
+        @Flag(
+            name: [.long, .customLong("although")],
+            help: "With --rules, even if an authority's version does not support them.")
         var force = false
         @OptionGroup var question: Question
 
@@ -111,7 +113,7 @@ struct ParametersCommand: AsyncParsableCommand {
         }
     }
 
-    /// That every authority runs a program that knows the rules: an older one would stop there.
+    /// Checks that every authority's version supports the rules: an older one would halt.
     static func requireProgram(knowing rules: UInt64, _ client: NodeClient) async throws {
         guard rules <= ParameterBounds.rules.upperBound else {
             throw ClientFailure.refused(
@@ -119,7 +121,7 @@ struct ParametersCommand: AsyncParsableCommand {
         }
         guard let operation = try await client.operationReport() else {
             throw ClientFailure.failed(
-                "the node does not say what the authorities run; see --member (DREC_MEMBER)")
+                "the node does not report the authorities' versions; see --member (DREC_MEMBER)")
         }
         let behind = operation.authorities.filter { $0.rules.map { $0 < rules } ?? true }
             .map { authority in
@@ -147,7 +149,7 @@ struct ParametersCommand: AsyncParsableCommand {
         return (base.parameters, changes.last { $0.effective > time })
     }
 
-    /// The moment from which something holds; what genesis says holds from the beginning.
+    /// The start of a setting. Settings of the genesis file have the time 0.
     static func since(_ effective: Timestamp) -> String {
         effective == Timestamp(0) ? "from the beginning" : "from \(effective)"
     }

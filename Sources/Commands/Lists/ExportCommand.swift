@@ -63,7 +63,7 @@ struct ExportCommand: AsyncParsableCommand {
         let path = ExportCommand.genesisPath
         let bytes = try await client.bytes(.genesis)
         guard let document = try? FoundingDocument(parsing: bytes) else {
-            throw ClientFailure.failed("the node's genesis document is invalid")
+            throw ClientFailure.failed("the node's genesis file is invalid")
         }
         if let genesis {
             let own = try KeyFile.readFile(genesis, limit: FoundingDocument.byteLimit)

@@ -18,7 +18,7 @@ struct ExportDirectory: Sendable {
     /// Where a file is; the path begins with a slash, as an address does.
     func place(of path: String) -> String { root.path + path }
 
-    /// A file's bytes, nil where it is not there.
+    /// A file's bytes, nil if it is not there.
     ///
     /// - Throws: ``ClientFailure/failed(_:)``, also for what is no file: a pipe would be waited
     ///   for.

@@ -31,7 +31,7 @@ struct ExportMark {
             saved.network == network
         else {
             throw ClientFailure.failed(
-                "\(directory.place(of: ExportMark.path)) is not of this network")
+                "\(directory.place(of: ExportMark.path)) does not belong to this network")
         }
         height = saved.height
         isComplete = saved.complete

@@ -3,7 +3,7 @@ import Catalogue
 import Client
 import Primitives
 
-/// A verb that prints a list of the catalogue, with an option for each of its filters.
+/// A command that prints a list of the catalogue, with an option for each of its filters.
 protocol ListVerb: DescribedVerb {
     associatedtype Item: Listed
     associatedtype Row: V1.Response
@@ -12,7 +12,7 @@ protocol ListVerb: DescribedVerb {
     var given: DescribedOptions<Self> { get }
     /// The list to request. Removes any filter that its path already implies from the query.
     func list(of query: inout ListQuery<Item>) throws -> ListResource<Row>
-    /// An item for people.
+    /// Formats an item as text.
     func line(_ item: Row) -> String
 }
 
@@ -57,14 +57,14 @@ extension ListVerb {
 }
 
 extension FilterDomain {
-    /// What may be typed.
+    /// A description of the valid values.
     fileprivate var typed: String {
         if case .year = self { return "a year from 1970 to 9999" }
         guard case .choice(let choices) = self else { return wanted }
         return "one of " + choices.compactMap(\.name).map(Choice.hyphenated).joined(separator: ", ")
     }
 
-    /// What was typed, as a node takes it.
+    /// Converts the user's input to the node's spelling.
     fileprivate func parameter(_ text: String) -> String {
         guard case .choice(let choices) = self else { return text }
         return Choice.first(text, among: choices.compactMap(\.name)) ?? text

@@ -25,7 +25,7 @@ enum Listing {
     ///
     /// - Parameters:
     ///   - isWanted: leaves items out that the node cannot filter; CSV is refused then.
-    ///   - line: an item for people.
+    ///   - line: formats an item as text.
     static func show<Item>(
         _ list: ListResource<Item>, _ options: ListOptions,
         where isWanted: ((Item) -> Bool)? = nil,

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Client
+import Foundation
 import Primitives
 import Wire
 
@@ -24,7 +25,7 @@ extension EACCommand {
         func run() async throws {
             var action = eacs.anchor
             action.refused = true
-            action.document = try EACArgument.hash(document)
+            action.document = Data(try EACArgument.hash(document).bytes)
             try await requireIssued()
             try question.ask(
                 "The registry's numbers of \(eacs.amount) are cancelled, and the energy can be "

@@ -5,6 +5,7 @@ import Foundation
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 struct EACCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -22,7 +23,8 @@ struct EACCommand: AsyncParsableCommand {
         typealias Item = CertificateRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List requested and issued registry certificates.", discussion: "Example: drec eac list")
+            abstract: "List requested and issued registry certificates.",
+            discussion: "Example: drec eac list")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
 
@@ -78,13 +80,10 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            var action = ProtoRequestCertificates()
-            (action.project, action.vintage) = (eacs.project, eacs.vintage)
-            (action.first, action.last) = (eacs.first, eacs.last)
-            action.programme = programme
-            try await signing.client.requireUsable([eacs.range])
+            let action = try await signing.trading().action(
+                for: RegistryRequest(eacs.range, programme: programme))
             try question.show("\(eacs.amount) will be locked until the registry answers.")
-            try await signing.submit(.requestCertificates(action), saying: "\(eacs.text) requested")
+            try await signing.submit(action, saying: "\(eacs.text) requested")
         }
     }
 
@@ -107,16 +106,17 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            var action = eacs.anchor
-            action.number = number
-            action.block = block
-            action.issued = issued.timestamp.rawValue
-            action.document = try EACArgument.hash(document)
-            if let doubt = try eacs.doubt(about: issued, "--issued") {
-                try question.show("The day of issue is permanent.\(doubt)")
+            let decision = RegistryDecision(
+                eacs.range,
+                .issued(
+                    firstNumber: number, block: block, day: issued.timestamp,
+                    document: try EACArgument.hash(document)))
+            let action = try signing.trading().action(for: decision)
+            if let doubt = decision.doubt {
+                try question.show("The day of issue is permanent. \(doubt)")
             }
             signing.report(
-                try await signing.submit(.anchorCertificates(action), asking: question),
+                try await signing.submit(action, asking: question),
                 "\(eacs.text) are the registry's from number \(number) on")
         }
     }
@@ -131,9 +131,8 @@ struct EACCommand: AsyncParsableCommand {
         @Argument(help: "EACs that were requested, from the first on.") var eacs: EACArgument
 
         func run() async throws {
-            var action = eacs.anchor
-            action.refused = true
-            try await signing.submit(.anchorCertificates(action), saying: "\(eacs.text) refused")
+            let action = try signing.trading().action(for: RegistryDecision(eacs.range, .refused))
+            try await signing.submit(action, saying: "\(eacs.text) refused")
         }
     }
 
@@ -153,17 +152,15 @@ struct EACCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            var action = ProtoAnchorRetirement()
-            (action.project, action.vintage) = (eacs.project, eacs.vintage)
-            (action.first, action.last) = (eacs.first, eacs.last)
-            action.id = id
-            action.retired = on.timestamp.rawValue
-            action.document = try EACArgument.hash(document)
+            let decision = RegistryDecision(
+                eacs.range,
+                .retired(id: id, day: on.timestamp, document: try EACArgument.hash(document)))
+            let action = try signing.trading().action(for: decision)
             try question.show(
                 "\(eacs.amount) will be retired permanently, whoever holds it."
-                    + (try eacs.doubt(about: on, "--on") ?? ""))
+                    + (decision.doubt.map { " \($0)" } ?? ""))
             try await signing.submit(
-                .anchorRetirement(action), saying: "\(eacs.text) retired at the registry")
+                action, saying: "\(eacs.text) retired at the registry")
         }
     }
 }
@@ -187,18 +184,6 @@ struct EACArgument: ExpressibleByArgument {
     /// `EAC104-2026-1..4, 4 MWh,`
     var amount: String { "\(text), \(eacs.count) MWh," }
 
-    /// A warning about a registry's date that lies before the vintage; nil for a plausible one.
-    ///
-    /// - Throws: for a date in the future.
-    func doubt(about day: Moment, _ option: String) throws -> String? {
-        // A day more, because the registry may be east of UTC.
-        guard day.timestamp.rawValue <= SystemClock.now.rawValue + Timestamp.secondsPerDay else {
-            throw ClientFailure.refused("\(option): \(day.timestamp) is in the future")
-        }
-        return CivilDay(day.timestamp).year < Int(vintage)
-            ? " Check \(option): it lies before \(vintage), the year of this energy." : nil
-    }
-
     var anchor: ProtoAnchorCertificates {
         var action = ProtoAnchorCertificates()
         (action.project, action.vintage) = (project, vintage)
@@ -206,7 +191,7 @@ struct EACArgument: ExpressibleByArgument {
         return action
     }
 
-    static func hash(_ path: String) throws -> Data {
-        Data(Digest.sha256([UInt8](try KeyFile.readFile(path))).bytes)
+    static func hash(_ path: String) throws -> Digest {
+        Digest.sha256(try KeyFile.readFile(path))
     }
 }

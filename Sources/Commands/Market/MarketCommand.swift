@@ -5,6 +5,7 @@ import Ledger
 import Localization
 import Primitives
 import Wire
+import Workflows
 
 struct MarketCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -51,9 +52,7 @@ struct MarketCommand: AsyncParsableCommand {
         func run() async throws {
             let action = try filledAction()
             guard let range = DRECRange(action.range) else { return try await submit(action) }
-            try await signing.client.requireUsable([range])
-            let preview = try await OfferPreview(
-                action, of: range, typed: given.texts["range"] ?? "", signing.client)
+            let preview = try await signing.trading().preview(action, typed: typedSubject)
             if let band = preview.band { Output.note("\(band)") }
             try question.show("You offer \(range): \(preview.terms).")
             try await submit(action, remark: "; \(preview.terms)")
@@ -77,7 +76,7 @@ struct MarketCommand: AsyncParsableCommand {
 
         func run() async throws {
             let action = try filledAction()
-            try await signing.client.requireUsable(offer: action.offer)
+            try await signing.trading().check(action)
             try await submit(action)
         }
 
@@ -98,7 +97,7 @@ struct MarketCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func sentence(_ action: ProtoReduceOffer, _ receipt: FinalReceipt) -> String {
-            "\(action.units) taken back from offer #\(action.offer)"
+            "\(action.units) withdrawn from offer #\(action.offer)"
         }
     }
 
@@ -130,18 +129,16 @@ struct MarketCommand: AsyncParsableCommand {
 
         func run() async throws {
             let action = try filledAction()
-            let (client, entry) = (signing.client, LogIndex(action.offer))
             // Without a quote the ledger refuses the purchase, and gives the reason.
-            guard action.units > 0, let offer = try await client.find(.offer(entry)),
-                action.units <= offer.units,
-                let quote = try await client.find(.quote(offer: entry, units: action.units))
-            else { return try await submit(action) }
-            try await client.requireUsable(offer.parts.map(\.range))
+            guard let preview = try await signing.trading().preview(action) else {
+                return try await submit(action)
+            }
+            let (offer, quote) = (preview.offer, preview.quote)
             let unit = offer.unit == .eac ? "MWh" : "kWh"
             let terms =
                 "\(action.units) \(unit) at \(offer.price) EDM per \(unit), "
                 + "\(quote.total) EDM in all"
-            if let band = try await client.priceBand(of: offer) { Output.note("\(band)") }
+            if let band = preview.band { Output.note("\(band)") }
             try question.show("You buy from \(offer.seller): \(terms), including the fee.")
             try await submit(action, remark: "; \(terms)")
         }
@@ -185,11 +182,9 @@ struct UnitsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let action = try filledAction()
-            let recipient = AccountID(action.to)
-            let name = try await signing.client.find(.account(recipient))?.legalName ?? ""
-            try question.show(
-                "You send \(action.micro.millionth) EDM to \(recipient)"
-                    + (name.isEmpty ? "." : " (\(name))."))
+            let recipient = try await signing.trading().preview(action)
+            let name = recipient.legalName.map { " (\($0))" } ?? ""
+            try question.show("You send \(action.micro.millionth) EDM to \(recipient.id)\(name).")
             try await submit(action)
         }
 

@@ -3,14 +3,14 @@ import Ledger
 import Primitives
 import Wire
 
-/// What a network knows of verified energy from its beginning; the initiative can set it later.
+/// A new network's programmes and units of account. The initiative can also set them later.
 struct FoundingRoutes: ParsableArguments {
     @Option(help: "CSV of registries' programmes, such as Genesis/programmes.csv.")
     var programmes: String?
     @Option(help: "EDM, the units of account, that the initiative has: all that will ever exist.")
     var units: UnitsArgument?
 
-    /// Nil where nothing is asked for, and then the document says nothing of it.
+    /// Nil if no option is given; the genesis file then omits the section.
     func routes() throws -> GenesisDocument.Routes? {
         guard programmes != nil || units != nil else { return nil }
         var routes = GenesisDocument.Routes()

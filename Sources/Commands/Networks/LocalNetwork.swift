@@ -17,11 +17,11 @@ package struct LocalNetwork: Equatable, Sendable {
 
     var genesis: String { directory + "/genesis.json" }
     var peers: String { directory + "/peers.json" }
-    /// Where the nodes' pages are, so that each can name the others.
+    /// The URLs of the nodes' pages, so that each can name the others.
     var members: String { directory + "/members.json" }
     private var keys: String { directory + "/keys" }
 
-    /// What a network is founded with.
+    /// The settings of a new network.
     package struct Plan: Equatable, Sendable {
         package var name: String
         package var authorities: Int
@@ -34,7 +34,7 @@ package struct LocalNetwork: Equatable, Sendable {
         package var memberPort: Int
         /// Nil: from 7600 on, and none for an authority that is alone.
         package var peerPort: Int?
-        /// Where people work in a browser, at the first node; nil for no portal.
+        /// The port of the first node's portal; nil for no portal.
         package var portalPort: Int?
 
         package init(
@@ -193,12 +193,12 @@ package struct LocalNode: Equatable, Sendable {
     }
 
     package var configuration: String { directory + "/node.json" }
-    /// What runs it alone, from a shell.
+    /// The shell command that runs only this node.
     var start: String { "drec node run --config \(configuration.shellWord)" }
-    /// What its process says, where another one runs it.
+    /// The node's output when it runs as a child process.
     var log: String { directory + "/node.log" }
 
-    /// Where a node is met.
+    /// A node's addresses.
     struct Addresses: Equatable, Sendable {
         let publicURL: String
         let memberURL: String
@@ -206,7 +206,7 @@ package struct LocalNode: Equatable, Sendable {
         let peers: PeerAddress?
     }
 
-    /// As its file says them; no other settings count.
+    /// Reads them from the node's file, ignoring flags and the environment.
     func addresses() throws -> Addresses {
         let settings = try NodeConfiguration.load(
             file: configuration, flags: [:], environment: [:])

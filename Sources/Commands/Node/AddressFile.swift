@@ -5,7 +5,7 @@ import Primitives
 enum AddressFile {
     /// - Parameters:
     ///   - expected: said of each member that is no address.
-    ///   - address: nil where a name and its text are none.
+    ///   - address: nil if a name and its text are none.
     /// - Throws: ``ClientFailure/failed(_:)`` with the file and all that is wrong with it.
     static func load<Address>(
         _ path: String, atMost count: Int = .max, expected: String,

@@ -4,14 +4,14 @@ import NIOCore
 
 /// How many files and connections the process may have open.
 enum DescriptorLimit {
-    /// What the node's own files, peers and verbs need beside the clients' connections.
+    /// What the node's own files, peers and commands need beside the clients' connections.
     static let reserve = 512
 
     /// Least limit of a node: its files, peers and a few clients. The libraries end the process
     /// where they cannot have what they need, and on each core they need some.
     static let node = 256 + perCore * System.coreCount
 
-    /// Least limit of any other verb.
+    /// Least limit of any other command.
     static let verb = 16 + perCore * System.coreCount
 
     /// What is opened for each core: three for its loop of events, and some room.
@@ -19,7 +19,7 @@ enum DescriptorLimit {
 
     /// Raises the limit to what the system lets the process have.
     ///
-    /// - Returns: the limit; nil where the system does not say.
+    /// - Returns: the limit; nil if the system does not say.
     @discardableResult
     static func raise() -> Int? {
         var limit = rlimit()

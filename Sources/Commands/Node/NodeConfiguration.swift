@@ -31,9 +31,9 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var publicMembers: String?
     package var memberHost: String
     package var memberPort: Int
-    /// Where people work in a browser; nil for a node without a portal.
+    /// Nil for a node without a portal.
     package var portal: Portal?
-    /// Where peers are awaited, where there is a TLS key.
+    /// The listening address for peers, used if there is a TLS key.
     package var peerHost: String
     package var peerPort: Int
     /// A JSON file of the authorities' addresses by their names.
@@ -51,13 +51,13 @@ package struct NodeConfiguration: Equatable, Sendable {
     /// is given for one start and has no place in a file.
     package var signingWord: OperatorWord?
 
-    /// The port on which people work in a browser.
+    /// The portal's settings.
     package struct Portal: Equatable, Sendable {
         package var host: String
         package var port: Int
         /// How browsers reach it where a proxy is before it, such as `https://portal.example`.
         package var address: WebAddress?
-        /// The account that decides about accounts which people ask for; nil for no such form.
+        /// The account that decides on applications for accounts; nil disables the form.
         package var sponsor: AccountID?
         /// A program that sends mail as `sendmail -t` does; nil for no mail.
         package var mail: String?
@@ -100,7 +100,7 @@ package struct NodeConfiguration: Equatable, Sendable {
 
     /// Reads flags, then environment (`DREC_NODE_…`), file and defaults, once.
     ///
-    /// What is no setting is a problem too: a misspelt one would change nothing, silently.
+    /// An unknown setting is a problem too: a misspelt one would change nothing, silently.
     ///
     /// - Parameters:
     ///   - file: a JSON file; relative paths in it are relative to its folder, all others to the

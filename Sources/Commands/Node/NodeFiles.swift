@@ -111,7 +111,7 @@ package enum NodeFiles {
     }
 }
 
-/// What a node is created with.
+/// The settings of a new node.
 package struct NodeSetup: Equatable, Sendable {
     package var directory: String
     package var genesis: String
@@ -226,7 +226,7 @@ package struct NodeSetup: Equatable, Sendable {
             node["peer"] = ["host": "127.0.0.1", "port": .integer(Int64(peerPort))]
         }
         if let portalPort {
-            // Who founds a network on one machine is its initiative.
+            // The creator of a local network is its initiative.
             node["portal"] = ["port": .integer(Int64(portalPort)), "sponsor": "A1"]
         }
         let configuration: CanonicalJSON = ["node": .object(node)]

@@ -3,11 +3,11 @@ package import Ledger
 package import Peering
 package import Primitives
 
-/// Whom a node connects with: what its settings, its TLS key and the authorities together say.
+/// A node's peers, derived from its settings, its TLS key and the authorities.
 package struct NodePeers: Sendable {
     /// All authorities are members in it, in the order of their turns, the node's own included.
     package let configuration: PeeringConfiguration
-    /// Where authorities are dialled, by their names.
+    /// The authorities' addresses by name.
     package let addresses: [String: PeerAddress]
     /// Other authorities that have no address: they are awaited and not dialled.
     package let undialled: [String]

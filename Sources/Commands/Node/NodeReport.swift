@@ -13,7 +13,7 @@ package struct NodeReport: Sendable {
         self.operation = operation
     }
 
-    /// How the verb fails, nil where the node and its network do their work.
+    /// How the command fails, nil if the node and its network do their work.
     package var failure: String? {
         if !status.ready {
             return "the node is not ready: \(status.notReadyBecause ?? "")"
@@ -37,7 +37,7 @@ package struct NodeReport: Sendable {
             ("last block", block), ("authorities", authorities), ("this node", part),
             ("disk", disk), ("version", version),
         ]
-        // The public port is not told who is missing, nor what an operator should do.
+        // The public port reports neither missing authorities nor advice for operators.
         let isSilent = operation == nil && troubles.isEmpty
         let lines =
             isSilent
@@ -55,8 +55,7 @@ package struct NodeReport: Sendable {
 
     private var silence: String? { operation?.agreement?.silentBecause }
 
-    /// Of a node that does not list its troubles, since it is older or only its public port
-    /// answers.
+    /// The fallback for an older node, or if only the public port responds.
     private var plainTroubles: [String] {
         var lines: [String] = []
         if !status.ready {

@@ -158,7 +158,7 @@ struct SettingReader {
         return Int(port)
     }
 
-    /// A setting that should be a number, and how it was written; nil where it was not.
+    /// A setting that should be a number, and how it was written; nil if it was not.
     private func asked(_ key: String) -> (number: UInt64?, text: String)? {
         // A file has numbers, flags and environment have texts.
         if let given = given(key) { return (UInt64(decimal: given), given) }

@@ -137,7 +137,7 @@ extension SourceCommand {
             }
         }
 
-        /// Runs the program once; what its answer was understood to say.
+        /// Runs the program once, and returns a summary of its output.
         private func tried(
             _ folder: String, _ signer: Signer, _ since: Timestamp
         ) async throws -> String {

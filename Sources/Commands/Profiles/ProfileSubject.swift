@@ -6,7 +6,7 @@ import Primitives
 protocol ProfileSubject: ParsableArguments, SendableMetatype {
     associatedtype ID: ExpressibleByArgument, CustomStringConvertible
 
-    /// Its group of verbs.
+    /// Its group of commands.
     static var noun: String { get }
     static var exampleID: String { get }
     /// These arguments in a command's example, with a leading space.

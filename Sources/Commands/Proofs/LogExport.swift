@@ -23,7 +23,7 @@ struct LogExport {
     let origin: String
     var progress: ProgressBar
 
-    /// What was copied.
+    /// The size of the copied log.
     struct Result {
         let size: UInt64
         /// Entries that were not there before.
@@ -108,7 +108,7 @@ struct LogExport {
         return starts.map { Array(bytes[($0 + 2)..<($0 + 2 + length)]) }
     }
 
-    /// Of body and signatures, the first half of an entry; nil where reads are not those that the
+    /// Of body and signatures, the first half of an entry; nil if reads are not those that the
     /// body names, or anything is not as it was submitted.
     private func submissionHash(_ bytes: [UInt8]) -> Digest? {
         (try? Transaction(decoding: Data(bytes), network: network))?.submissionHash

@@ -12,11 +12,11 @@ extension ProofStatement {
                     + "  (entry \(attestor.entry))"
                     + (attestor.isBanned ? "  banned by the initiative since" : ""))
         }
-        if !frozen.isEmpty { Output.line("\nFrozen: nobody vouches for this energy now") }
+        if !frozen.isEmpty { Output.line("\nFrozen: this energy is no longer attested") }
         for one in frozen {
             Output.line("  since \(one.time)  \(one.range)  (entry \(one.entry))")
         }
-        if !certificates.isEmpty { Output.line("\nCertificates of official registries") }
+        if !certificates.isEmpty { Output.line("\nRegistry certificates") }
         for certificate in certificates {
             Output.line(
                 "  \(certificate.run)  \(certificate.registry), \(certificate.programme)  "

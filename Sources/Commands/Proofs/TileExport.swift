@@ -29,7 +29,7 @@ struct TileExport: LogNodeReader, Sendable {
         }
         guard LogFrontier(size: size, lastTiles: tiles)?.root == root,
             copied.allSatisfy({ $0.bytes.count.isMultiple(of: Digest.byteCount) })
-        else { throw ClientFailure.failed("the node's tiles are not of the log that was signed") }
+        else { throw ClientFailure.failed("the node's tiles do not match the signed log") }
         for (path, bytes) in copied
         where try directory.bytes("/log/" + path, limit: TileExport.byteLimit) != bytes {
             try directory.write(bytes, to: "/log/" + path)

@@ -7,6 +7,7 @@ import Markup
 import Primitives
 import SwiftProtobuf
 import Wire
+import Workflows
 
 struct ReservationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -59,36 +60,27 @@ struct ReservationCommand: AsyncParsableCommand {
             guard !allOrNone || answerBy != nil else {
                 throw ClientFailure.refused("--all-or-none needs --answer-by, when it lapses")
             }
-            let frequency: ProtoFrequency? = try readings.map { try Choice.named($0, "--readings") }
-            let (asked, estimate) = try await chosen(free: period)
-            var action = ProtoReserve.with {
-                $0.devices = asked.messages
-                $0.target = kwh
-                $0.start = period.start.rawValue
-                $0.end = period.end.rawValue
-                $0.lateSeconds = UInt64(UInt32(clamping: lateDays)) * Timestamp.secondsPerDay
-                $0.answerBy = answerBy?.timestamp.rawValue ?? 0
-                $0.allOrNone = allOrNone
-            }
-            action.frequency = frequency ?? .unspecified
-            action = try await action.fitted(
-                toRulesOf: signing.client, isInDays: self.period.isInDays)
+            var request = ReservationRequest(try selection(), period: period)
+            if let readings { request.frequency = try Choice.named(readings, "--readings") }
+            request.isInDays = self.period.isInDays
+            request.kilowattHours = kwh
+            request.lateSeconds = UInt64(UInt32(clamping: lateDays)) * Timestamp.secondsPerDay
+            request.answerBy = answerBy?.timestamp
+            request.isAllOrNone = allOrNone
+            let preview = try await signing.trading().preview(request)
             let amount = kwh > 0 ? "\(kwh) kWh" : "all energy"
             let words =
-                "\(amount) of \(Digits.count(asked.count, "device", "devices")), "
-                + ClaimedPeriod.words(period) + estimate
+                "\(amount) of \(Digits.count(preview.devices.count, "device", "devices")), "
+                + ClaimedPeriod.words(period) + estimate(preview)
             if period.start < SystemClock.now {
                 Output.note(ProtoReserve.certifiedEnergyStays.description)
             }
             try question.ask("You ask for \(words).", mustBeAnswered: false)
-            let receipt = try await signing.submit(.reserve(action))
+            let receipt = try await signing.submit(preview.action)
             signing.report(receipt, "reservation \(receipt.index.rawValue): asked for \(words)")
         }
 
-        /// The devices and, if they were searched for, a clause about their energy.
-        private func chosen(
-            free period: (start: Timestamp, end: Timestamp)
-        ) async throws -> (DeviceRanges, estimate: String) {
+        private func selection() throws -> ReservationRequest.Devices {
             if let devices {
                 guard country == nil, kind == nil, offTaker == nil, fromKw == nil, toKw == nil,
                     since == nil
@@ -96,7 +88,7 @@ struct ReservationCommand: AsyncParsableCommand {
                     throw ValidationError(
                         "--devices already names the devices: remove the other filters")
                 }
-                return (try DeviceRanges.argument(devices, "--devices"), "")
+                return .listed(try DeviceRanges.argument(devices, "--devices"))
             }
             guard country != nil || kind != nil || offTaker != nil else {
                 throw ValidationError(
@@ -105,20 +97,21 @@ struct ReservationCommand: AsyncParsableCommand {
             var search = DeviceCriteria()
             search.leastWatts = fromKw.map { UInt64(min(max(0, $0), 1_000_000) * 1_000) }
             search.mostWatts = toKw.map { UInt64(min(max(0, $0), 1_000_000) * 1_000) }
-            search.buyer = try signing.account()
             search.commissionedFrom = since?.timestamp
-            (search.freeFrom, search.freeUntil) = (period.start, period.end)
             search.country = try country.map { try Country.argument($0, "--country") }
             search.kind = try kind.map { try Choice.named($0, "--kind") }
             search.offTaker = try offTaker.map { try Choice.named($0, "--off-taker") }
-            let found = try await FoundDevices(search, signing.client)
+            return .matching(search)
+        }
+
+        /// A clause about the energy of devices that were searched for.
+        private func estimate(_ preview: ReservationPreview) -> String {
+            guard let found = preview.found else { return "" }
             var estimate = "; they can generate about \(found.yearKilowattHours) kWh a year"
-            if found.recordedKilowattHours > 0 {
-                let left = search.expected(
-                    of: found.yearKilowattHours, without: found.recordedKilowattHours)
+            if found.recordedKilowattHours > 0, let left = preview.expectedKilowattHours {
                 estimate += ", and about \(left) kWh in the time that has no readings yet"
             }
-            return (found.devices, estimate)
+            return estimate
         }
     }
 
@@ -145,7 +138,8 @@ struct ReservationCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "give",
             abstract: "Accept a reservation for your devices.",
-            discussion: "Example: drec reservation accept 123 --key developer.key --account A2", aliases: ["accept"])
+            discussion: "Example: drec reservation accept 123 --key developer.key --account A2",
+            aliases: ["accept"])
         @OptionGroup var answer: Answer
 
         func run() async throws { try await answer.submit(declined: false) }
@@ -180,21 +174,14 @@ struct ReservationCommand: AsyncParsableCommand {
 
         func run() async throws {
             let end = try end.map { try zone.timestamp($0, "--end") }
-            let added = try add.map { try DeviceRanges.argument($0, "--add").messages } ?? []
-            let released =
-                try release.map { try DeviceRanges.argument($0, "--release").messages } ?? []
-            guard !added.isEmpty || !released.isEmpty || end != nil else {
-                throw ValidationError("say what changes: --end, --add or --release")
+            let added = try add.map { try DeviceRanges.argument($0, "--add") }
+            let released = try release.map { try DeviceRanges.argument($0, "--release") }
+            guard added?.count ?? 0 > 0 || released?.count ?? 0 > 0 || end != nil else {
+                throw ValidationError("name a change: --end, --add or --release")
             }
-            let receipt = try await signing.submit(
-                .changeReservation(
-                    .with {
-                        $0.reservation = reservation
-                        $0.add = added
-                        $0.release = released
-                        $0.end = end?.rawValue ?? 0
-                    }))
-            signing.report(receipt, "reservation \(reservation) is changed")
+            let change = ReservationChange(
+                of: LogIndex(reservation), adding: added, releasing: released, end: end)
+            try await signing.submit(change.action, saying: "reservation \(reservation) is changed")
         }
     }
 }

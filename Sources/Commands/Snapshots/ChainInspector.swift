@@ -85,7 +85,7 @@ struct ChainInspector {
         if !before.isEmpty { say("rebuilt     the read models, from the replayed ones") }
     }
 
-    /// Nil where nothing is missing, and where nobody knows: beside a backup are no votes.
+    /// Nil if nothing is missing, and where nobody knows: beside a backup are no votes.
     private func lostBlocks(of store: ChainStore, network: Digest) throws -> LostBlocks? {
         let file = NodeFiles.safety(configuration.data)
         guard let path = configuration.voteKey, FileManager.default.fileExists(atPath: file)

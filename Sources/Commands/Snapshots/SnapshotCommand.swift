@@ -74,7 +74,7 @@ extension NodeCommand.Snapshot {
                 throw ValidationError("--newcomer: an observer gets no seat")
             }
             let document = try GenesisFile.load(genesis)
-            // A wrong path is told before the work.
+            // An invalid path is reported before the work.
             for path in [voteKey, tlsKey, logKey] {
                 if let path { _ = try KeyFile.load(path) }
             }

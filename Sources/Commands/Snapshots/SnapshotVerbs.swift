@@ -6,7 +6,7 @@ package import Primitives
 import Registry
 package import Store
 
-/// What the verbs of snapshots do.
+/// What the commands of snapshots do.
 package enum SnapshotVerbs {
     /// The snapshot that a node was founded from, kept beside its chain: a replay begins with it.
     package static func base(_ data: String) -> String { data + "/base.snapshot" }

@@ -4,16 +4,16 @@ import Client
 import Primitives
 import SwiftProtobuf
 
-/// A verb that signs one action, with an option for each field that people fill in.
+/// A command that signs one action, with an option for each field that the user fills in.
 protocol ActionVerb: DescribedVerb {
     associatedtype Value: Message
 
     static var action: Action<Value> { get }
-    /// Which of those fields comes without a name; the first one unless the verb says otherwise.
+    /// The index of the field that is a positional argument; the first by default.
     static var subject: Int? { get }
     var signing: SigningOptions { get }
     var given: DescribedOptions<Self> { get }
-    /// What became final, for people.
+    /// Describes the final transaction.
     func sentence(_ action: Value, _ receipt: FinalReceipt) -> String
 }
 
@@ -27,6 +27,9 @@ extension ActionVerb {
                 form: place == subject ? .positional : input.isRequired ? .required : .optional)
         }
     }
+
+    /// The positional argument as the user typed it.
+    var typedSubject: String { Self.subject.flatMap { given.texts[Self.described[$0].name] } ?? "" }
 
     func run() async throws { try await submit(try filledAction()) }
 

@@ -110,7 +110,7 @@ extension ArgumentHelp {
         """
     }
 
-    /// Of the moment from which something that the initiative sets holds.
+    /// Help for the time at which a change by the initiative takes effect.
     static var effective: ArgumentHelp {
         """
         Date or time in UTC, 2027-01-01 or 2027-01-01T12:00:00Z; as soon as the network permits \

@@ -4,11 +4,12 @@ import Foundation
 import Primitives
 import SwiftProtobuf
 import Wire
+import Workflows
 
 /// Read once: the parser creates each option many times, and every access copies all variables.
 private let environment = ProcessInfo.processInfo.environment
 
-/// Where the node is.
+/// The node to query, and the output format.
 struct NodeOptions: ParsableArguments {
     @Option(
         name: .customLong("public"),
@@ -23,7 +24,7 @@ struct NodeOptions: ParsableArguments {
         if json { Output.json(value) } else { Output.line(text()) }
     }
 
-    /// JSON as it came, or indented for people.
+    /// Prints JSON unchanged with `--json`, and otherwise as an outline.
     func display(_ value: CanonicalJSON) { answer(value, or: value.outline()) }
 
     /// Prints a resource with all its members, including any that this version does not know.
@@ -40,7 +41,7 @@ struct MemberPortOption: ParsableArguments {
     var memberURL = environment["DREC_MEMBER"] ?? "http://127.0.0.1:8081"
 }
 
-/// Where a member's node is.
+/// Both ports of a member's node.
 struct MemberOptions: ParsableArguments {
     @OptionGroup var node: NodeOptions
     @OptionGroup var port: MemberPortOption
@@ -54,7 +55,7 @@ struct MemberOptions: ParsableArguments {
     }
 }
 
-/// Where the node is, who signs and for whom.
+/// The node, the signing keys and the account to act for.
 struct SigningOptions: ParsableArguments {
     // Not `MemberOptions`: in a debug build each level of nesting makes parsing five times slower.
     @OptionGroup var node: NodeOptions
@@ -76,6 +77,8 @@ struct SigningOptions: ParsableArguments {
         }
         return id
     }
+
+    func trading() throws -> Trading { Trading(try account(), client) }
 
     func signingKey() throws -> SigningKey {
         guard !key.isEmpty else { throw ValidationError("--key is missing: a key file") }
@@ -150,7 +153,7 @@ extension FinalReceipt {
 }
 
 extension Output {
-    /// A connection that tells what it waits for.
+    /// A client that reports delays on standard error.
     static func client(publicURL: String, memberURL: String) -> NodeClient {
         NodeClient(publicURL: publicURL, memberURL: memberURL) { note($0) }
     }

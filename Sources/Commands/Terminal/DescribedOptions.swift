@@ -19,15 +19,15 @@ struct DescribedOption {
     }
 }
 
-/// A verb with such options.
+/// A command with such options.
 protocol DescribedVerb: AsyncParsableCommand, SendableMetatype {
     static var described: [DescribedOption] { get }
 }
 
-/// What was typed for a verb's described options.
+/// What was typed for a command's described options.
 ///
 /// ArgumentParser finds options by `Mirror` and fills them by `Decodable`. Both are answered from
-/// the descriptions here, so help and completions are those of any other verb.
+/// the descriptions here, so help and completions are those of any other command.
 struct DescribedOptions<Verb: DescribedVerb>: ParsableArguments, CustomReflectable {
     private(set) var texts: [String: String] = [:]
     private(set) var numbers: [String: UInt64] = [:]

@@ -1,7 +1,7 @@
 import Client
 import Foundation
 
-/// Files and directories that verbs make.
+/// Files and directories that commands make.
 enum NewFile {
     /// - Throws: ``ClientFailure/failed(_:)`` where something is there: nothing is written over.
     static func requireFree(_ path: String) throws {

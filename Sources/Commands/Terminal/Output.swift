@@ -6,8 +6,9 @@ import Ledger
 import Markup
 import Primitives
 import Synchronization
+import Workflows
 
-/// Where verbs write: answers to standard output, everything else to standard error.
+/// The output of commands: results to standard output, everything else to standard error.
 ///
 /// An answer that cannot be written does not stop what a verb is doing: it ends its work, and then
 /// fails.
@@ -80,7 +81,7 @@ enum Output {
                 try FileHandle.standardOutput.write(contentsOf: Data(bytes))
             } catch {
                 fault = SystemReason.of(error)
-                // Whoever reads has seen enough, as `head` does: that is nobody's fault.
+                // A reader such as `head` closed the pipe, which is not a failure.
                 if errno == EPIPE { fault = "" }
             }
         }
@@ -88,7 +89,7 @@ enum Output {
 
     static func note(_ text: String) { error(printable(text) + "\n") }
 
-    /// To standard error as it is; there is nobody to tell that this failed.
+    /// Writes to standard error unchanged. A failure has nowhere to be reported.
     fileprivate static func error(_ text: String) {
         if let redirection { return redirection.write(Array(text.utf8), true) }
         try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
@@ -100,7 +101,7 @@ enum Output {
         if bytes.last != UInt8(ascii: "\n") { line("") }
     }
 
-    /// A message is one line, whatever was typed and is told in it.
+    /// Limits a message to one line, whatever input it quotes.
     private static func shortened(_ message: String) -> String {
         let line = message.split(whereSeparator: \.isNewline).joined(separator: " ")
         return line.count > messageLimit ? line.prefix(messageLimit) + "…" : line
@@ -109,16 +110,19 @@ enum Output {
     /// Characters of a message about wrong usage.
     private static let messageLimit = 1_000
 
-    /// Runs a verb and turns what it throws into a message and an exit code.
+    /// Runs a command and turns what it throws into a message and an exit code.
     static func run(_ body: () async throws -> Void) async throws {
         do {
             try DescriptorLimit.require(DescriptorLimit.verb)
             try await body()
             if let reason = fault.withLock({ $0 }), !reason.isEmpty {
-                throw ClientFailure.failed("the answer cannot be written: \(reason)")
+                throw ClientFailure.failed("the output cannot be written: \(reason)")
             }
         } catch ClientFailure.refused(let reason) {
             note("drec: \(reason)")
+            throw ExitCode(1)
+        } catch let invalid as InvalidRequest {
+            for line in invalid.lines { note("drec: \(line)") }
             throw ExitCode(1)
         } catch let refusal as Refusal {
             note("drec: refused, \(refusal)")

@@ -99,7 +99,7 @@ extension NodeCommand.Webhook {
             let target = WebhookTarget(
                 id: [UInt8](try KeyFile.random().seed.prefix(8)).hex, url: url, filter: filter,
                 after: place, allowsPrivate: allowPrivate)
-            // A wrong configuration is told before the address is looked up.
+            // An invalid configuration is reported before the address is looked up.
             _ = try files.open()
             if !allowPrivate { try await Add.requireReach(of: target) }
             try await files.change { files, targets in

@@ -32,7 +32,7 @@ class FailureTests(RunningNetwork):
                 stderr=subprocess.PIPE, text=True, timeout=processes.PATIENCE)
         self.assertEqual(done.returncode, FAILED, done.stderr)
         self.assertEqual(
-            done.stderr.strip(), "drec: the answer cannot be written: No space left on device")
+            done.stderr.strip(), "drec: the output cannot be written: No space left on device")
 
     @unittest.skipUnless(os.path.exists("/dev/full"), "there is no /dev/full")
     def test_an_answer_that_cannot_be_written_is_told(self):
