@@ -1,5 +1,6 @@
 import Client
 import Hummingbird
+import Localization
 import Markup
 import Primitives
 
@@ -8,12 +9,17 @@ extension PortalRoutes {
     func addAccounts(to router: Router<some RequestContext>) {
         get("/my/people", router) { try await PeoplePage($0).page() }
         post("/my/people", router) { try await PeoplePage($0).change($0.values) }
-        get("/my/activity", router) { try await ActivityPage($0).page($0.values) }
+        get("/my/activity", router) {
+            .page(
+                ActivityView(
+                    model: try await .load($0.values, of: $0.visitor.account, store, client)
+                ).page)
+        }
         get("/my/clients", router) { try await ClientsPage($0).page() }
         post("/my/clients", router) { try await ClientsPage($0).change($0.values) }
-        get("/my/network", router) { try await GovernancePage($0).page() }
-        post("/my/network", router) { try await GovernancePage($0).change($0.values) }
-        get("/my/sheet", router) { RecoveryPages.sheet($0.visitor) }
+        get("/my/network", router) { try await NetworkPage($0).page($0.values) }
+        post("/my/network", router) { try await NetworkPage($0).change($0.values) }
+        get("/my/sheet", router) { try await RecoveryPages(routes: self).sheet($0.visitor) }
         post("/my/sheet", router) {
             try await store.forgetSheet(of: $0.visitor.login)
             return .redirect("/my")
@@ -25,20 +31,20 @@ extension PortalRoutes {
         }
         router.get("/my/you") { request, _ in
             try await answer(request) { visitor, cookie in
-                try await YouPage(entrance: entrance, visitor: visitor, cookie: cookie).page()
+                try await SettingsPage(entrance: entrance, visitor: visitor, cookie: cookie).page()
             }
         }
         router.post("/my/you") { request, _ in
             try await answer(request) { visitor, cookie in
                 let form = try await FormValues(request)
                 try FormOwner.check(form, visitor, to: .form(request.uri.path))
-                return try await YouPage(entrance: entrance, visitor: visitor, cookie: cookie)
+                return try await SettingsPage(entrance: entrance, visitor: visitor, cookie: cookie)
                     .change(form)
             }
         }
     }
 
-    /// Answers who is logged in, by the session itself.
+    /// Responds to a logged-in user, with the session's cookie.
     private func answer(
         _ request: Request, _ make: (Visitor, String) async throws -> PortalAnswer
     ) async throws -> Response {
@@ -50,7 +56,7 @@ extension PortalRoutes {
         }
     }
 
-    /// Works for another account from now on, or for the own one.
+    /// Switches to a client's account, or back to the user's own.
     private func act(
         _ visitor: Visitor, _ cookie: String, _ values: FormValues
     ) async throws -> PortalAnswer {
@@ -69,16 +75,16 @@ extension PortalRoutes {
                 }
                 return leading(.page(form.page), at: "/my", visitor)
             }
-            problem = "It does not let \(visitor.own) act for it."
+            problem = Phrase("That account has not given you access.").localized
         } catch let unclear as UnclearName {
-            problem = unclear.description
+            problem = unclear.phrase.localized
         }
         return try await ClientsPage(self, visitor).page(values, problems: ["account": problem])
     }
 
-    /// Does what a form asks for once, however often its page is loaded again.
+    /// Runs a form's work once, however often the form is sent.
     ///
-    /// - Returns: what the page says of it.
+    /// - Returns: the notice for the page.
     func once(_ values: FormValues, _ make: () async throws -> HTML) async throws -> HTML {
         guard let number = [UInt8](hex: values["number"]), number.count == 16 else {
             return try await make()
@@ -96,36 +102,21 @@ extension PortalRoutes {
             throw ClientFailure.unsettled(transaction: answer)
         }
         return answer == nil
-            ? """
-            <p class="notice" role="status">It was sent before, and the outcome is not known yet. \
-            Check the lists below before you do it again.</p>
-
-            """
-            : .done("That was already done and was not repeated.")
+            ? .notice(
+                tr(
+                    """
+                    This form was sent before, and the outcome is not known yet. Check the lists \
+                    below before you send it again.
+                    """
+                ), .waiting)
+            : .done(tr("That was already done and was not repeated."))
     }
 
-    /// Says that a form is this one and no other.
+    /// The field that identifies one rendering of a form.
     static var number: HTML { HTML.hidden("number", Seal.random(16).hex) }
 
-    /// The same one again for who comes back to a question and says yes twice.
+    /// Keeps the number, so that going back and confirming twice counts once.
     static func number(in values: FormValues) -> HTML {
         values.filled("number").map { HTML.hidden("number", $0) } ?? number
-    }
-
-    /// Where somebody takes an invitation up.
-    func link(toJoin code: String) -> HTML {
-        let path = "/my/join?code=\(code)"
-        return "<p><a href=\"\(path)\">\(address)\(path)</a></p>"
-    }
-
-    /// What is said of something that works later.
-    static func late(_ granted: Entrance.Granted) -> HTML {
-        granted.transaction.map {
-            """
-            <p><strong>It does not work yet:</strong> too few members are online to confirm it. See
-            <a href="/my/sent/\($0)">its status</a>.</p>
-
-            """
-        } ?? .empty
     }
 }

@@ -18,12 +18,12 @@ package struct PortalRoutes: Sendable {
     /// How users reach the operator.
     let contact: String?
     let origins: Origins
-    let periods: ReadPeriods
+    let summaries: ReadSummaries
     let answers = KeptAnswers()
     private var isSecure: Bool { address.hasPrefix("https:") }
 
-    private var pages: EntrancePages {
-        EntrancePages(entrance: entrance, takesApplications: sponsor != nil)
+    private var pages: LoginPages {
+        LoginPages(entrance: entrance, takesApplications: sponsor != nil)
     }
 
     var store: PortalStore { entrance.store }
@@ -39,7 +39,7 @@ package struct PortalRoutes: Sendable {
     ) {
         self.entrance = entrance
         origins = Origins(entrance.client)
-        periods = ReadPeriods(entrance.client)
+        summaries = ReadSummaries(entrance.client)
         self.sponsor = sponsor
         self.jobs = jobs
         self.contact = contact
@@ -124,10 +124,10 @@ package struct PortalRoutes: Sendable {
     }
 
     private func addReviews(to router: Router<some RequestContext>) {
-        get("/my/reviews", router) { try await ReviewsPage($0).page() }
-        get("/my/reviews/{id}", router) { try await ReviewsPage($0).page(of: $0.id) }
-        post("/my/reviews/{id}", router) { try await ReviewsPage($0).judge($0.id, $0.values) }
-        get("/my/attestations", router) { try await AttestationsPage($0).page() }
+        get("/my/reviews", router) { try await ReviewsPage($0).list($0.values) }
+        get("/my/reviews/{id}", router) { try await ReviewsPage($0).page(of: $0.id, $0.values) }
+        post("/my/reviews/{id}", router) { try await ReviewsPage($0).decide($0.id, $0.values) }
+        get("/my/attestations", router) { try await AttestationsPage($0).list($0.values) }
         get("/my/attestations/{id}", router) { try await AttestationsPage($0).page(of: $0.id) }
         post("/my/attestations/{id}", router) {
             try await AttestationsPage($0).revoke($0.id, $0.values)
@@ -136,7 +136,10 @@ package struct PortalRoutes: Sendable {
 
     private func addEntrance(to router: Router<some RequestContext>) {
         let (apply, recovery) = (ApplyPages(routes: self), RecoveryPages(routes: self))
-        open(.get, "/my/code", router) { _, _ in .page(pages.code(FormValues())) }
+        open(.get, RouterPath(HelpView.path), router) { _, _ in
+            .page(HelpView(contact: contact).page)
+        }
+        open(.get, "/my/code", router) { _, _ in .page(LoginView().code) }
         open(.post, "/my/code", router) { try await pages.confirm($0, cookie(of: $1)) }
         open(.get, "/my/register", router) { _, _ in try await apply.page() }
         open(.post, "/my/register", router) { form, _ in try await apply.apply(form) }
@@ -153,8 +156,8 @@ package struct PortalRoutes: Sendable {
         open(.post, "/my/login", router) {
             try await pages.logIn($0, seen: cookie(PortalAnswer.seenName(isSecure), of: $1))
         }
-        open(.get, "/my/join", router) { query, _ in try await pages.join(query) }
-        open(.post, "/my/join", router) { form, _ in try await pages.take(form) }
+        open(.get, "/my/join", router) { query, _ in try await pages.invitation(query) }
+        open(.post, "/my/join", router) { form, _ in try await pages.join(form) }
         open(.post, "/my/leave", router) { form, request in
             let asksAgain = form["again"] == "yes"
             if let cookie = cookie(of: request) {
@@ -211,7 +214,8 @@ package struct PortalRoutes: Sendable {
                     for field in kept.fields { values.add(field.value, as: field.name) }
                     return .page(
                         pages.login(
-                            values, problem: "Your session has expired. Log in to continue."))
+                            values, problem: Phrase("Your session has expired. Log in to continue.")
+                        ))
                 }
                 try FormOwner.check(form, visitor, to: .form(request.uri.path))
                 let id = context.parameters.get("id") ?? ""
@@ -235,7 +239,8 @@ package struct PortalRoutes: Sendable {
         values.add(page, as: "to")
         return .page(
             pages.login(
-                values, problem: "Your session has expired. Log in and choose the file again.")
+                values,
+                problem: Phrase("Your session has expired. Log in and choose the file again."))
         )
     }
 
@@ -271,13 +276,14 @@ package struct PortalRoutes: Sendable {
                 ).response(for: nil, isSecure: isSecure)
             }
             let cookie = cookie(of: request)
+            let isAlwaysOpen = ["/my/leave", HelpView.path].contains(request.uri.path)
             if let cookie { visitor = try await entrance.visitor(cookie) }
-            if visitor == nil, let cookie, request.uri.path != "/my/leave",
+            if visitor == nil, let cookie, !isAlwaysOpen,
                 let application = try await entrance.application(cookie)
             {
-                answer = ApplyPages.waiting(application)
+                answer = .page(ApplicationView.status(of: application))
             } else if let visitor, visitor.needsSecond, !visitor.hasSecond,
-                !["/my/you", "/my/leave"].contains(request.uri.path)
+                !isAlwaysOpen, request.uri.path != SettingsModel.path
             {
                 answer = .redirect("/my/you")
             } else {
@@ -288,7 +294,8 @@ package struct PortalRoutes: Sendable {
             }
         } catch let other as FormOwner.Other {
             let number = other.account?.description ?? ""
-            let name = try? await client.name(of: number)
+            let names = try? await client.names(of: [other.account].compactMap(\.self))
+            let name = other.account.flatMap { names?[$0] }
             answer =
                 visitor.map { .page(other.page(for: $0, name: name ?? number)) }
                 ?? .redirect("/my")

@@ -1,3 +1,4 @@
+import Localization
 import Testing
 
 @testable import Portal
@@ -12,7 +13,7 @@ struct PasswordRuleTests {
         ])
     func weak(password: String) {
         let problem = PasswordRule.problem(in: password, of: ["wanjiru.kamau", "Wanjiru Kamau"])
-        #expect(problem?.contains("easy to guess") == true)
+        #expect(problem?.description.contains("easy to guess") == true)
     }
 
     @Test(

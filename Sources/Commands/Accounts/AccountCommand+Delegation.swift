@@ -3,6 +3,7 @@ import Client
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 extension AccountCommand {
     struct Delegation: AsyncParsableCommand {
@@ -65,11 +66,8 @@ extension AccountCommand {
     private static func delegate(
         to delegate: AccountID, _ roles: KeyRoles, _ signing: SigningOptions
     ) async throws {
-        var action = ProtoChangeDelegation()
-        action.delegate = delegate.rawValue
-        action.roles = roles.rawValue
         let id = try signing.account()
-        let receipt = try await signing.submit(.changeDelegation(action))
+        let receipt = try await signing.submit(Administration.delegate(delegate, roles).action)
         let names = roles.names.joined(separator: ", ")
         signing.report(
             receipt,

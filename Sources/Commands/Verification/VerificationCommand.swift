@@ -6,6 +6,7 @@ import Ledger
 import Markup
 import Primitives
 import Wire
+import Workflows
 
 struct VerificationCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -90,16 +91,14 @@ struct VerificationCommand: AsyncParsableCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            var action = ProtoRevokeAttestation()
-            action.attestor = try attestor?.rawValue ?? signing.account().rawValue
-            action.verifications = [entry.rawValue]
-            action.reason = try Choice.named(reason, "--reason")
+            let request = try Administration.revokeAttestation(
+                entry, attestor: attestor ?? signing.account(), Choice.named(reason, "--reason"))
             let energy = try await signing.client.find(.verification(entry))?.wattHours
             try question.ask(
                 "Certificates that depend on entry \(entry) may be frozen, whoever owns them"
                     + (energy.map { ": up to \($0.thousandth) kWh." } ?? "."),
                 mustBeAnswered: true)
-            let receipt = try await signing.submit(.revokeAttestation(action))
+            let receipt = try await signing.submit(request.action)
             let isFrozen = receipt.events.first(V1.EnergyFrozen.self) != nil
             signing.report(receipt, isFrozen ? "revoked; its energy is frozen" : "revoked")
         }

@@ -1,8 +1,8 @@
 import Primitives
 
-/// What people change about their own login.
+/// Changes of a user's password and second factor.
 extension Entrance {
-    /// What became of a code or a password that somebody typed.
+    /// The result of checking a code or a password.
     enum Proof: Sendable, Equatable {
         case right
         case wrong
@@ -11,7 +11,7 @@ extension Entrance {
 
     static func second(_ login: String) -> Seal.Place { Seal.Place(table: "second", id: login) }
 
-    /// Lets a session in that waits for the code of its person's app.
+    /// Completes a login with a code of the user's authenticator app.
     func confirm(_ cookie: String, code: String) async throws -> Proof {
         guard let (id, session, box) = try await open(cookie),
             let sealed = session.second,
@@ -34,10 +34,10 @@ extension Entrance {
         return .right
     }
 
-    /// Asks for an app's codes from now on.
+    /// Requires a code at every further login.
     ///
-    /// - Returns: false where the code does not show that the app has the secret.
-    func ask(forCodesOf secret: [UInt8], _ code: String, _ cookie: String) async throws -> Bool {
+    /// - Returns: false if the code does not show that the app has the secret.
+    func enableCodes(_ secret: [UInt8], _ code: String, _ cookie: String) async throws -> Bool {
         // Replacing the app would avoid the password that turning it off asks for.
         guard let (_, session, box) = try await open(cookie), session.second == nil,
             let step = SecondFactor.step(of: code, secret, at: Entrance.now, after: 0)
@@ -48,7 +48,7 @@ extension Entrance {
         return true
     }
 
-    func askForNoCodes(_ password: String, _ cookie: String) async throws -> Proof {
+    func disableCodes(_ password: String, _ cookie: String) async throws -> Proof {
         guard let (_, session, box) = try await open(cookie) else { return .wrong }
         let proof = try await check(password, of: session.login, box)
         guard proof == .right else { return proof }
@@ -57,7 +57,7 @@ extension Entrance {
         return .right
     }
 
-    /// Takes another password, and ends the person's other sessions.
+    /// Changes the password, and ends the user's other sessions.
     func change(_ old: String, to new: String, _ cookie: String) async throws -> Proof {
         guard let (id, session, box) = try await open(cookie) else { return .wrong }
         let proof = try await check(old, of: session.login, box)

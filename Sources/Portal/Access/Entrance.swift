@@ -7,59 +7,59 @@ package import Logging
 import Primitives
 package import Wire
 
-/// Who asks: a person with an open key.
+/// The logged-in user and their decrypted signing key.
 struct Visitor: Sendable {
     let name: String
     let login: String
-    /// The account that the person works for now.
+    /// The account that the user acts for now.
     let account: AccountID
     /// Its legal name, or its number where it has none.
     let accountName: String
-    /// The person's own one; another one than above where that lets it act.
+    /// The user's own account, which differs while acting for a client.
     let own: AccountID
     let ownKind: ProtoAccountKind
     let key: SigningKey
-    /// What the person may do for the account, as the ledger has it now.
+    /// The user's permissions for ``account``, as the ledger has them now.
     let roles: KeyRoles
     /// The takeover key of the own account, until it is on paper.
     let sheet: [UInt8]?
     /// Whether a login asks for a code of an app.
     let hasSecond: Bool
-    /// Whether the person's account requires such codes.
+    /// Whether the user's account requires such codes.
     let needsSecond: Bool
-    /// When the person was here the last time.
+    /// The time of the user's previous visit.
     let since: Timestamp
 
-    /// Whether the person registers others' accounts.
+    /// Whether the user registers others' accounts.
     var maySponsor: Bool { own == account && roles.contains(.admin) && ownKind.maySponsor }
     private var attests: Bool { own == account && roles.contains(.attesting) }
-    /// Whether the person judges readings of others.
+    /// Whether the user reviews held readings.
     var isReviewer: Bool { attests && ownKind.mayReview }
-    /// Whether the person vouches for readings of others.
+    /// Whether the user attests readings.
     var isAttestor: Bool { attests && ownKind.attests != nil }
-    /// Whether the person speaks for a registry.
+    /// Whether the user speaks for a registry.
     var isRegistry: Bool { attests && ownKind == .registry }
-    /// Whether the person keeps an eye on others, and mostly holds nothing.
+    /// Whether the account oversees others, and so rarely holds certificates.
     var judges: Bool { isAttestor || isRegistry || isInitiative }
-    /// Whether the person works for another account than the own one.
+    /// Whether the user acts for a client.
     var isClient: Bool { own != account }
-    /// Whether the account may have devices; those that others work for mostly have.
+    /// Whether the account may own devices, which clients are assumed to.
     var generates: Bool { isClient || ownKind.mayOwnDevices }
     var isInitiative: Bool { own == account && own == .initiative && roles.contains(.admin) }
 }
 
-/// Letting people in: invitations, logins, sessions.
+/// Authenticates users: invitations, logins and sessions.
 package struct Entrance: Sendable {
     package let store: PortalStore
     let client: NodeClient
-    /// The node's own key: closes what works while nobody is there.
+    /// `portal.key`, which encrypts the keys of background work.
     let nodeKey: [UInt8]
     let hasher = PasswordHasher()
     let outbox: Outbox
     /// Logins and changes of credentials go here.
     let logger: Logger
 
-    /// - Parameter folder: where the node's own key lies; it is made where it is missing.
+    /// - Parameter folder: contains `portal.key`, which is created if it is missing.
     package init(
         store: PortalStore, client: NodeClient, folder: String,
         logger: Logger = Logger(label: "drec")
@@ -82,14 +82,14 @@ package struct Entrance: Sendable {
 
     static var now: UInt64 { SystemClock.milliseconds() / 1_000 }
 
-    /// What a secret is found by, and what it opens: neither tells the other.
+    /// Derives an independent lookup id and encryption key from a secret.
     static func halves(of secret: [UInt8]) -> (id: [UInt8], key: [UInt8]) {
         (Digest.sha256([1] + secret).bytes, Digest.sha256([2] + secret).bytes)
     }
 
     // MARK: Invitations
 
-    /// Makes a key for somebody, registers it, and gives the secret that opens it once.
+    /// Creates and registers a user's key, and returns the one-time secret that decrypts it.
     ///
     /// - Parameter signer: an admin key of the account.
     package func invite(
@@ -102,19 +102,19 @@ package struct Entrance: Sendable {
             transaction: try await grantKept(key, roles, by: signer, channel: channel))
     }
 
-    /// Something secret that works once its key is on the ledger.
+    /// An invitation or token, which works once its key is on the ledger.
     package struct Granted: Sendable {
         package let secret: String
-        /// What it waits for; nil where the key is there.
+        /// The transaction that adds the key; nil if it is final.
         package let transaction: String?
     }
 
-    /// A signing key that the node's own has closed; nil where it is not here any more.
+    /// Decrypts a signing key with `portal.key`; nil if that file was replaced.
     func signingKey(_ seed: [UInt8], at place: Seal.Place) -> SigningKey? {
         Seal.decrypt(seed, nodeKey, at: place).flatMap { SigningKey(seed: $0) }
     }
 
-    /// Keeps a key until somebody takes it; the secret that opens it.
+    /// Stores a key as an invitation, and returns the secret that decrypts it.
     func keep(_ key: SigningKey, of account: AccountID, for name: String) async throws -> String {
         let secret = Seal.random()
         let (id, opener) = Entrance.halves(of: secret)
@@ -142,7 +142,7 @@ package struct Entrance: Sendable {
         case busy
     }
 
-    /// Takes an invitation up with a login and a password of one's own; the session's cookie.
+    /// Accepts an invitation, and returns the new session's cookie.
     func join(_ code: String, as credentials: Credentials) async throws -> String {
         guard let secret = [UInt8](hex: code), let invitation = try await invitation(code) else {
             throw Refusal.codeUnknown
@@ -174,16 +174,17 @@ package struct Entrance: Sendable {
 
     enum Login: Sendable {
         case `in`(cookie: String)
-        /// A code of the person's app is still to come.
+        /// A code of the user's app is still to come.
         case code(cookie: String)
-        /// The name or the password is wrong; which one is nobody's business.
+        /// Does not reveal whether the name or the password is wrong.
         case wrong
         case wait(seconds: UInt64)
         case busy
     }
 
-    /// - Parameter seen: what a browser has that got in before. Others are counted together, so
-    ///   that nobody can lock a person out from elsewhere.
+    /// - Parameter seen: the cookie of a browser that has logged in before. Its attempts are
+    /// counted
+    ///   separately, so that a stranger cannot lock the user out.
     func logIn(_ login: String, _ password: String, seen: String?) async throws -> Login {
         let isKnown = seen.flatMap { [UInt8](hex: $0) }.flatMap {
             Seal.decrypt($0, nodeKey, at: Entrance.browser(login))
@@ -192,7 +193,7 @@ package struct Entrance: Sendable {
         let wait = try await store.attempt(login, of: client, at: Entrance.now)
         guard wait == 0 else { return .wait(seconds: wait) }
         let person = try await store.person(login: login)
-        // A name that nobody has takes as long.
+        // An unknown name must take equally long.
         guard let opener = try await hasher.key(of: password, person?.cost ?? PasswordCost()) else {
             return .busy
         }
@@ -215,12 +216,12 @@ package struct Entrance: Sendable {
         Seal.Place(table: "browser", id: login)
     }
 
-    /// What a browser keeps that got in.
+    /// The cookie that marks a browser as having logged in.
     func mark(of login: String) -> String {
         Seal.encrypt([1], nodeKey, at: Entrance.browser(login)).hex
     }
 
-    /// One half of the cookie finds the session, the other opens the box key.
+    /// Starts a session. Its cookie both identifies it and decrypts the box key.
     func begin(
         _ person: Int64, _ box: [UInt8], waits: Bool = false
     ) async throws -> String {
@@ -236,7 +237,7 @@ package struct Entrance: Sendable {
         Seal.Place(table: "session", id: id.hex)
     }
 
-    /// A session that goes on, and the box key that its cookie opens.
+    /// The cookie's active session and decrypted box key. Also notes the user's language.
     func open(
         _ cookie: String
     ) async throws -> (id: [UInt8], session: PortalStore.Session, box: [UInt8])? {
@@ -251,25 +252,22 @@ package struct Entrance: Sendable {
         return (id, session, box)
     }
 
-    /// Who has a cookie; nil where its session is over, or the person's key was removed.
+    /// Nil if the session has ended or the user's key was removed. Makes at most three requests.
     func visitor(_ cookie: String) async throws -> Visitor? {
         guard let (_, session, box) = try await open(cookie), !session.waits,
             let own = try await store.keys(of: session.person).first,
             let seed = Seal.decrypt(own.seed, box, at: PersonKey.place(own.publicKey)),
             let key = SigningKey(seed: seed)
         else { return nil }
-        // What the ledger says now: a role may have been taken away a second ago.
-        guard let record = try await client.validKey(own.publicKey.hex) else { return nil }
-        let home = try await client.json("/v1/accounts/\(own.account)")
-        let roles = KeyRoles(record)
+        // Never cached: a role may have been removed a second ago.
+        guard let roles = try await client.validKey(own.publicKey)?.roles else { return nil }
         let lent = try await self.roles(own.account, for: session.acting)
         let account = lent == nil ? own.account : session.acting ?? own.account
-        let name = home.text("legalName")
+        let accounts = try await client.accounts([own.account, account])
         return Visitor(
             name: session.name, login: session.login, account: account,
-            accountName: account == own.account && !name.isEmpty
-                ? name : try await client.name(of: account.description),
-            own: own.account, ownKind: ProtoAccountKind(word: home.text("kind")) ?? .unspecified,
+            accountName: accounts[account]?.name ?? account.description,
+            own: own.account, ownKind: accounts[own.account]?.kind ?? .unspecified,
             key: key,
             roles: lent.map { roles.intersection($0) } ?? roles,
             sheet: session.sheet.flatMap {
@@ -280,22 +278,21 @@ package struct Entrance: Sendable {
         )
     }
 
-    /// What an account lets another one do; nil where that is nothing.
+    /// The roles that `other` has delegated to `own`; nil if there are none.
     func roles(_ own: AccountID, for other: AccountID?) async throws -> KeyRoles? {
         guard let other, other != own else { return nil }
-        let delegations = try await client.all("/v1/accounts/\(other)/delegations")
-        return delegations.first {
-            $0.text("delegate") == "\(own)" && $0["validUntilEntry"] == .null
-        }.map { KeyRoles($0) }
+        return try await client.all(.delegations(of: other)).first {
+            $0.delegate == own && $0.validUntilEntry == nil
+        }?.roles
     }
 
-    /// Works for another account from now on, or for the own one again.
+    /// Switches to a client's account, or back to the user's own.
     ///
-    /// - Returns: false where the other one does not permit it.
+    /// - Returns: false if that account has delegated nothing.
     func act(for account: AccountID?, _ visitor: Visitor, _ cookie: String) async throws -> Bool {
         guard let secret = [UInt8](hex: cookie) else { return false }
         if let account, account != visitor.own {
-            guard try await client.find("/v1/accounts/\(account)") != nil,
+            guard try await client.find(.account(account)) != nil,
                 try await roles(visitor.own, for: account) != nil
             else { return false }
         }

@@ -1,24 +1,29 @@
 import CZxcvbn
 import Foundation
+import Localization
 import Primitives
 
 /// The requirements for a new password.
 enum PasswordRule {
     static let length = 15...256
+    static let hint = Phrase("At least 15 characters; a few words will do.")
     /// 10¹⁰ guesses, which is zxcvbn's best score.
     private static let leastBits = 33.2
 
     /// - Parameter names: the user's login and name, which an attacker would try first.
     /// - Returns: nil for a good password.
-    static func problem(in password: String, of names: [String]) -> String? {
+    static func problem(in password: String, of names: [String]) -> Phrase? {
         if password.allSatisfy(\.isWhitespace) {
-            return "A password cannot consist only of spaces."
+            return Phrase("A password cannot consist only of spaces.")
         }
         guard length.contains(password.count) else {
-            return "It has \(password.count.counted("character")): use 15 to 256."
+            return Phrase(
+                "It has {count} character: use 15 to 256.",
+                plural: "It has {count} characters: use 15 to 256.", count: password.count)
         }
         guard bits(of: password, names) < leastBits else { return nil }
-        return "This password is easy to guess. Use several unrelated words, and not your name."
+        return Phrase(
+            "This password is easy to guess. Use several unrelated words, and not your name.")
     }
 
     private static func bits(of password: String, _ names: [String]) -> Double {

@@ -5,12 +5,12 @@ import Primitives
 /// Passwords and second factors that people change themselves.
 extension PortalStore {
     static let secondFactorColumns = [
-        // The secret of the person's app, closed by the box key, and the last code that let in.
+        // The authenticator's secret, encrypted with the box key, and the last code's step.
         "ALTER TABLE person ADD COLUMN second BLOB",
         "ALTER TABLE person ADD COLUMN second_step INTEGER NOT NULL DEFAULT 0",
         // 1 until the code is there.
         "ALTER TABLE session ADD COLUMN waits INTEGER NOT NULL DEFAULT 0",
-        // When the person was here the last time before it.
+        // The time of the user's last request before this session.
         "ALTER TABLE session ADD COLUMN since INTEGER NOT NULL DEFAULT 0",
     ]
 

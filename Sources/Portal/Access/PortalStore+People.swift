@@ -3,11 +3,11 @@ import GRDB
 import Localization
 import Primitives
 
-/// A person who may log in.
+/// A user who may log in.
 struct Person: Sendable {
     let id: Int64
     let cost: PasswordCost
-    /// The person's box key, closed by the password.
+    /// The user's box key, encrypted with the password.
     let box: [UInt8]
     /// Whether a code of an app is asked for, too.
     let hasSecond: Bool
@@ -15,20 +15,20 @@ struct Person: Sendable {
     static func place(_ login: String) -> Seal.Place { Seal.Place(table: "person", id: login) }
 }
 
-/// Somebody who has just chosen a name and a password.
+/// A user who is about to be stored.
 struct Newcomer: Sendable {
     let login: String
     let name: String
     let cost: PasswordCost
-    /// The person's box key, closed by the password.
+    /// The user's box key, encrypted with the password.
     let box: [UInt8]
     let key: PersonKey
-    /// The account's takeover key, closed by the box key; nil where somebody else has it.
+    /// The account's takeover key, encrypted with the box key; nil except for the first user.
     var sheet: [UInt8]?
     var language = Language.english
 }
 
-/// A signing key of a person for an account, closed by the person's box key.
+/// A signing key of a user for an account, encrypted with the user's box key.
 struct PersonKey: Sendable {
     let publicKey: PublicKey
     let account: AccountID
@@ -50,9 +50,9 @@ extension PortalStore {
         }.first
     }
 
-    /// Writes a new person with a first key, and spends the invitation.
+    /// Writes a new user with a first key, and spends the invitation.
     ///
-    /// - Returns: nil where the login is taken or the invitation was used meanwhile.
+    /// - Returns: nil if the login is taken or the invitation was used meanwhile.
     func join(_ newcomer: Newcomer, invitation: [UInt8], at now: UInt64) async throws -> Int64? {
         try await queue.write { db in
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
@@ -68,7 +68,7 @@ extension PortalStore {
             ?? false
     }
 
-    /// - Returns: the person's number.
+    /// - Returns: the user's number.
     static func add(_ newcomer: Newcomer, _ db: Database, at now: UInt64) throws -> Int64 {
         let (cost, key) = (newcomer.cost, newcomer.key)
         try db.execute(
@@ -92,7 +92,7 @@ extension PortalStore {
         try await read("SELECT * FROM person_key WHERE person = \(person)") { $0.personKey }
     }
 
-    /// Whose key it is; nil for a program's, and where it is forgotten.
+    /// The login of the key's user; nil for other keys.
     func login(of key: PublicKey) async throws -> String? {
         try await read(
             """
@@ -102,7 +102,7 @@ extension PortalStore {
         ) { $0["login"] as String }.first
     }
 
-    /// Forgets a key, its invitation, and a person who has no other one.
+    /// Forgets a key, its invitation, and a user who has no other one.
     func forget(_ key: PublicKey) async throws {
         try await write(
             "DELETE FROM person_key WHERE public_key = \(key)",

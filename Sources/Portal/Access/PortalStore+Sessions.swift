@@ -9,17 +9,17 @@ extension PortalStore {
         let person: Int64
         let login: String
         let name: String
-        /// The person's box key, closed by a half of the cookie.
+        /// The user's box key, encrypted with a half of the cookie.
         let box: [UInt8]
-        /// The account's takeover key, closed by the box key, until it is on paper.
+        /// The account's takeover key, encrypted with the box key, until it is on paper.
         let sheet: [UInt8]?
-        /// The account that the person works for; nil for the own one.
+        /// The account that the user acts for; nil for the own one.
         let acting: AccountID?
-        /// The secret of the person's app, closed by the box key, and the last code that let in.
+        /// The authenticator's secret, encrypted with the box key, and the last code's step.
         let second: (secret: [UInt8], lastStep: UInt64)?
         /// Whether a code of the app is still to come.
         let waits: Bool
-        /// When the person was here the last time before this session.
+        /// The time of the user's last request before this session.
         let since: UInt64
         /// The code of the language of mail to the user.
         let language: String
@@ -29,7 +29,7 @@ extension PortalStore {
     static let idleSeconds: UInt64 = 12 * 3_600
     static let wholeSeconds: UInt64 = 7 * 86_400
 
-    /// - Parameter waits: whether a code of the person's app is still to come.
+    /// - Parameter waits: whether a code of the user's app is still to come.
     func begin(
         _ id: [UInt8], of person: Int64, box: [UInt8], waits: Bool = false, at now: UInt64
     ) async throws {
@@ -45,7 +45,7 @@ extension PortalStore {
             """)
     }
 
-    /// Nil where there is none, or it is over.
+    /// Nil if there is none, or it is over.
     func session(_ id: [UInt8], at now: UInt64) async throws -> Session? {
         let found = try await read(
             """
@@ -74,7 +74,7 @@ extension PortalStore {
         return found?.session
     }
 
-    /// Says for whom the person works from now on.
+    /// Sets the account that the session acts for.
     func act(for account: AccountID?, _ id: [UInt8]) async throws {
         let acting = account.map { Int64(bitPattern: $0.rawValue) }
         try await write("UPDATE session SET acting = \(acting) WHERE id = \(Data(id))")
@@ -84,7 +84,7 @@ extension PortalStore {
         try await write("DELETE FROM session WHERE id = \(Data(id))")
     }
 
-    /// The sessions of a person that have not ended, the newest first.
+    /// The sessions of a user that have not ended, the newest first.
     func sessions(
         of person: Int64, at now: UInt64
     ) async throws -> [(id: [UInt8], begun: UInt64, seen: UInt64)] {

@@ -19,7 +19,7 @@ enum SecondFactor {
 
     /// The half minute whose code it is; nil for a wrong one.
     ///
-    /// Phones' clocks are a little off, and one code lets in once.
+    /// Allows one step of clock drift, and each code only once.
     static func step(
         of code: String, _ secret: [UInt8], at now: UInt64, after last: UInt64
     ) -> UInt64? {
@@ -44,7 +44,7 @@ enum SecondFactor {
         return text
     }
 
-    /// What the QR code says to the app.
+    /// The content of the QR code.
     static func link(_ secret: [UInt8], login: String) -> String {
         let name = login.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
         return "otpauth://totp/D-REC:\(name)?secret=\(text(of: secret))&issuer=D-REC"

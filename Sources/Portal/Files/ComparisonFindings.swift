@@ -24,10 +24,7 @@ struct ComparisonFindings: Codable, Sendable {
         let own: UInt64?
     }
 
-    private static let shownRows = 100
-
     let rowCount: Int
-    let differingCount: Int
     /// Whether the file has a value for any of the readings.
     let overlaps: Bool
     /// Whether the file has another value for any of them.
@@ -37,6 +34,16 @@ struct ComparisonFindings: Codable, Sendable {
     /// The file's names of its first devices.
     let names: [String]
 
+    /// The differences. No cell needs quoting.
+    var csv: String {
+        differences.reduce(into: "device,start,end,submittedWh,ownWh\r\n") { text, row in
+            text += "\(row.device),\(Timestamp(row.start)),\(Timestamp(row.end)),"
+            text += "\(row.recorded),\(row.own?.description ?? "")\r\n"
+        }
+    }
+}
+
+extension ComparisonFindings {
     init(_ path: String, with evidence: LogIndex, _ choices: ReadChoices, _ client: NodeClient)
         async throws
     {
@@ -46,18 +53,18 @@ struct ComparisonFindings: Codable, Sendable {
         let file = try await seen.open(TableFile(path: path), try choices.options())
         let compared = try await reads.compared(with: file, &seen)
         let differing = compared.differing
-        (rowCount, differingCount) = (compared.rows.count, differing.count)
+        rowCount = compared.rows.count
         overlaps = compared.rows.contains { $0.own != nil }
         corrects = differing.contains { $0.own != nil }
         names = file.series.keys.sorted().prefix(5).map(\.text)
-        differences = differing.prefix(ComparisonFindings.shownRows).map { row in
+        differences = differing.map { row in
             Difference(
                 device: row.recorded.device.description, start: row.recorded.start.rawValue,
                 end: row.recorded.end.rawValue, recorded: row.recorded.energy.rawValue,
                 own: row.own?.rawValue)
         }
         devices = Dictionary(grouping: compared.rows, by: \.recorded.device)
-            .sorted { $0.key < $1.key }.prefix(ComparisonFindings.shownRows).map { device, rows in
+            .sorted { $0.key < $1.key }.map { device, rows in
                 let own: UInt128 = rows.reduce(0) { $0 + UInt128($1.own?.rawValue ?? 0) }
                 return Device(
                     id: device.description,

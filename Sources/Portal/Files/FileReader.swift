@@ -63,12 +63,13 @@ final class FileReader: Sendable {
     }
 
     func comparison(
-        at path: String, with reads: VerifiedReads, _ choices: ReadChoices, for account: AccountID
+        at path: String, with evidence: LogIndex, of owner: AccountID, _ choices: ReadChoices,
+        for account: AccountID
     ) async throws -> ComparisonFindings {
         let work = FileTask.Work.comparison(
-            path: path, evidence: reads.entry.rawValue, choices: choices)
+            path: path, evidence: evidence.rawValue, choices: choices)
         guard
-            case .comparison(let found) = try await preview(work, for: account, about: reads.owner)
+            case .comparison(let found) = try await preview(work, for: account, about: owner)
         else { throw FileReader.otherAnswer }
         return found
     }

@@ -1,10 +1,11 @@
+import Localization
 import Markup
 import Primitives
 
-/// Name, login and password, as every form asks for them that lets somebody in.
+/// The name, login and password in every form that creates a user.
 struct CredentialFields {
     let credentials: Credentials
-    /// What is wrong with which field.
+    /// Messages by field name.
     private(set) var problems: [String: String] = [:]
 
     init(_ values: FormValues) {
@@ -12,59 +13,90 @@ struct CredentialFields {
         let password = values.exact("password")
         credentials = Credentials(
             login: login, name: String(values["name"].prefix(100)), password: password)
-        if values["name"].isEmpty { problems["name"] = "Who are you?" }
+        if values["name"].isEmpty { problems["name"] = Phrase("Enter your name.").localized }
         let isName = login.utf8.allSatisfy { byte in
             (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte)
                 || (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
                 || "._-@+'".utf8.contains(byte)
         }
         if !(3...64).contains(login.utf8.count) || !isName {
-            problems["login"] = "3 to 64 letters, digits or . _ - @ + ', please."
+            problems["login"] =
+                Phrase("Use 3 to 64 characters: letters without accents, digits or . _ - @ + '")
+                .localized
         }
-        problems["password"] = PasswordRule.problem(in: password, of: [login, credentials.name])
+        problems["password"] =
+            PasswordRule.problem(in: password, of: [login, credentials.name])?.localized
     }
 
-    static func html(
-        _ values: FormValues, _ problems: [String: String], name: String = ""
-    ) -> HTML {
-        let fields: [HTML.FormField] = [
+    static func html(_ values: FormValues, _ problems: [String: String], name: String = "") -> HTML
+    {
+        .fields([
             .init(
-                "name", "Your name", value: values.filled("name") ?? name,
+                "name", tr("Your name"), value: values.filled("name") ?? name,
                 problem: problems["name"], completion: "name"),
             .init(
-                "login", "Name to log in with", value: values["login"],
-                hint: "3 to 64 letters, digits or . _ - @ + '; your email address works well.",
+                "login", tr("Email address or user name"), value: values["login"],
+                hint: tr("You log in with it. Notifications need an email address."),
                 problem: problems["login"], completion: "username"),
             .init(
-                "password", "Password", .input("password"),
-                hint: "At least 15 characters; a few words will do. Nobody can look it up.",
+                "password", tr("Password"), .input("password"), hint: HTML(PasswordRule.hint),
                 problem: problems["password"], completion: "new-password"),
-        ]
-        return HTML.fields(fields)
+        ])
     }
 
-    /// Where the login or the way in was refused.
+    /// The message for a refusal, by the field that it concerns.
     static func problem(_ refusal: Entrance.Refusal) -> [String: String] {
-        switch refusal {
-        case .loginTaken: ["login": "This name is already taken."]
-        case .loginInAccount:
-            [
-                "login": """
-                This name belongs to an earlier access to this account. Ask an administrator to \
-                end that access under People first, or choose another name.
-                """
-            ]
-        case .tooManyApplications:
-            ["login": "Too many applications are waiting for a decision. Try again in a few days."]
-        case .busy: ["password": "The portal is busy. Try again."]
-        case .codeUnknown: ["code": "That is not the code of this account’s newest sheet."]
+        let (field, phrase) =
+            switch refusal {
+            case .loginTaken: ("login", Phrase("This name is already taken."))
+            case .loginInAccount:
+                (
+                    "login",
+                    Phrase(
+                        """
+                        This name belongs to an earlier access to this account. Ask an \
+                        administrator to end that access under People first, or choose another \
+                        name.
+                        """
+                    )
+                )
+            case .tooManyApplications:
+                (
+                    "login",
+                    Phrase(
+                        "Too many applications are waiting for a decision. Try again in a few days."
+                    )
+                )
+            case .busy: ("password", Phrase("The portal is busy. Try again."))
+            case .codeUnknown:
+                ("code", Phrase("That is not the code of this account’s newest sheet."))
+            }
+        return [field: phrase.localized]
+    }
+
+    static let wrongCode = Phrase("That code is wrong or expired. Try the next one.")
+
+    static func tooManyAttempts(wait seconds: UInt64) -> Phrase {
+        Phrase(
+            "Too many attempts. Try again in {count} second.",
+            plural: "Too many attempts. Try again in {count} seconds.", count: seconds)
+    }
+}
+
+extension Entrance.Proof {
+    /// Nil if the password or code was accepted.
+    func problem(ifWrong phrase: Phrase) -> Phrase? {
+        switch self {
+        case .right: nil
+        case .wrong: phrase
+        case .wait(let seconds): CredentialFields.tooManyAttempts(wait: seconds)
         }
     }
 }
 
 extension HTML.FormField {
-    /// Asks for an account.
+    /// A field for an account's name or id.
     static func account(_ name: String = "account") -> HTML.FormField {
-        .init(name, "Account", hint: "A name, or a number such as A17.")
+        .init(name, tr("Account"), hint: tr("A name, or a number such as A17."))
     }
 }

@@ -1,10 +1,11 @@
 import Client
 import HTTPTypes
+import Localization
 import Markup
 import Primitives
 
-/// For whom a form was made. In another tab somebody may have logged in since, or gone to work for
-/// another account: nothing is signed for an account that its page did not name.
+/// The user and account that a form was made for. Either may have changed in another tab since,
+/// and nothing may be signed for an account that the page did not name.
 enum FormOwner {
     private static let name = "for"
 
@@ -26,15 +27,17 @@ enum FormOwner {
     /// ``check(_:_:to:)`` has already stopped a mark that is wrong.
     static func warning(_ values: FormValues) -> HTML {
         guard values.filled(name) == nil else { return .empty }
-        return """
-            <p class="notice bad" role="alert">These details came from a link, not from a form \
-            that you filled in. Continue only if you asked for exactly this.</p>
-
-            """
+        return .notice(
+            tr(
+                """
+                These details came from a link, not from a form that you filled in. Continue only \
+                if you asked for exactly this.
+                """
+            ), .bad)
     }
 
     /// - Parameter target: where the form goes.
-    /// - Throws: ``Other`` where it was made for somebody else.
+    /// - Throws: ``Other`` if it was made for another user or account.
     static func check(_ values: FormValues, _ visitor: Visitor, to target: Target) throws {
         guard let mark = values.filled(name), mark != self.mark(of: visitor) else { return }
         let parts = mark.split(separator: " ")
@@ -45,21 +48,21 @@ enum FormOwner {
     }
 
     enum Target {
-        /// A question, with what was filled in.
+        /// The URL of a GET form, with its query.
         case question(String)
         case form(String)
-        /// One with a file, which cannot be kept.
+        /// A form with a file, which cannot be kept.
         case file
     }
 
     struct Other: Error {
         let account: AccountID?
-        /// Whether the same person works for another account now.
+        /// Whether the same user acts for another account now.
         let isOwn: Bool
         let values: FormValues
         let target: Target
 
-        /// What goes along while the person changes back.
+        /// The fields that carry the input while the user switches back.
         private var kept: HTML {
             switch target {
             case .question(let address): HTML.hidden("to", address)
@@ -68,35 +71,40 @@ enum FormOwner {
             }
         }
 
-        /// - Parameter name: the account's for which the form was made.
+        /// - Parameter name: of the account that the form was made for.
         func page(for visitor: Visitor, name: String) -> PortalPage {
-            let number = account?.description ?? ""
-            let now: HTML =
+            let (id, name) = (account?.description ?? "", PhraseValue.user(name))
+            let current = HTML(user: visitor.accountName)
+            var body = HTML.paragraph(
                 isOwn
-                ? """
-                You are acting for \(user: visitor.accountName) \
-                (\(visitor.account.description)) now
-                """
-                : "\(user: visitor.name) is logged in now, for \(visitor.account.description)"
-            let rest: HTML =
-                if case .file = target {
-                    "Choose the file again there."
-                } else { isOwn ? "What you filled in is kept." : .empty }
-            let back: HTML =
-                isOwn
-                ? HTML.form(
-                    "/my/act", "Act for \(user: name) again",
-                    HTML.hidden("account", number) + kept) : .empty
-            return PortalPage(
-                title: "Not for this account",
-                heading: "This form was for \(user: name) (\(number))",
-                body: """
-                    <section class="narrow"><p>\(now), from another tab or window. Nothing was done.
-                    \(rest)</p>
-                    \(back)<p><a href="/my">Discard it and continue as
-                    \(visitor.account.description)</a></p></section>
-
-                    """, status: .conflict)
+                    ? tr(
+                        """
+                        You have switched to {account} in another tab or window. Nothing was done.
+                        """,
+                        ["account": current])
+                    : tr(
+                        """
+                        {user} has logged in for {account} in another tab or window. Nothing was \
+                        done.
+                        """,
+                        ["user": HTML(user: visitor.name), "account": current]))
+            if case .file = target {
+                body += .paragraph(tr("You will need to choose the file again."))
+            } else if isOwn {
+                body += .paragraph(tr("Your input is kept."))
+            }
+            if isOwn {
+                body += .form(
+                    "/my/act", tr("Act for {name} again", ["name": name]),
+                    .hidden("account", id) + kept)
+            }
+            body += .paragraph(
+                .link("/my", tr("Discard the form and continue as {name}", ["name": current])))
+            var page = PortalPage(
+                Phrase("This form was for {name} ({id})", ["name": name, "id": id]),
+                body: .narrow(body))
+            page.status = .conflict
+            return page
         }
     }
 }

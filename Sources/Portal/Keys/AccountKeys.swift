@@ -3,7 +3,7 @@ import Foundation
 import Ledger
 import Primitives
 
-/// An account's valid keys on the ledger, with what the portal knows of them.
+/// An account's valid keys on the ledger, with their holders in this portal.
 struct AccountKeys {
     /// In the ledger's order.
     let all: [PublicKey]
@@ -11,14 +11,16 @@ struct AccountKeys {
     let hasRecoverySheet: Bool
     /// By their owners' keys.
     private let uploadKeys: [PublicKey: PublicKey]
+    private let account: AccountID
     private let client: NodeClient
 
     init(of account: AccountID, _ store: PortalStore, _ client: NodeClient) async throws {
         self.client = client
-        let record = try await client.jsonIfPresent("/v1/accounts/\(account)") ?? .null
-        let keys = record.texts("keys").compactMap { PublicKey(hex: $0) }
+        self.account = account
+        let record = try await client.find(.account(account))
+        let keys = record?.keys ?? []
         all = keys
-        hasRecoverySheet = !record.text("takeoverKey").isEmpty
+        hasRecoverySheet = record?.takeoverKey != nil
         holders = try await store.holders(of: keys)
         uploadKeys = try await store.uploadKeys(of: keys).filter { keys.contains($0.value) }
     }
@@ -37,15 +39,16 @@ struct AccountKeys {
 
     /// The people, invitations, tokens and orders that a key has added. The ledger shows that: it
     /// is the first signer of their entries.
-    func added(by maker: PublicKey) async throws -> [PublicKey] {
-        var added: [PublicKey] = []
-        for key in all where key != maker && holders[key] != nil {
-            // A key is valid from the entry after its own.
-            guard let next = try await client.validKey(key.hex)?.number("validFromEntry"), next > 0
-            else { continue }
-            let signers = try await client.jsonIfPresent("/v1/entries/\(next - 1)")?["signers"]
-            if signers?.array?.first?.text("publicKey") == maker.hex { added.append(key) }
+    func added(by maker: PublicKey) async throws -> [(key: PublicKey, holder: KeyHolder)] {
+        var unseen = Set(holders.keys).subtracting([maker])
+        var added: Set<PublicKey> = []
+        try await client.forEach(.transactions(account: account, action: .changeKeys)) { entry in
+            guard case .changeKeys(let change) = entry.action else { return true }
+            for grant in change.add where unseen.remove(grant.publicKey) != nil {
+                if entry.signers.first?.publicKey == maker { added.insert(grant.publicKey) }
+            }
+            return !unseen.isEmpty
         }
-        return added
+        return all.filter(added.contains).compactMap { key in holders[key].map { (key, $0) } }
     }
 }

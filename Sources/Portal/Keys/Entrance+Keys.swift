@@ -1,6 +1,7 @@
 import Client
 import Foundation
 import Ledger
+import Localization
 import Primitives
 import SwiftProtobuf
 import Wire
@@ -40,9 +41,12 @@ extension Entrance {
         let expired = keys.expired(at: Entrance.now).prefix(LedgerLimits.keysPerAccount / 2)
         guard keys.all.count - expired.count + added.count <= LedgerLimits.keysPerAccount else {
             throw ClientFailure.refused(
-                "\(signer.account) has \(keys.all.count) of \(LedgerLimits.keysPerAccount) keys. "
-                    + "People, invitations, tokens, orders and partner sources share them: end one "
-                    + "under People first.")
+                Phrase(
+                    """
+                    The account has {count} of {limit} keys. People, invitations, tokens, orders \
+                    and partner sources share them: end one under People first.
+                    """,
+                    ["count": keys.all.count, "limit": LedgerLimits.keysPerAccount]))
         }
         var action = ProtoChangeKeys()
         action.add = added.map { ProtoKeyGrant($0.key.publicKey, $0.roles) }
@@ -55,13 +59,13 @@ extension Entrance {
     /// The key that background work gets instead of a user's own, which could also sell or admit
     /// people. It is the user's own key if that has no other roles, or if no second one can be had.
     func uploadKey(for key: SigningKey) async throws -> SigningKey {
-        guard let record = try await client.validKey(key.publicKey.hex),
-            let account = AccountID(argument: record.text("account")),
-            case let roles = KeyRoles(record), Entrance.needsUploadKey(roles)
+        guard let record = try await client.validKey(key.publicKey),
+            Entrance.needsUploadKey(record.roles)
         else { return key }
+        let (account, roles) = (record.account, record.roles)
         let least = try await storedUploadKey(of: key)
-        guard try await client.find("/v1/keys/\(least.publicKey.hex)") == nil else {
-            if try await client.validKey(least.publicKey.hex) != nil { return least }
+        guard try await client.find(.key(least.publicKey)) == nil else {
+            if try await client.validKey(least.publicKey) != nil { return least }
             // It was removed with a key file, and the ledger never takes a key twice.
             try await store.forgetUploadKey(of: key.publicKey)
             return try await uploadKey(for: key)
@@ -77,7 +81,7 @@ extension Entrance {
             // The job's transactions come after it.
         } catch ClientFailure.refused {
             // Another upload was faster, or the account has no room for it.
-            return try await client.validKey(least.publicKey.hex) == nil ? key : least
+            return try await client.validKey(least.publicKey) == nil ? key : least
         }
         return least
     }
@@ -97,7 +101,10 @@ extension Entrance {
         }
         guard let sealed = try await store.uploadKey(of: owner.publicKey),
             let key = Seal.decrypt(sealed, secret, at: place).flatMap({ SigningKey(seed: $0) })
-        else { throw ClientFailure.failed("the portal's file has a damaged upload key") }
+        else {
+            throw ClientFailure.failed(
+                Phrase("Your upload key is damaged. Tell the operator of this portal."))
+        }
         return key
     }
 }

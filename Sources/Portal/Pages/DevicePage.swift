@@ -61,7 +61,8 @@ struct DevicePage: VisitorPage {
                 \(coming)\(try await promises(id))\(isMetered ? try await weakMonths(id) : .empty)\
                 <section>\(facts)<p><a href="/devices/\(id.description)">Its months, and what
                 others see of it</a></p></section>
-                \(forms)\(DeviceErasure(routes, visitor).section(id))
+                \(forms)\(DeviceErasure(routes, visitor).isAllowed
+                    ? DeviceErasureView(device: id).section : .empty)
                 """)
     }
 
@@ -132,7 +133,7 @@ struct DevicePage: VisitorPage {
                     .forbidden)
             }
             guard ConfirmationPage.isConfirmed(values) else { return erasure.question(id, values) }
-            return try await page(text, notice: try await erasure.erase(id, record))
+            return try await page(text, notice: try await erasure.erase(record.decoded()))
         }
         let field = ["change": "effective", "meter": "meter"][values["do"]] ?? "end"
         do {

@@ -22,7 +22,7 @@ struct TodayPage: VisitorPage {
         let jobs = try await routes.store.jobs(of: visitor.account, openTo: visitor.roles).prefix(5)
         let sum = balance.reduce(0) { $0 + $1.kilowattHours }
         let name = account.text("legalName")
-        let activity = try await ActivityPage(routes, visitor).latest()
+        let activity = try await ActivityModel.recent(visitor, routes.store, routes.client)
         return .page(
             title: "Today", heading: name.isEmpty ? "Your account" : HTML(user: name), place: "/my",
             body: """
@@ -36,17 +36,16 @@ struct TodayPage: VisitorPage {
                     HTML(visitor.account.description),
                     "your account’s number, which others use to find it"))\
                 </div>
-                \(sum == 0 && jobs.isEmpty && activity.isNew
+                \(sum == 0 && jobs.isEmpty && activity.isNewAccount
                     ? FirstSteps.html(
                         visitor.account, ProtoAccountKind(word: account.text("kind")),
                         hasDevices: count > 0) : .empty)\
-                \(years(balance))\(work(Array(jobs)))\(activity.section)
+                \(years(balance))\(work(Array(jobs)))\(ActivityView(model: activity).card)
                 """)
     }
 
     /// What those have who keep an eye on others.
     private func task() async throws -> HTML {
-        if visitor.isAttestor { return try await AttestationsPage(routes, visitor).numbers() }
         guard visitor.isInitiative else { return .empty }
         let totals = try await routes.client.json("/v1/totals")
         let issued = (totals.number("certifiedWattHours") ?? 0) / WattHours.perDREC
@@ -119,8 +118,6 @@ struct TodayPage: VisitorPage {
             }
         }
         items += try await ReservationsPage(routes, visitor).news()
-        items += try await ReviewsPage(routes, visitor).news()
-        items += try await AttestationsPage(routes, visitor).news()
         items += try await RegistrarPage(routes, visitor).news()
         items += try await ClientsPage(routes, visitor).news()
         items += try await OrdersPage(routes, visitor).news(refused: false)

@@ -10,7 +10,7 @@ import Synchronization
 package final class Housekeeping: Service {
     private static let erasurePause = Duration.seconds(2)
     private static let expiryPause = Duration.seconds(600)
-    private static let uploadSeconds: UInt64 = 7 * 86_400
+    static let uploadSeconds: UInt64 = 7 * 86_400
 
     private let entrance: Entrance
     private let jobs: JobService

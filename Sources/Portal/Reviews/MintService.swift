@@ -7,7 +7,7 @@ import Primitives
 import ServiceLifecycle
 import Wire
 
-/// Mints readings when a reviewer has let them pass.
+/// Issues the certificates of uploaded readings once a reviewer has released them.
 package struct MintService: Service {
     private static let pause = Duration.seconds(10)
 
@@ -27,7 +27,7 @@ package struct MintService: Service {
                 do {
                     let waiting = try await entrance.store.heldReads()
                     if !waiting.isEmpty { try await jobs.node.waitUntilCaughtUp() }
-                    for held in waiting { try await look(at: held) }
+                    for held in waiting { try await issueIfReleased(held) }
                 } catch {
                     if !Task.isCancelled { logger.warning("mint", metadata: ["error": "\(error)"]) }
                 }
@@ -36,21 +36,19 @@ package struct MintService: Service {
         }
     }
 
-    private func look(at held: HeldReads) async throws {
-        // One that the node does not know must not keep the others from their certificates.
-        guard
-            let review = try await entrance.client.jsonIfPresent(
-                "/v1/reviews/\(held.entry.rawValue)"),
-            review.text("status") != "held"
+    private func issueIfReleased(_ held: HeldReads) async throws {
+        // An entry that the node does not know must not block the others.
+        guard let review = try await entrance.client.find(.review(held.entry)),
+            review.status != .held
         else { return }
-        if review.text("status") == "released", review["mintedByEntry"] == .null,
+        if review.awaitsIssue,
             let key = entrance.signingKey(held.seed, at: HeldReads.place(held.entry))
         {
             do {
                 _ = try await ReadReview(held.entry, entrance.client)
                     .mint(jobs.signer(held.account, key), channel: .web)
             } catch ClientFailure.refused(let reason) {
-                // Its key was removed, or somebody else was faster: the owner sees what is left.
+                // The key was removed, or another user was faster. The review's page shows which.
                 logger.notice("mint", metadata: ["entry": "\(held.entry)", "refused": "\(reason)"])
             }
         }
@@ -58,11 +56,11 @@ package struct MintService: Service {
     }
 }
 
-/// Readings of an upload that wait for a review, with the key that mints them then.
+/// Readings of an upload that await a review, with the key that will issue their certificates.
 struct HeldReads: Sendable {
     let entry: LogIndex
     let account: AccountID
-    /// Closed by the node's own key.
+    /// Encrypted with `portal.key`.
     let seed: [UInt8]
 
     static func place(_ entry: LogIndex) -> Seal.Place {
@@ -71,10 +69,10 @@ struct HeldReads: Sendable {
 }
 
 extension Entrance {
-    /// An administrator's key is not stored for that long. Its owner mints on the review's page.
+    /// An administrator's key is not stored for that long. Its owner issues on the review's page.
     func wait(for entries: [LogIndex], of account: AccountID, with key: SigningKey) async throws {
-        guard !entries.isEmpty, let record = try await client.validKey(key.publicKey.hex),
-            !KeyRoles(record).contains(.admin)
+        guard !entries.isEmpty, let record = try await client.validKey(key.publicKey),
+            !record.roles.contains(.admin)
         else { return }
         for entry in entries {
             let seed = Seal.encrypt(key.seed, nodeKey, at: HeldReads.place(entry))

@@ -33,7 +33,7 @@ struct ClientsPage: VisitorPage {
         ]
         let register = HTML.form(
             "/my/clients", "Register it",
-            PortalRoutes.number + ApplyPages.wish(values, problems, isOwn: false)
+            PortalRoutes.number + AccountForm.fields(values, problems, isOwn: false)
                 + values.html(fields, problems))
         let sections: HTML =
             visitor.maySponsor
@@ -181,7 +181,7 @@ struct ClientsPage: VisitorPage {
         }
         var problems: [String: String] = [:]
         if values["person"].isEmpty { problems["person"] = "Who gets the link?" }
-        guard let wish = ApplyPages.wish(from: values, &problems) else {
+        guard let wish = AccountForm.request(values, &problems) else {
             return try await page(values, problems: problems)
         }
         let roles = ClientsPage.lent.first { $0.value == values["lent"] }?.roles ?? []
@@ -199,12 +199,7 @@ struct ClientsPage: VisitorPage {
     }
 
     private func link(_ name: String, _ code: String) -> HTML {
-        """
-        <div class="notice"><p>Give \(user: name) this link. It works once, within a week, and is
-        shown only now:</p>
-        \(routes.link(toJoin: code))</div>
-
-        """
+        InvitationView(name: name, code: code, address: routes.address).notice
     }
 
     private func tell(_ application: Application, _ subject: String) async {

@@ -4,9 +4,9 @@ import Ledger
 import Primitives
 import Wire
 
-/// An account that somebody asks for; its sponsor has to say yes.
+/// A request for an account, which the sponsor must accept.
 struct Application: Sendable {
-    /// The person's number.
+    /// The user's number.
     let id: Int64
     let applicant: String
     let kind: ProtoAccountKind
@@ -14,7 +14,7 @@ struct Application: Sendable {
     let legalName: String
     let country: String
     let publicKey: PublicKey
-    /// The account's first key, closed by the node's own: it signs too when the sponsor accepts.
+    /// The account's first key, encrypted with `portal.key`. It co-signs the registration.
     let seed: [UInt8]
     let takeoverKey: PublicKey
     let made: UInt64
@@ -29,12 +29,12 @@ struct Application: Sendable {
     }
 }
 
-/// Who will log in first for an account that was registered for them.
+/// The first user of a client's account, until that user joins.
 struct FirstPerson: Sendable {
     let publicKey: PublicKey
     let sponsor: AccountID
     let name: String
-    /// The account's first key and its takeover key, closed by the node's own.
+    /// The account's first key and its takeover key, encrypted with `portal.key`.
     let seed: [UInt8]
     let takeover: [UInt8]
 
@@ -64,7 +64,7 @@ extension PortalStore {
         try await write("DELETE FROM first_person WHERE public_key = \(key)")
     }
 
-    /// A link that was lost opens nothing once there is another one.
+    /// Invalidates a link that is being replaced.
     func forgetInvitation(of key: PublicKey) async throws {
         try await write("DELETE FROM invitation WHERE public_key = \(key)")
     }
@@ -72,9 +72,9 @@ extension PortalStore {
     /// Applications that may wait for a decision.
     private static let applicationLimit = 500
     /// An application is deleted this long after it was made.
-    private static let applicationSeconds: UInt64 = 90 * 86_400
+    static let applicationSeconds: UInt64 = 90 * 86_400
 
-    /// - Returns: the person's number; nil if the login is taken.
+    /// - Returns: the user's number; nil if the login is taken.
     /// - Throws: ``Entrance/Refusal/tooManyApplications``.
     func apply(
         _ newcomer: Newcomer, _ application: Application, at now: UInt64
@@ -96,7 +96,7 @@ extension PortalStore {
         }
     }
 
-    /// Those that wait, the oldest first.
+    /// Pending applications, oldest first.
     func applications() async throws -> [Application] {
         try await applications("WHERE declined IS NULL ORDER BY made")
     }
@@ -123,7 +123,7 @@ extension PortalStore {
         }
     }
 
-    /// The account is there: its person is one like all others.
+    /// Turns the applicant into a user of the new account.
     func accept(_ application: Application, as account: AccountID) async throws {
         let key = application.publicKey
         try await write(
@@ -156,9 +156,9 @@ extension PortalStore {
 
     // MARK: Recovery
 
-    /// Writes a person who takes an account over; one of the same login and account gives way.
+    /// Stores the user who recovers an account, replacing its earlier user of the same login.
     ///
-    /// - Returns: nil where somebody of another account has the login.
+    /// - Returns: nil if a user of another account has the login.
     func takeOver(_ newcomer: Newcomer, at now: UInt64) async throws -> Int64? {
         try await queue.write { db in
             try db.execute(

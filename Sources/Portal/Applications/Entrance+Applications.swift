@@ -6,26 +6,26 @@ import Primitives
 import SwiftProtobuf
 import Wire
 
-/// What somebody logs in with from now on.
+/// A new user's login, name and password.
 struct Credentials: Sendable {
     let login: String
     let name: String
     let password: String
 }
 
-/// Accounts that people ask for, and accounts that nobody can log in for any more.
-extension Entrance {
-    /// Which account somebody asks for.
-    struct Wish: Sendable {
-        let kind: ProtoAccountKind
-        /// Empty for an individual.
-        let legalName: String
-        let country: CountryCode
-    }
+/// The description of an account that is to be registered.
+struct AccountRequest: Equatable, Sendable {
+    let kind: ProtoAccountKind
+    /// Empty for an individual.
+    let legalName: String
+    let country: CountryCode
+}
 
-    /// A person who has a key from now on, closed by a box key of the person's own.
+/// Applications, clients' first users, and recovery.
+extension Entrance {
+    /// Prepares a user: the password encrypts a new box key, which encrypts the signing key.
     ///
-    /// - Parameter sheet: the account's takeover key, where the person is to print it.
+    /// - Parameter sheet: the account's takeover key, where the user is to print it.
     func newcomer(
         _ credentials: Credentials, _ account: AccountID, _ key: SigningKey,
         sheet: SigningKey? = nil
@@ -49,13 +49,13 @@ extension Entrance {
 
     static func sheet(_ login: String) -> Seal.Place { Seal.Place(table: "sheet", id: login) }
 
-    /// Asks for an account; the session's cookie.
-    func apply(_ wish: Wish, as credentials: Credentials) async throws -> String {
+    /// Stores an application, and returns the new session's cookie.
+    func apply(_ request: AccountRequest, as credentials: Credentials) async throws -> String {
         let (key, takeover) = (try KeyFile.random(), try KeyFile.random())
         let (person, box) = try await newcomer(credentials, AccountID(0), key, sheet: takeover)
         let application = Application(
-            id: 0, applicant: credentials.name, kind: wish.kind, legalName: wish.legalName,
-            country: wish.country.description, publicKey: key.publicKey,
+            id: 0, applicant: credentials.name, kind: request.kind, legalName: request.legalName,
+            country: request.country.description, publicKey: key.publicKey,
             seed: Seal.encrypt(key.seed, nodeKey, at: Application.place(key.publicKey)),
             takeoverKey: takeover.publicKey, made: Entrance.now, declined: nil)
         guard let id = try await store.apply(person, application, at: Entrance.now) else {
@@ -68,7 +68,7 @@ extension Entrance {
     ///
     /// - Parameter signer: an admin key of the sponsor.
     func accept(_ application: Application, by signer: Signer) async throws -> AccountID {
-        // Where the answer was lost the last time, the account is there.
+        // The account exists if only the response to an earlier attempt was lost.
         if let account = try await account(of: application.publicKey) {
             try await store.accept(application, as: account)
             return account
@@ -87,10 +87,9 @@ extension Entrance {
         return account
     }
 
-    /// Whose key it is on the ledger; nil for one that it does not know.
+    /// Nil if the ledger does not know the key.
     private func account(of key: PublicKey) async throws -> AccountID? {
-        let record = try await client.jsonIfPresent("/v1/keys/\(key)")
-        return record.flatMap { AccountID(argument: $0.text("account")) }
+        try await client.find(.key(key))?.account
     }
 
     /// Registers an account whose first key is here; the key signs too.
@@ -99,24 +98,23 @@ extension Entrance {
     ) async throws -> AccountID {
         let receipt = try await signer.joined(by: key)
             .submit(.registerAccount(action), channel: .web)
-        let text = receipt.event("accountRegistered")?.text("account") ?? ""
-        guard let account = AccountID(argument: text) else {
-            throw ClientFailure.failed("the node did not say which account it is")
+        guard let account = receipt.events.first(V1.AccountRegistered.self)?.account else {
+            throw ClientFailure.failed(Phrase("The node did not report the new account’s number."))
         }
         return account
     }
 
-    /// Registers a client's account, and gives the secret by which its first person joins.
+    /// Registers a client's account, and returns the invitation for its first user.
     ///
     /// - Parameter roles: what the sponsor may do for it.
     func register(
-        _ wish: Wish, for name: String, lending roles: KeyRoles, by signer: Signer
+        _ request: AccountRequest, for name: String, lending roles: KeyRoles, by signer: Signer
     ) async throws -> (account: AccountID, code: String) {
         let (key, takeover) = (try KeyFile.random(), try KeyFile.random())
         let action = ProtoRegisterAccount.with {
-            $0.kind = wish.kind
-            $0.legalName = wish.legalName
-            $0.country = wish.country.description
+            $0.kind = request.kind
+            $0.legalName = request.legalName
+            $0.country = request.country.description
             $0.keys = [ProtoKeyGrant(key.publicKey, .all)]
             $0.takeoverKey = Data(takeover.publicKey.bytes)
             if !roles.isEmpty {
@@ -124,7 +122,7 @@ extension Entrance {
                 $0.delegateRoles = roles.rawValue
             }
         }
-        // Kept before it is signed: a node that is killed in between has not lost the account.
+        // Stored before signing, so that a crash in between loses no key.
         try await store.add(
             FirstPerson(
                 publicKey: key.publicKey, sponsor: signer.account, name: name,
@@ -140,7 +138,7 @@ extension Entrance {
         }
     }
 
-    /// Another link for who has not joined yet; nil where there is nobody, or of another sponsor.
+    /// Replaces a first user's invitation; nil if the user has joined or has another sponsor.
     func newLink(
         _ key: PublicKey, for sponsor: AccountID
     ) async throws -> (name: String, code: String)? {
@@ -152,7 +150,7 @@ extension Entrance {
         return (person.name, try await keep(signing, of: account, for: person.name))
     }
 
-    /// What an applicant waits for; nil for everybody else.
+    /// Nil unless the session is an applicant's.
     func application(_ cookie: String) async throws -> Application? {
         guard let (_, session, _) = try await open(cookie), !session.waits else { return nil }
         return try await store.application(of: session.person)
@@ -167,11 +165,10 @@ extension Entrance {
         _ account: AccountID, with code: [UInt8], as credentials: Credentials, path: String
     ) async throws -> String {
         guard let takeover = SigningKey(seed: code),
-            let found = try await client.jsonIfPresent("/v1/accounts/\(account)"),
-            found.text("takeoverKey") == takeover.publicKey.hex
+            try await client.find(.account(account))?.takeoverKey == takeover.publicKey
         else { throw Refusal.codeUnknown }
         let (key, next) = (try KeyFile.random(), try KeyFile.random())
-        // Kept before it is signed: a node that is killed in between has lost nothing.
+        // Stored before signing, so that a crash in between loses no key.
         let (person, box) = try await newcomer(credentials, account, key, sheet: next)
         guard let id = try await store.takeOver(person, at: Entrance.now) else {
             throw Refusal.loginTaken
@@ -185,20 +182,5 @@ extension Entrance {
         try await store.keep(only: person.key)
         log("account recovered", credentials.login)
         return try await begin(id, box)
-    }
-}
-
-/// The code of a recovery sheet, as people read and type it.
-enum RecoveryCode {
-    /// Groups of four digits: `3f07 99ac …`.
-    static func text(of seed: [UInt8]) -> String {
-        stride(from: 0, to: seed.count, by: 2)
-            .map { Array(seed[$0..<min($0 + 2, seed.count)]).hex }.joined(separator: " ")
-    }
-
-    /// Nil where it is no such code, however it was spaced.
-    static func seed(of text: String) -> [UInt8]? {
-        let digits = text.lowercased().filter { !$0.isWhitespace && $0 != "-" }
-        return [UInt8](hex: digits).flatMap { $0.count == Seal.keyByteCount ? $0 : nil }
     }
 }

@@ -1,0 +1,85 @@
+import Client
+import HTTPTypes
+import Localization
+import Markup
+import Primitives
+import Wire
+import Workflows
+
+/// Handles the initiative's decisions about accounts and yields.
+struct NetworkPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
+
+    func page(
+        _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        guard visitor.isInitiative else {
+            return .problem(
+                Phrase("Only the initiative can do that"),
+                tr("This page is for the administrators of the initiative’s account."), .forbidden)
+        }
+        var problems = problems
+        let country = values.filled("in") == nil ? nil : values.country("in", &problems)
+        let model = try await NetworkModel.load(values, country: country?.code, routes.client)
+        return .page(
+            NetworkView(model: model, values: values, problems: problems, notice: notice).page)
+    }
+
+    func change(_ values: FormValues) async throws -> PortalAnswer {
+        guard visitor.isInitiative else { return try await page() }
+        let isAboutAccount = ["approve", "suspend"].contains(values["do"])
+        do {
+            if isAboutAccount { return try await setStatus(values) }
+            return try await values["do"] == "cancel" ? cancel(values) : setYield(values)
+        } catch ClientFailure.refused(let reason) {
+            return try await page(
+                values, problems: [isAboutAccount ? "account" : "effective": reason.localized])
+        }
+    }
+
+    private func setStatus(_ values: FormValues) async throws -> PortalAnswer {
+        var problems: [String: String] = [:]
+        guard let id = try await values.account("account", routes.client, &problems) else {
+            return try await page(values, problems: problems)
+        }
+        let account = try await routes.client.get(.account(id))
+        let name = HTML(user: account.name)
+        if values["do"] == "approve" {
+            try await signed(Administration.approve(id).action)
+            return try await page(notice: .done(tr("{name} can act now.", ["name": name])))
+        }
+        guard ConfirmationPage.isConfirmed(values) else {
+            return NetworkView.confirmSuspension(of: account, values)
+        }
+        try await signed(Administration.suspend(id).action)
+        return try await page(
+            notice: .done(tr("The account of {name} is suspended.", ["name": name])))
+    }
+
+    private func setYield(_ values: FormValues) async throws -> PortalAnswer {
+        var problems: [String: String] = [:]
+        guard let request = YieldForm.request(values, &problems) else {
+            return try await page(values, problems: problems)
+        }
+        let (current, action) = try await request.preview(routes.client)
+        guard ConfirmationPage.isConfirmed(values) else {
+            return NetworkView.confirm(request, replacing: current, values)
+        }
+        try await signed(action)
+        return try await yields(of: request.country, tr("The yield is set."))
+    }
+
+    private func cancel(_ values: FormValues) async throws -> PortalAnswer {
+        guard let country = CountryCode(values["country"]),
+            let effective = Moment(argument: values["effective"])
+        else { return .redirect(NetworkModel.path) }
+        try await signed(Administration.cancelYield(country, effective: effective.timestamp).action)
+        return try await yields(of: country, tr("The change is cancelled."))
+    }
+
+    /// The changed country may not be on the first page of all yields.
+    private func yields(of country: CountryCode, _ result: HTML) async throws -> PortalAnswer {
+        try await page(FormValues(encoded: "in=\(country)"), notice: .done(result))
+    }
+}

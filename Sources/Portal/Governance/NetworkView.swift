@@ -1,0 +1,151 @@
+import Catalogue
+import Client
+import Localization
+import Markup
+import Primitives
+import Wire
+import Workflows
+
+/// Shows the initiative's decisions and the forms that make them.
+struct NetworkView {
+    let model: NetworkModel
+    var values = FormValues()
+    var problems: [String: String] = [:]
+    var notice = HTML.empty
+
+    var page: PortalPage {
+        PortalPage(
+            Phrase("Network"), menu: NetworkModel.path,
+            subtitle: tr("Approve accounts, and set how much energy devices can report."),
+            actions: .linkButton("/network", tr("Members and limits")),
+            hasProblems: !problems.isEmpty,
+            body: "\(notice)\(accounts)\(yields)\(HTML.columns(yieldForm, statusForm))")
+    }
+
+    private var accounts: HTML {
+        let isPending = model.status == .pending
+        let rows = model.accounts.map { account -> [HTML] in
+            [
+                .cell(
+                    .link("/accounts/\(account.id)", HTML(user: account.name)),
+                    detail: HTML(account.id.description)),
+                HTML(account.kind.phrase), HTML(value: account.country.phraseValue),
+                account.sponsor.map { .account($0, model.sponsors) } ?? .empty,
+                .button(
+                    isPending ? tr("Approve") : tr("Reactivate"), NetworkModel.path,
+                    ["do": "approve", "account": account.id.description]),
+            ]
+        }
+        let filter = HTML.FormField(
+            "status", tr("Status"),
+            .choice([ProtoAccountStatus.pending, .suspended].map { ($0.urlText, $0.label) }),
+            value: model.status.urlText)
+        let title = isPending ? tr("Accounts awaiting your approval") : tr("Suspended accounts")
+        let columns = [
+            tr("Account"), tr("Type of account"), tr("Country"), tr("Sponsor"), tr("Action"),
+        ].map(HTML.Column.text)
+        return .card(
+            title, note: tr("They can do nothing until you approve them."),
+            actions: .filterBar(
+                NetworkModel.path, [filter],
+                export: ListResource.accounts(status: model.status).spreadsheet.path),
+            .table(title, columns, rows, showsCaption: false) + model.accountLinks.html)
+    }
+
+    private var yields: HTML {
+        let rows = model.yields.map { item -> [HTML] in
+            [
+                HTML(value: item.country.phraseValue),
+                "\(grouped: item.kilowattHoursPerKilowattPeak)", HTML(user: item.source),
+                .date(item.effective), status(item),
+            ]
+        }
+        let filter = HTML.FormField(
+            "in", tr("Country"),
+            value: values["in"])
+        let table = HTML.table(
+            tr("Yields"),
+            [
+                .text(tr("Country")), .number(tr("kWh per kWp per year")), .text(tr("Source")),
+                .text(tr("Valid from")), .text(tr("Status")),
+            ],
+            rows, showsCaption: false,
+            empty: tr("No yield is set, so the network’s default applies."))
+        let problem = problems["in"].map { HTML.notice(HTML($0), .bad) } ?? .empty
+        return .card(
+            tr("Yields"),
+            actions: .filterBar(
+                NetworkModel.path, [filter],
+                export: ListResource.yields(country: model.country).spreadsheet.path),
+            problem + table + model.yieldLinks.html)
+    }
+
+    private func status(_ item: V1.Yield) -> HTML {
+        switch item.status {
+        case .inForce: .status(tr("In force"), .good)
+        case .past, nil: .status(tr("Replaced"), .neutral)
+        case .pending:
+            .row(
+                .status(tr("Pending"), .waiting)
+                    + .button(
+                        tr("Cancel"), NetworkModel.path,
+                        [
+                            "do": "cancel", "country": item.country.description,
+                            "effective": item.effective.description,
+                        ]))
+        }
+    }
+
+    private var yieldForm: HTML {
+        .card(
+            tr("Set a country’s yield"),
+            .form(
+                NetworkModel.path, tr("Preview the yield"),
+                .hidden("do", "yield") + values.html(YieldForm.fields, problems)))
+    }
+
+    private var statusForm: HTML {
+        let action = HTML.FormField(
+            "do", tr("Action"),
+            .choice([
+                ("suspend", Phrase("Suspend").localized),
+                ("approve", Phrase("Reactivate").localized),
+            ]))
+        return .card(
+            tr("Suspend or reactivate an account"),
+            .form(
+                NetworkModel.path, tr("Change status"), isPrimary: false,
+                values.html([.account(), action], problems)))
+    }
+
+    static func confirmSuspension(of account: V1.Account, _ values: FormValues) -> PortalAnswer {
+        ConfirmationPage.page(
+            tr(
+                "{name} ({id}) can do nothing until you reactivate the account.",
+                ["name": HTML(user: account.name), "id": account.id.description]),
+            values, to: NetworkModel.path, tr("Yes, suspend the account"), place: NetworkModel.path,
+            isGrave: true)
+    }
+
+    /// A wrong digit would block a whole country's readings.
+    static func confirm(
+        _ request: YieldRequest, replacing current: YieldRequest.Current, _ values: FormValues
+    ) -> PortalAnswer {
+        let old =
+            switch current {
+            case .own(let amount): tr("It is {amount} kWh now.", ["amount": amount])
+            case .networkDefault(let amount):
+                tr("The default of {amount} kWh applies now.", ["amount": amount])
+            }
+        let sentences = [
+            tr(
+                "{country}: the yield becomes <b>{amount} kWh</b> per kWp per year.",
+                ["country": request.country, "amount": request.kilowattHours]), old,
+            request.effective.map { tr("The change takes effect on {day}.", ["day": HTML.day($0)]) }
+                ?? tr("The change takes effect as soon as the network permits."),
+        ]
+        return ConfirmationPage.page(
+            sentences.joined(by: " "), values, to: NetworkModel.path, tr("Yes, set the yield"),
+            place: NetworkModel.path)
+    }
+}

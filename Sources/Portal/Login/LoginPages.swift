@@ -1,0 +1,80 @@
+import Client
+import Localization
+import Primitives
+
+/// Handles logins and invitations.
+struct LoginPages: Sendable {
+    let entrance: Entrance
+    /// Whether visitors may apply for an account.
+    let takesApplications: Bool
+
+    func login(_ values: FormValues, problem: Phrase? = nil) -> PortalPage {
+        LoginView(values: values, problem: problem).password(takesApplications: takesApplications)
+    }
+
+    func logIn(_ values: FormValues, seen: String?) async throws -> PortalAnswer {
+        let name = values["login"].lowercased()
+        let problem: Phrase
+        switch try await entrance.logIn(name, values.exact("password"), seen: seen) {
+        case .in(let cookie): return resume(values, cookie: cookie, seen: entrance.mark(of: name))
+        case .code(let cookie):
+            return .page(
+                LoginView(values: values).code, cookie: cookie, seen: entrance.mark(of: name))
+        case .wrong: problem = Phrase("Incorrect name or password.")
+        case .wait(let seconds): problem = CredentialFields.tooManyAttempts(wait: seconds)
+        case .busy: problem = Phrase("Too many people are logging in right now. Please try again.")
+        }
+        return .page(login(values, problem: problem))
+    }
+
+    func confirm(_ values: FormValues, _ cookie: String?) async throws -> PortalAnswer {
+        guard let cookie else { return .redirect("/my/login") }
+        let proof = try await entrance.confirm(cookie, code: values["code"])
+        guard let problem = proof.problem(ifWrong: CredentialFields.wrongCode) else {
+            return resume(values)
+        }
+        return .page(LoginView(values: values, problem: problem).code)
+    }
+
+    /// Continues with the form or page that the login interrupted.
+    private func resume(_ values: FormValues, cookie: String? = nil, seen: String? = nil)
+        -> PortalAnswer
+    {
+        if let form = KeptForm(in: values) { return .page(form.page, cookie: cookie, seen: seen) }
+        let target = values["to"]
+        return .redirect(KeptForm.isOwn(target) ? target : "/my", cookie: cookie, seen: seen)
+    }
+
+    // MARK: Invitations
+
+    func invitation(_ values: FormValues, problems: [String: String] = [:]) async throws
+        -> PortalAnswer
+    {
+        guard let invitation = try await entrance.invitation(values["code"]) else {
+            return .page(JoinView.unknown)
+        }
+        guard try await entrance.client.find(.key(invitation.key.publicKey)) != nil else {
+            return .page(JoinView.unconfirmed)
+        }
+        let account = try await entrance.client.get(.account(invitation.key.account))
+        return .page(
+            JoinView(
+                accountName: account.name, name: invitation.name, values: values, problems: problems
+            ).page)
+    }
+
+    func join(_ values: FormValues) async throws -> PortalAnswer {
+        let form = CredentialFields(values)
+        guard form.problems.isEmpty else {
+            return try await invitation(values, problems: form.problems)
+        }
+        do {
+            let cookie = try await entrance.join(values["code"], as: form.credentials)
+            return .redirect("/my", cookie: cookie, seen: entrance.mark(of: form.credentials.login))
+        } catch Entrance.Refusal.codeUnknown {
+            return .page(JoinView.unknown)
+        } catch let refusal as Entrance.Refusal {
+            return try await invitation(values, problems: CredentialFields.problem(refusal))
+        }
+    }
+}

@@ -1,0 +1,37 @@
+import Localization
+import Markup
+
+/// Shows a new invitation's link, which the portal cannot show again.
+struct InvitationView {
+    let name: String
+    let code: String
+    /// The portal's URL.
+    let address: String
+    /// The transaction that adds the key, if it is not final yet.
+    var pending: String?
+
+    var notice: HTML {
+        let path = "/my/join?code=\(code)"
+        let lead = tr(
+            "Give {name} this link. It works once, within a week, and is shown only now:",
+            ["name": HTML(user: name)])
+        return .secret(
+            .paragraph(lead) + .paragraph(.link(path, .code(address + path))), pending: pending)
+    }
+}
+
+extension HTML {
+    /// A notice with a secret that works once its transaction is final.
+    static func secret(_ body: HTML, pending transaction: String?) -> HTML {
+        let warning = transaction.map {
+            paragraph(
+                tr(
+                    """
+                    <b>It does not work yet:</b> too few members are online to confirm it. See \
+                    <a>its status</a>.
+                    """,
+                    link: "/my/sent/\($0)"))
+        }
+        return "<div class=\"notice\" role=\"status\">\(body)\(warning ?? .empty)</div>\n"
+    }
+}

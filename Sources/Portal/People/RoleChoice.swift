@@ -1,0 +1,39 @@
+import Ledger
+import Localization
+import Markup
+
+/// A set of permissions that a form offers. The raw values are the form's.
+enum RoleChoice: String {
+    case site, metering, trading, most, all
+
+    static let forPeople: [RoleChoice] = [.site, .metering, .trading, .all]
+    static let forTokens: [RoleChoice] = [.site, .metering, .trading, .most]
+    static let forDelegates: [RoleChoice] = [.site, .trading, .most]
+
+    var roles: KeyRoles {
+        switch self {
+        case .site: [.devices, .metering]
+        case .metering: .metering
+        case .trading: .trading
+        case .most: [.devices, .metering, .trading]
+        case .all: .all
+        }
+    }
+
+    fileprivate var phrase: Phrase {
+        switch self {
+        case .trading: Phrase("Certificates: transfer, sell and redeem")
+        case .all: Phrase("Administrator: everything")
+        case .site, .metering, .most: roles.phrase
+        }
+    }
+}
+
+extension [RoleChoice] {
+    func field(_ name: String) -> HTML.FormField {
+        .init(name, tr("Permissions"), .choice(map { ($0.rawValue, $0.phrase.localized) }))
+    }
+
+    /// Nil for a value that the form does not offer.
+    func roles(chosen value: String) -> KeyRoles? { first { $0.rawValue == value }?.roles }
+}

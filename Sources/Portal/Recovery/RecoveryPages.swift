@@ -1,0 +1,43 @@
+import Client
+import Localization
+import Primitives
+
+/// Handles printing the recovery sheet, and recovering an account with it.
+struct RecoveryPages: Sendable {
+    let routes: PortalRoutes
+
+    func sheet(_ visitor: Visitor) async throws -> PortalAnswer {
+        guard let seed = visitor.sheet else { return .page(RecoverySheetView.missing) }
+        let account = try await routes.client.get(.account(visitor.own))
+        return .page(
+            RecoverySheetView(account: account.id, legalName: account.legalName, seed: seed).page)
+    }
+
+    func page(_ values: FormValues = FormValues(), problems: [String: String] = [:]) -> PortalAnswer
+    {
+        .page(RecoveryView(values: values, problems: problems).page)
+    }
+
+    func recover(_ values: FormValues) async throws -> PortalAnswer {
+        let form = CredentialFields(values)
+        var problems = form.problems
+        let account = try await values.account("account", routes.client, &problems)
+        let code = RecoveryCode.seed(of: values["code"])
+        if code == nil {
+            problems["code"] =
+                Phrase("The code has 16 groups of four characters: 0 to 9 and a to f.").localized
+        }
+        guard problems.isEmpty, let account, let code else {
+            return page(values, problems: problems)
+        }
+        do {
+            let cookie = try await routes.entrance.recover(
+                account, with: code, as: form.credentials, path: routes.jobs.files.path(of: account)
+            )
+            let mark = routes.entrance.mark(of: form.credentials.login)
+            return .redirect("/my/sheet", cookie: cookie, seen: mark)
+        } catch let refusal as Entrance.Refusal {
+            return page(values, problems: CredentialFields.problem(refusal))
+        }
+    }
+}

@@ -1,0 +1,34 @@
+import Localization
+import Markup
+
+/// The form that recovers an account with its recovery sheet.
+struct RecoveryView {
+    var values = FormValues()
+    var problems: [String: String] = [:]
+
+    var page: PortalPage {
+        let fields: [HTML.FormField] = [
+            .account(), .init("code", tr("Recovery code"), hint: tr("Spaces do not matter.")),
+        ]
+        return PortalPage(
+            Phrase("Forgot your password?"), hasProblems: !problems.isEmpty,
+            body: .narrow(
+                .lead(
+                    tr(
+                        """
+                        Ask an administrator of your account to end your access and invite you \
+                        again, under People.
+                        """
+                    )),
+                .paragraph(
+                    tr(
+                        """
+                        Is nobody left who can log in? Then use the recovery sheet. All other \
+                        access to the account ends, and you get a new sheet.
+                        """
+                    )),
+                .form(
+                    "/my/recover", tr("Recover the account"),
+                    values.html(fields, problems) + CredentialFields.html(values, problems))))
+    }
+}

@@ -1,0 +1,58 @@
+import Catalogue
+import Client
+import Primitives
+import Wire
+
+/// A page of reviews, newest first: all accounts' for a reviewer, otherwise the account's own.
+struct ReviewListModel {
+    static let path = "/my/reviews"
+    private static let pageSize = 20
+
+    var isReviewer: Bool
+    var owner = OwnerFilter()
+    var status: ProtoReviewStatus?
+    var reviews: [V1.Review]
+    var summaries: [LogIndex: V1.ReadSummary]
+    let names: AccountNames
+    /// Only of the account's own devices, since names are private.
+    var deviceNames: [DeviceID: String] = [:]
+    var links = PageLinks()
+
+    static func load(_ query: FormValues, _ visitor: Visitor, _ routes: PortalRoutes) async throws
+        -> ReviewListModel
+    {
+        let client = routes.client
+        let owner =
+            visitor.isReviewer
+            ? try await OwnerFilter.load(query, client) : OwnerFilter(account: visitor.account)
+        let status =
+            visitor.isReviewer && query["status"].isEmpty
+            ? .held : ProtoReviewStatus(word: query["status"])
+        let page = try await client.page(
+            .reviews(account: owner.account, status: status), after: query.filled("cursor"),
+            limit: pageSize)
+        let summaries = try await routes.summaries.of(page.items.map(\.entry))
+        let own = page.items.filter { $0.account == visitor.account }.compactMap {
+            summaries[$0.entry]?.firstDevice
+        }
+        return ReviewListModel(
+            isReviewer: visitor.isReviewer, owner: owner, status: status, reviews: page.items,
+            summaries: summaries,
+            names: try await client.names(of: page.items.map(\.account)),
+            deviceNames: try await routes.names(of: own, ownedBy: visitor.account),
+            links: PageLinks(path, query, keeping: ["status", OwnerFilter.name], next: page.next))
+    }
+}
+
+extension PortalRoutes {
+    /// The private names of an account's devices.
+    func names(of devices: [DeviceID], ownedBy account: AccountID) async throws -> [DeviceID:
+        String]
+    {
+        guard !devices.isEmpty else { return [:] }
+        let names = try await store.deviceNames(of: account)
+        return try await client.devices(devices).compactMapValues {
+            $0.externalIdHash.flatMap { names[$0.hex] }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+import Catalogue
+import Client
+import Localization
+import Markup
+import Primitives
+import Wire
+
+/// Lists readings that were held for a review.
+struct ReviewListView {
+    let model: ReviewListModel
+
+    var page: PortalPage {
+        let statuses = [ProtoReviewStatus.held, .released, .freed].map { ($0.urlText, $0.label) }
+        let status = HTML.FormField(
+            "status", tr("Status"), .choice([("all", Phrase("Any status").localized)] + statuses),
+            value: model.status?.urlText ?? "all")
+        let list = ListResource.reviews(account: model.owner.account, status: model.status)
+        let title = model.isReviewer ? tr("Readings to review") : tr("Your readings")
+        let table = HTML.table(
+            title,
+            [
+                .text(tr("Device")), .text(tr("Owner")), .text(tr("Period")),
+                .number(tr("Readings")), .number("kWh"), .text(tr("Submitted")),
+                .text(tr("Status")),
+            ],
+            model.reviews.map(row), showsCaption: false,
+            empty: model.status == .held ? tr("Nothing is pending.") : nil)
+        let filters = HTML.filterBar(
+            ReviewListModel.path, model.isReviewer ? [model.owner.field, status] : [status],
+            export: list.spreadsheet.path)
+        return PortalPage(
+            Phrase("Reviews"), menu: ReviewListModel.path,
+            subtitle: tr(
+                """
+                Readings far above a device’s expected generation become certificates only after \
+                an independent review.
+                """
+            ),
+            body: model.owner.notice
+                + .card(title, note: tr("Newest first"), actions: filters, table + model.links.html)
+        )
+    }
+
+    private func row(_ review: V1.Review) -> [HTML] {
+        let summary = model.summaries[review.entry]
+        let devices = summary.map { summary in
+            summary.deviceCount == 1
+                ? HTML(
+                    user: model.deviceNames[summary.firstDevice] ?? summary.firstDevice.description)
+                : tr("{count} device", plural: "{count} devices", count: summary.deviceCount)
+        }
+        return [
+            .cell(
+                .link(review.path, devices ?? tr("Readings")), detail: "#\(review.entry.rawValue)"),
+            HTML(user: model.names[review.account]), summary?.period ?? .empty,
+            HTML(value: review.readsCount.phraseValue),
+            summary.map { "\(decimal: $0.wattHours.thousandth)" } ?? .empty,
+            .date(review.submitted), review.badge,
+        ]
+    }
+}
+
+extension V1.Review {
+    var path: String { "\(ReviewListModel.path)/\(entry.rawValue)" }
+
+    var awaitsIssue: Bool { status == .released && mintedByEntry == nil }
+
+    var isWithdrawn: Bool { status == .freed && reviewer == account }
+
+    var badge: HTML {
+        if isWithdrawn { return .status(tr("Withdrawn"), .neutral) }
+        if awaitsIssue { return .status(tr("Ready to issue"), .waiting) }
+        return .status(
+            HTML(status.phrase), status == .held ? .waiting : status == .released ? .good : .bad)
+    }
+}

@@ -1,0 +1,24 @@
+import Client
+import Markup
+
+/// The links from one page of a node's list to its first and next pages.
+struct PageLinks: Equatable, Sendable {
+    var first: String?
+    var next: String?
+
+    var html: HTML { .pager(first: first, next: next) }
+}
+
+extension PageLinks {
+    /// - Parameters:
+    ///   - filters: the names of the query's parameters that the links preserve.
+    ///   - parameter: the name of the cursor's parameter.
+    init(
+        _ path: String, _ query: FormValues, keeping filters: [String] = [],
+        parameter: String = "cursor", next cursor: String?
+    ) {
+        let kept = filters.map { (name: $0, value: query.filled($0)) }
+        first = query.filled(parameter).map { _ in NodeClient.address(path, kept) }
+        next = cursor.map { NodeClient.address(path, kept + [(parameter, $0)]) }
+    }
+}
