@@ -36,7 +36,8 @@ enum AccountForm {
                     "Its legal name, which becomes public. Leave it empty for a private person."),
                 isRequired: false, completion: "organization"),
             .init(
-                "country", tr("Country"), hint: tr("Its code or name."), completion: "country-name"),
+                "country", tr("Country"), hint: tr("Its code or name."),
+                completion: "country-name"),
         ]
         return values.html(fields, problems)
     }

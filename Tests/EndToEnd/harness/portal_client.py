@@ -24,7 +24,8 @@ class PortalNetwork(RunningNetwork):
         cls.port = processes.free_port()
         with open(cls.config, encoding="utf-8") as file:
             settings = json.load(file)
-        settings["node"]["portal"] = {"port": cls.port, "sponsor": "A1", "mail": cls.mail_program()}
+        settings["node"]["portal"] = {"port": cls.port, "sponsor": "A1", "mail": cls.mail_program(),
+                                      "contact": "help@north.example"}
         with open(cls.config, "w", encoding="utf-8") as file:
             json.dump(settings, file)
         cls.network.kill()

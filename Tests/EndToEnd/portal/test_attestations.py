@@ -1,5 +1,5 @@
-"""Attestors in the portal: they compare a plant's readings with their own, vouch for them, and take
-it back.
+"""Attestors in the portal: they compare a facility's readings with their own, attest them, and revoke
+the attestation.
 """
 
 import datetime
@@ -32,7 +32,7 @@ class AttestationTests(PortalNetwork):
         place = f"/my/attestations/{entry}"
         self.assertIn("awaiting your attestation", auditor.ask("GET", "/my")[2])
         page = auditor.ask("GET", "/my/attestations")[2]
-        for words in (place, "F-1", "2023-06-01", "2023-07-01", "12\u202f000", "nobody yet"):
+        for words in (place, "F-1", "2023-06-01", "2023-06-30", "12,000", "Nobody yet"):
             self.assertIn(words, page)
 
         def compare(client, text):
@@ -42,10 +42,12 @@ class AttestationTests(PortalNetwork):
         job, page = compare(auditor, june(third=399_999))
         for words in ("Where they differ", "1 of 30 readings", "2023-06-03", "399.999", "29 of 30"):
             self.assertIn(words, page)
-        self.assertNotIn("Vouch for them", page)
+        self.assertNotIn("Attest readings", page)
+        self.assertEqual(auditor.ask("GET", f"{job}?format=csv")[2].splitlines()[1:],
+                         ["D1,2023-06-03T00:00:00Z,2023-06-04T00:00:00Z,400000,399999"])
         self.assertIn("nothing was signed", auditor.ask("POST", job, {})[2])
         job, page = compare(auditor, june("BARN"))
-        self.assertIn("another plant", page)
+        self.assertIn("another facility", page)
         self.assertIn("nothing was signed", auditor.ask("POST", job, {})[2])
         for far in (2**63, 2**64 - 1):
             self.assertIn("30 of 30 readings", compare(auditor, june().replace("400000", str(far)))[1])
@@ -58,9 +60,10 @@ class AttestationTests(PortalNetwork):
         # As a logger's portal saves it: other columns, kWh, and no name of the only device.
         job, page = compare(auditor, "Date;Energy (kWh)\n" + "".join(f"{day};400,0\n" for day in DAYS[:-1]))
         self.assertIn("All readings agree", page)
-        self.assertIn("You vouch for these readings now", auditor.ask("POST", job, {})[2])
+        self.assertIn("You have attested these readings", auditor.ask("POST", job, {})[2])
         self.assertEqual(auditor.ask("POST", job, {})[:2], (303, place))
-        self.assertIn("You vouch for these", auditor.ask("GET", "/my/attestations")[2])
+        self.assertIn(place, auditor.ask("GET", "/my/attestations?show=attested")[2])
+        self.assertNotIn(place, auditor.ask("GET", "/my/attestations")[2])
         self.assertNotIn("awaiting your attestation", auditor.ask("GET", "/my")[2])
 
         # An operator reads a counter at the same times.
@@ -69,7 +72,7 @@ class AttestationTests(PortalNetwork):
             f"M-77,{day},{5_000 + 400 * number},kWh\n" for number, day in enumerate(DAYS))
         job = compare(operator, counter)[0]
         self.assertIn("All readings agree", operator.ask("GET", f"{job}?kind=aggregate")[2])
-        self.assertIn("You vouch", operator.ask("POST", job, {"kind": "aggregate"})[2])
+        self.assertIn("You have attested", operator.ask("POST", job, {"kind": "aggregate"})[2])
         self.drec("verification", "issue", entry, *school)
         self.assertEqual(self.generated(auditor), ("12000000", "12000000", "0"))
         self.drec("redeem", f"DREC{project}-2023-1..1000", "--beneficiary", "B", "--location", "USA",
@@ -80,7 +83,9 @@ class AttestationTests(PortalNetwork):
 
         self.assertIn("are frozen until", auditor.ask("POST", place, {"reason": "clerical"})[2])
         self.assertIn("awaiting your attestation", auditor.ask("GET", "/my")[2])
-        # Who has sent them has no say, whatever is posted.
+        self.assertIn("?show=frozen", auditor.ask("GET", "/my/attestations")[2])
+        self.assertIn(place, auditor.ask("GET", "/my/attestations?show=frozen")[2])
+        # The owner has no say, whatever is posted.
         owner = self.member("school", school)
         self.assertNotIn("Compare", owner.ask("GET", place)[2])
         job = compare(owner, june())[0]

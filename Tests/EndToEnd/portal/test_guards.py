@@ -73,7 +73,7 @@ class GuardCase(PortalNetwork):
 
 class AccessTests(GuardCase):
     def ending(self, administrator, name):
-        row = next(row for row in administrator.ask("GET", "/my/people")[2].split("<li>") if f"<bdi>{name}<" in row)
+        row = next(row for row in administrator.ask("GET", "/my/people")[2].split("<tr>") if f"<bdi>{name}<" in row)
         return {"remove": re.search(r'name="remove" value="(\w+)"', row).group(1)}
 
     def test_what_a_person_has_made_ends_with_their_access_unless_it_is_kept(self):
@@ -86,7 +86,7 @@ class AccessTests(GuardCase):
             self.colleague(person, f"guest-of-{name}", "metering")
         question = words(ann.ask("POST", "/my/people", self.ending(ann, "eve"))[2])
         self.assertRegex(
-            question, r"also created: logger of eve \(a program\) , A monthly order .*invited guest-of-eve"
+            question, r"also created: logger of eve \(API token\) and Monthly order\..*invited guest-of-eve"
         )
         ann.ask("POST", "/my/people", {**self.ending(ann, "eve"), "sure": "yes"})
         ann.ask("POST", "/my/people", {**self.ending(ann, "kim"), "sure": "yes", "made": "keep"})
@@ -95,7 +95,9 @@ class AccessTests(GuardCase):
         ]
         self.assertEqual(statuses, [401, 422, 422])
         self.assertEqual(ann.ask("GET", "/my/orders")[2].count("Each month, transfer"), 1)
-        self.assertIn("eve, whose access has ended", ann.ask("GET", "/my/activity")[2])
+        activity = words(ann.ask("GET", "/my/activity")[2])
+        self.assertIn("eve , whose access has ended", activity)
+        self.assertIn("Ended the access of eve , logger of eve (API token) and Monthly order ann", activity)
         # The key file, Ann, two guests, Kim's order, and two tokens with their upload keys.
         self.assertIn("uses 9 of its 32 keys", words(ann.ask("GET", "/my/people")[2]))
 
@@ -125,7 +127,7 @@ class AccessTests(GuardCase):
             key = json.loads(self.network.get(f"/v1/keys/{entry['signers'][0]['publicKey']}")[1])
             self.assertEqual(key["roles"], ["devices", "metering"])
         activity = words(ann.ask("GET", "/my/activity")[2])
-        self.assertRegex(activity, r"logger \(a program\) · .* uma · CSV")
+        self.assertRegex(activity, r"logger \(API token\) · .* uma · CSV")
 
     def test_a_link_brings_no_form(self):
         _, _, ann = self.company("lina")
@@ -160,6 +162,7 @@ class AccessTests(GuardCase):
             self.assertEqual(clerk.ask(method, path, values)[:2], (303, "/my/you"))
         ann.ask("POST", "/my/you", {"do": "off", "password": PASSWORD})
         self.assertIn("asks for a code", ann.ask("GET", "/my/you")[2])
+        self.assertEqual(clerk.ask("GET", "/my/help")[0], 200)
         clerk.ask("POST", "/my/you", {"do": "on", "secret": secret, "code": code(secret, int(time.time()) // 30)})
         self.assertEqual(clerk.ask("GET", "/my")[0], 200)
 

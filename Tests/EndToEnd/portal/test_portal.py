@@ -82,7 +82,7 @@ class PortalGuardTests(PortalNetwork):
         ann, bob = Client(self.port), Client(self.port)
         ann.join(self.invite("Ida", self.developer), "ida")
         bob.join(self.invite("Bob", self.developer), "bob")
-        rows = ann.ask("GET", "/my/people")[2].split("<li>")
+        rows = ann.ask("GET", "/my/people")[2].split("<tr>")
         row = next(row for row in rows if "<bdi>bob</bdi>" in row)
         key = re.search(r'name="remove" value="([0-9a-f]{64})"', row).group(1)
         self.assertEqual(bob.ask("GET", "/my")[0], 200)
@@ -224,7 +224,7 @@ class PortalWalkTests(PortalWalk):
         self.look(page)
         self.fill(page, login=f"dora{number}", password=PASSWORD)
         page.click("text=Begin")
-        page.click("nav >> text=Devices")
+        self.menu(page, "Devices")
         device = f"CLINIC-{number}"
         self.fill(page, externalId=device, countryCode="Kenya", latitude="-1.28",
                   longitude=f"36.{82 + number}", capacity="12.5", commissioningDate="2021-05-31",
@@ -237,7 +237,7 @@ class PortalWalkTests(PortalWalk):
         page.click(".feed li:last-child a")
         page.wait_for_selector("text=A new meter")
         self.look(page)
-        page.click("nav >> text=Readings")
+        self.menu(page, "Readings")
         path = self.write("june.csv", "Datum;Erzeugung\n" + "".join(
             f"{day:02}/06/202{2 + number};{40 + day % 5},5\n" for day in range(1, 13)))
         page.set_input_files("[name=file]", path)
@@ -259,7 +259,7 @@ class PortalWalkTests(PortalWalk):
         page.click("main button.primary:has-text('Issue')")
         page.wait_for_selector("h2:text('Done')")
         self.assertIn("12 recorded", page.inner_text("main"))
-        page.click("nav >> text=Certificates")
+        self.menu(page, "Certificates")
         self.look(page)
         transfer = page.locator("form:has([value=transfer])")
         self.fill(transfer, amount="300", to="a3")
@@ -270,11 +270,11 @@ class PortalWalkTests(PortalWalk):
         page.wait_for_selector("text=What it changed")
         # The buyer uses them, and has a statement to show.
         page.goto(self.home + "/my")
-        page.click("text=Log out")
+        self.menu(page, "Log out")
         page.goto(self.invite("Bea", self.buyer))
         self.fill(page, login=f"bea{number}", password=PASSWORD)
         page.click("text=Begin")
-        page.click("nav >> text=Certificates")
+        self.menu(page, "Certificates")
         use = page.locator("form:has([value=use])")
         self.fill(use, amount="250", beneficiary="Blue Lake Foods", location="Germany",
                   purpose="Scope 2 report", period=f"202{2 + number}")
@@ -293,7 +293,7 @@ class PortalWalkTests(PortalWalk):
             self.addCleanup(context.close)
             page = context.new_page()
             page.set_default_timeout(1_000 * PATIENCE)
-            for path in ("login", "register", "recover", "code"):
+            for path in ("login", "register", "recover", "code", "help"):
                 if state is None:
                     page.goto(f"{self.home}/my/{path}")
                     self.look(page)
@@ -303,14 +303,14 @@ class PortalWalkTests(PortalWalk):
                 page.click("text=Begin")
                 state = context.storage_state()
             for path in ("", "/devices", "/readings", "/certificates",
-                         "/people", "/activity", "/clients", "/network", "/you"):
+                         "/people", "/activity", "/clients", "/network", "/you", "/reviews", "/attestations", "/help"):
                 with self.subTest(path=path, width=width):
                     page.goto(f"{self.home}/my{path}")
                     self.assertNotIn("That did not work", page.inner_text("main"))
                     self.look(page)
             # What is shown once has long lines.
             page.goto(self.home + "/my/people")
-            page.click("text=Let a program act")
+            page.click("text=Create an API token")
             form = page.locator("form:has([value=program])")
             self.fill(form, program="Monitoring")
             form.locator("button").click()
@@ -366,7 +366,7 @@ class PortalWalkTests(PortalWalk):
         self.assertIn("297 recorded, 0 already known, 3 refused", page.inner_text("main"))
         self.look(page)
         right = "".join(row.replace("0,2", "0.2") for row in rows)
-        page.click("nav >> text=Devices")
+        self.menu(page, "Devices")
         self.upload(page, self.write("right.csv", columns + right), "Register these devices")
         page.wait_for_selector("h2:text('Done')")
         self.assertIn("3 recorded, 297 already known, 0 refused", page.inner_text("main"))
@@ -375,7 +375,7 @@ class PortalWalkTests(PortalWalk):
         reads = "".join(
             f"HOME-{number},{start + datetime.timedelta(day)},{start + datetime.timedelta(day + 1)},"
             f"{400 + day}\n" for day in range(365) for number in range(20))
-        page.click("nav >> text=Readings")
+        self.menu(page, "Readings")
         self.upload(page, self.write("year.csv", "device,start,end,wh\n" + reads),
                     "Issue 4,248 D-RECs")
         job, state = page.url, context.storage_state()
@@ -398,13 +398,13 @@ class PortalWalkTests(PortalWalk):
     def test_the_only_administrator_has_lost_the_password(self):
         for mark, page in self.small_and_large():
             account, code = self.open_account(page, f"abel-{mark}")
-            page.click("text=Log out")
-            page.click("text=Password lost")
+            self.menu(page, "Log out")
+            page.click("text=Forgot your password?")
             self.look(page)
             self.fill(page, account=account, code=code, name="Abel", login=f"abel-{mark}",
                       password=PASSWORD[::-1])
-            page.click("text=Take the account over")
-            page.wait_for_selector(f"text=Recovery sheet of {account}")
+            page.click("text=Recover the account")
+            page.wait_for_selector(f"dd:text-is('{account}')")
             self.assertNotIn(code.strip(), page.inner_text("main"))
             page.click("text=It is on paper")
             self.assertIn("How to begin", page.inner_text("main"))
@@ -423,8 +423,8 @@ class PortalWalkTests(PortalWalk):
             page.wait_for_selector("text=can act")
             self.fill(page.locator("form:has([value=yield])"), country="Kenya",
                       source="Global Solar Atlas", effective="2033-01-01", **{"yield": "1650"})
-            page.click("text=Set it")
-            page.click("text=Yes, set it")
+            page.click("text=Preview the yield")
+            page.click("text=Yes, set the yield")
             page.wait_for_selector("text=The yield is set")
             self.look(page)
             page.click("button:text('Cancel')")

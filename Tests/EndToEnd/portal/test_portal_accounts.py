@@ -3,6 +3,7 @@ recovery sheet; and what the initiative decides.
 """
 
 import email
+import email.policy
 import email.utils
 import hmac
 import html
@@ -48,7 +49,7 @@ class PortalAccountTests(PortalNetwork):
         for changes, says in (
                 ({"country": "Atlantis"}, "No country"), ({"password": "short"}, "5 characters"),
                 ({"kind": "auditor", "legalName": ""}, "Only companies"),
-                ({"kind": "initiative"}, "Choose one"), ({"name": ""}, "Who are you?")):
+                ({"kind": "initiative"}, "Choose one"), ({"name": ""}, "Enter your name")):
             with self.subTest(changes=changes):
                 answer = self.apply("amina", **changes)[1]
                 self.assertEqual(answer[0], 422)
@@ -59,6 +60,8 @@ class PortalAccountTests(PortalNetwork):
         # There is nothing to do before the member has answered.
         for path in ("/my", "/my/devices", "/my/people"):
             self.assertIn("awaiting approval", amina.ask("GET", path)[2])
+        for client in amina, Client(self.port):
+            self.assertIn("mailto:help@north.example", client.ask("GET", "/my/help")[2])
         staff = self.member("staff", self.initiative)
         self.assertIn("for an account", staff.ask("GET", "/my")[2])
         page = staff.ask("GET", "/my/clients")[2]
@@ -90,7 +93,7 @@ class PortalAccountTests(PortalNetwork):
         staff.ask("POST", "/my/clients", {"application": number, "answer": "accept"})
         self.assertIn("Print the recovery sheet", cleo.ask("GET", "/my")[2])
         sheet = cleo.ask("GET", "/my/sheet")[2]
-        account = re.search(r"Recovery sheet of (A\d+)", sheet).group(1)
+        account = re.search(r"<dd>(A\d+)</dd>", sheet).group(1)
         code = re.search(r"<code>([0-9a-f ]{79})</code>", sheet).group(1)
         cleo.ask("POST", "/my/sheet", {})
         self.assertEqual(cleo.ask("GET", "/my/sheet")[0], 404)
@@ -108,7 +111,7 @@ class PortalAccountTests(PortalNetwork):
         answer = lost.ask("POST", "/my/recover", {**values, "login": "staff2"})
         self.assertIn("already taken", answer[2])
         self.assertEqual(lost.ask("POST", "/my/recover", values)[:2], (303, "/my/sheet"))
-        self.assertIn("Recovery sheet of " + account, lost.ask("GET", "/my/sheet")[2])
+        self.assertIn(f"<dd>{account}</dd>", lost.ask("GET", "/my/sheet")[2])
         self.assertIn("The recovery sheet", lost.ask("GET", "/my/activity")[2])
         # Who was in is out, and the old sheet is worth nothing.
         self.assertEqual(cleo.ask("GET", "/my")[0], 303)
@@ -189,7 +192,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual(fay.join(lost, "fay")[0], 404)
         self.assertEqual(fay.join(link, "fay")[:2], (303, "/my"))
         self.assertIn("already joined", agent.ask("POST", "/my/clients", {"link": key})[2])
-        self.assertIn("Recovery sheet of " + account, fay.ask("GET", "/my/sheet")[2])
+        self.assertIn(f"<dd>{account}</dd>", fay.ask("GET", "/my/sheet")[2])
 
         self.assertIn("Lake Farm", agent.ask("GET", "/my/clients")[2])
         self.assertEqual(agent.ask("POST", "/my/act", {"account": "A1"})[0], 422)
@@ -209,7 +212,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("This form was for", page)
         self.assertIn(f"({account})</h1>", page)
         page = agent.ask("POST", "/my/act", self.fields(page))[2]
-        self.assertIn("What you had filled in is still here", page)
+        self.assertIn("Your input is still here", page)
         self.assertNotIn("LATE", fay.ask("GET", "/my/devices")[2])
         self.assertIn("is registered", agent.ask("POST", "/my/devices", self.fields(page))[2])
         self.assertIn("LATE", fay.ask("GET", "/my/devices")[2])
@@ -222,7 +225,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("BARN", fay.ask("GET", "/my/devices")[2])
         # What was not lent: certificates and people.
         self.assertNotIn("Transfer them", agent.ask("GET", "/my/certificates")[2])
-        self.assertNotIn("Invite somebody", agent.ask("GET", "/my/people")[2])
+        self.assertNotIn("Invite a colleague", agent.ask("GET", "/my/people")[2])
         activity = fay.ask("GET", "/my/activity")[2]
         self.assertIn("Web form", activity)
         self.assertIn('href="/accounts/A2"', activity)
@@ -255,10 +258,13 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("can act", staff.ask(
             "POST", "/my/network", {"do": "approve", "account": account})[2])
         self.assertEqual(self.json("show", account)["status"], "active")
+        self.assertIn("Approved <bdi>New Agents", staff.ask("GET", "/my/activity?action=approveAccount")[2])
+        staff.ask("POST", "/my/network", {"do": "suspend", "account": "New Agents", "sure": "yes"})
+        self.assertIn("New Agents", staff.ask("GET", "/my/network?status=suspended")[2])
         values = {"do": "yield", "country": "Kenya", "yield": "1650", "source": "A <table>",
                   "effective": "2033-01-01"}
         self.assertRegex(staff.ask("POST", "/my/network", values)[2],
-                         r"Kenya becomes <strong>1\D?650 kWh.* the default of [1-9]")
+                         r"Kenya: the yield becomes <strong>1,650 kWh.* The default of [1-9]")
         self.assertNotIn("A &lt;table&gt;", staff.ask("GET", "/my/network")[2])
         values["sure"] = "yes"
         for changes in ({"country": "?"}, {"yield": "much"}, {"source": ""},
@@ -286,7 +292,7 @@ class PortalAccountTests(PortalNetwork):
         thief = Client(self.port)
         onward = {"to": "/my/devices"}
         page = thief.ask("POST", "/my/login", {**login, **onward})[2]
-        self.assertIn("The code of your app", page)
+        self.assertIn("Enter your login code", page)
         self.assertIn('name="to" value="/my/devices"', page)
         for path in ("/my", "/my/you", "/my/people"):
             self.assertEqual(thief.ask("GET", path)[0], 303, path)
@@ -298,7 +304,7 @@ class PortalAccountTests(PortalNetwork):
         change = {"do": "password", "old": PASSWORD, "new": "another " + PASSWORD}
         self.assertEqual(lea.ask("POST", "/my/you", {**change, "old": "x" * 15})[0], 422)
         self.assertEqual(lea.ask("POST", "/my/you", {**change, "new": "short"})[0], 422)
-        self.assertIn("It is changed", lea.ask("POST", "/my/you", change)[2])
+        self.assertIn("Your password is changed", lea.ask("POST", "/my/you", change)[2])
         self.assertEqual((thief.ask("GET", "/my")[0], lea.ask("GET", "/my")[0]), (303, 200))
         self.assertEqual(thief.ask("POST", "/my/login", login)[0], 401)
         lea.ask("POST", "/my/you", {"do": "off", "password": change["new"]})
@@ -382,11 +388,23 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual((letter["From"], letter["MIME-Version"]), ("drec@127.0.0.1", "1.0"))
         self.assertAlmostEqual(email.utils.parsedate_to_datetime(letter["Date"]).timestamp(), time.time(), delta=3_600)
 
+        # The applicant's language counts, not the sponsor's. The pseudo-language has no ASCII letters.
+        os.remove(letters)
+        Client(self.port).ask("POST", "/my/register?lang=en-XA",
+                              {**WISH, "legalName": "Far School", "login": "awa@far.example", "name": "Awa"})
+        number = re.search(r'value="(\d+)"', staff.ask("GET", "/my/clients")[2].split("Far School")[1]).group(1)
+        staff.ask("POST", "/my/clients", {"application": number, "answer": "accept"})
+        text = processes.poll("the second letter is there", said)
+        letter = email.message_from_string(text, policy=email.policy.strict)
+        self.assertEqual((text.isascii(), letter["Subject"].isascii()), (True, False))
+        lines = letter.get_content().splitlines()
+        self.assertEqual((lines[0], lines[-1]), (letter["Subject"], f"{self.home}/my"))
+
     def test_yesterdays_file_brings_nobody_back(self):
         bob, ann = self.member("bob5", self.developer), self.member("ann5", self.developer)
         store = self.path("net/node-0/portal/portal.sqlite")
         shutil.copy(store, self.path("yesterday"))
-        row = next(row for row in ann.ask("GET", "/my/people")[2].split("<li>") if "bob5" in row)
+        row = next(row for row in ann.ask("GET", "/my/people")[2].split("<tr>") if "bob5" in row)
         key = re.search(r'name="remove" value="([0-9a-f]{64})"', row).group(1)
         ann.ask("POST", "/my/people", {"remove": key, "sure": "yes"})
         self.network.kill()
@@ -498,7 +516,7 @@ class PortalAccountTests(PortalNetwork):
             self.assertEqual((answer[0], answer[2]["status"]), (status, status), (path, body, answer))
         self.assertEqual(self.act(token, "/v1/jobs/999999", None)[0], 404)
 
-        rows = zoe.ask("GET", "/my/people")[2].split("<li>")
+        rows = zoe.ask("GET", "/my/people")[2].split("<tr>")
         row = next(row for row in rows if "Loader" in row)
         key = re.search(r'name="remove" value="([0-9a-f]{64})"', row).group(1)
         zoe.ask("POST", "/my/people", {"remove": key, "sure": "yes"})

@@ -33,7 +33,7 @@ class ReviewWalkTests(PortalWalk):
 
             self.enter(page, f"Hana{mark}", owner)
             self.look(page)
-            page.click("nav >> text=Certificates")
+            self.menu(page, "Certificates")
             page.click("text=Monthly orders")
             self.fill(page.locator("form:has([name=share])"), beneficiary="The Otieno family",
                       location="Kenya", purpose="Our own electricity")
@@ -41,30 +41,32 @@ class ReviewWalkTests(PortalWalk):
             page.click("text=Yes, do it each month")
             page.wait_for_selector("text=each month from now on")
             self.look(page)
-            page.click("text=Log out")
+            self.menu(page, "Log out")
 
             self.enter(page, f"Rita{mark}", auditor)
             page.click("text=awaiting your review")
             page.click("tbody tr:first-child a")
-            for words in ("2023-09-07", "on 7 days of 2023-09", "is expected to generate about"):
+            for words in ("7 Sep 2023", "on 7 days of September 2023", "is expected to generate about"):
                 self.assertIn(words, page.inner_text("main"))
-            # The band is a day's share of what the month is expected to give; the held day rises above it.
+            # The lines are a day's share of what the month is expected to give; the held day rises above them.
             month = next(month for month in json.loads(self.network.get(f"/v1/devices/{device}/months")[1])["items"]
                          if month["month"] == "2023-09")
-            band, held = page.locator("svg rect.expected"), page.locator("svg rect.redeemed")
-            top, height = (int(band.get_attribute(name)) for name in ("y", "height"))
-            self.assertEqual((held.get_attribute("height"), held.get_attribute("y")), ("100", "4"))
-            for edge, name in (top, "expectedToWattHours"), (top + height, "expectedFromWattHours"):
-                self.assertAlmostEqual(104 - edge, 100 * month[name] / 30 / energy[-1], delta=2)
-            self.assertGreater(band.bounding_box()["height"], 0)
+            held = page.locator(".bars rect.sun:not(.partial)")
+            self.assertEqual(held.text_content(), "7 Sep 2023: 150 kWh")
+            top, height = (float(held.get_attribute(name)[:-1]) for name in ("y", "height"))
+            for line, y, name in (("rect:not(.sun)", "y", "expectedToWattHours"),
+                                  (".trace", "y1", "expectedFromWattHours")):
+                edge = float(page.locator(f".bars {line}").first.get_attribute(y)[:-1])
+                self.assertAlmostEqual((top + height - edge) / height, month[name] / 30 / energy[-1], delta=0.02)
+            self.assertGreater(held.bounding_box()["height"], 0)
             self.look(page)
-            page.click("text=They are right")
+            page.click("text=Release readings")
             page.wait_for_selector("text=on the ledger")
-            page.click("text=Log out")
+            self.menu(page, "Log out")
             # Sent by the command line, so the portal has no key that could mint them by itself.
             self.assertEqual(len(self.json("reads", "deferred", "--account", home)["items"]), 1)
             self.enter(page, f"Hugo{mark}", owner)
             page.click("text=Readings were released")
-            page.click("text=Make certificates")
+            page.click("button:text('Issue certificates')")
             page.wait_for_selector("text=have become certificates")
-            page.click("text=Log out")
+            self.menu(page, "Log out")

@@ -35,10 +35,12 @@ class PortalReviewTests(PortalNetwork):
         self.assertIn("another reviewer decides", self.member("sponsor", self.initiative).ask("GET", place)[2])
         self.assertIn("awaiting your review", judge.ask("GET", "/my")[2])
         page = judge.ask("GET", place)[2]
-        for words in ("expected to generate", "2023-09-07", ">150<", "They are right"):
+        for words in ("expected to generate", "2023-09-07", ">150<", "Release readings"):
             self.assertIn(words, page)
-        self.assertLess(page.index("They are right"), page.index("<table"))
-        self.assertRegex(judge.ask("GET", "/my/reviews")[2], place + r'">#\d+<.*>D\d+<.*>150<')
+        self.assertLess(page.index("Release readings"), page.index("<table"))
+        self.assertRegex(judge.ask("GET", "/my/reviews")[2], place + r'"><bdi>D\d+<.*>#\d+<.*>150<')
+        self.assertIn(place + '"><bdi>ROOF<', owner.ask("GET", "/my/reviews")[2])
+        self.assertNotIn(place, judge.ask("GET", "/my/reviews?owner=A3")[2])
         self.assertIn("on the ledger", judge.ask("POST", place, {"do": "release"})[2])
         processes.poll("its certificates come by themselves",
                        lambda: self.active(account) == 62 * 30 + 6 * 45 + 150)
