@@ -132,9 +132,10 @@ def get_certificates(reader: Reader) -> None:
     reader.log_in("as the developer", "developer", "Village Solar")
 
     reader.open("Devices")
-    devices = reader.main.get_by_role("listitem").filter(has_text=re.compile(r"since \d{4}"))
+    devices = reader.main.locator("#devices tbody tr")
     expect(devices).to_have_count(12)
-    expect(devices.nth(1)).to_contain_text(quoted("Mini-grid of 60 kW"))
+    expect(devices.nth(1)).to_contain_text(quoted("Mini-grid"))
+    expect(devices.nth(1).get_by_role("cell").nth(1)).to_have_text("60")
     expect(devices.nth(1)).to_contain_text("Kenya")
     reader.photograph("devices", devices.nth(3))
 

@@ -15,8 +15,6 @@ extension PortalRoutes {
                     model: try await .load($0.values, of: $0.visitor.account, store, client)
                 ).page)
         }
-        get("/my/clients", router) { try await ClientsPage($0).page() }
-        post("/my/clients", router) { try await ClientsPage($0).change($0.values) }
         get("/my/network", router) { try await NetworkPage($0).page($0.values) }
         post("/my/network", router) { try await NetworkPage($0).change($0.values) }
         get("/my/sheet", router) { try await RecoveryPages(routes: self).sheet($0.visitor) }

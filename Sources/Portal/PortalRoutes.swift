@@ -49,14 +49,7 @@ package struct PortalRoutes: Sendable {
     package func add(to router: Router<some RequestContext>) {
         addEntrance(to: router)
         PartnerRoutes(entrance: entrance, jobs: jobs).add(to: router)
-        get("/my", router) { try await TodayPage($0).page() }
-        get("/my/devices", router) {
-            try await DevicesPage($0).page(finding: $0.values["q"], after: $0.values["after"])
-        }
-        get("/my/devices/template.xlsx", router) { _ in try DevicesPage.template(jobs.folder) }
-        post("/my/devices", router) { try await DevicesPage($0).register($0.values) }
-        get("/my/devices/{id}", router) { try await DevicePage($0).page($0.id) }
-        post("/my/devices/{id}", router) { try await DevicePage($0).change($0.id, $0.values) }
+        addFleet(to: router)
         addUploads(to: router)
         router.post("/my/upload") { request, context in
             try await answer(request) { visitor in

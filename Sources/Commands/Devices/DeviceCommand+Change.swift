@@ -4,6 +4,7 @@ import Client
 import Intake
 import Primitives
 import Wire
+import Workflows
 
 extension DeviceCommand {
     struct Update: AsyncParsableCommand {
@@ -32,15 +33,9 @@ extension DeviceCommand {
             guard changes.isGiven else {
                 throw ValidationError("name a change, such as --capacity-kw 30")
             }
-            guard let details = try await signing.client.first(.revisions(of: id))?.details else {
-                throw ClientFailure.failed(
-                    "the node's device is not in a format that this program knows")
-            }
-            var action = ProtoUpdateDevice()
-            action.device = id.rawValue
-            action.effective =
-                try effective.map { try zone.timestamp($0, "--effective").rawValue } ?? 0
-            action.details = try changes.applied(to: details)
+            let start = try effective.map { try zone.timestamp($0, "--effective") }
+            let action = try await DeviceEditor.revision(
+                of: id, from: start, signing.client, changes.applied)
             try await signing.submit(.updateDevice(action)) { (event: V1.DeviceChanged) in
                 "\(id) changes from \(event.effective)"
             }

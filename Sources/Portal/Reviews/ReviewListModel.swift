@@ -50,9 +50,7 @@ extension PortalRoutes {
         String]
     {
         guard !devices.isEmpty else { return [:] }
-        let names = try await store.deviceNames(of: account)
-        return try await client.devices(devices).compactMapValues {
-            $0.externalIdHash.flatMap { names[$0.hex] }
-        }
+        return try await store.names(
+            of: client.devices(devices).values.filter { $0.owner == account })
     }
 }

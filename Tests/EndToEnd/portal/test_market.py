@@ -27,7 +27,7 @@ class PortalMarketTests(PortalNetwork):
         self.drec("verification", "attest", evidence, "--from", june, *people["metering-operator"][1])
 
         seller, client = self.member("school", school), self.member("acme", acme)
-        self.assertIn("Your readings are verified", seller.ask("GET", "/my")[2])
+        self.assertIn("Your readings are attested", seller.ask("GET", "/my")[2])
         self.assertIn("issued", seller.ask("POST", "/my/market", {"do": "issue", "evidence": evidence})[2])
         eacs = f"EAC{project}-2023-1..2"
         self.assertEqual([(item["eacs"], item["programme"]) for item in self.json("eac", "due")["items"]],
@@ -100,7 +100,7 @@ class PortalMarketTests(PortalNetwork):
         second = f"EAC{project}-2023-2"
         self.drec("redeem", second, "--beneficiary", "Acme", "--location", "USA", "--purpose", "Office",
                   "--year", "2023", "--yes", *acme)
-        self.assertIn("Certificates were used", registrar.ask("GET", "/my")[2])
+        self.assertIn("Certificates were redeemed", registrar.ask("GET", "/my")[2])
         self.assertIn("<td>502</td>", re.sub(r"<td [^>]*>", "<td>", registrar.ask("GET", "/my/registry")[2]))
         page = registrar.upload("retired", f"/my/registry/{second}", do="retired", which=second,
                                 day="2023-09-01", id="R-77")[2]

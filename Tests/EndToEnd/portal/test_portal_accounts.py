@@ -139,7 +139,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual(self.make_orders_due(account), 1)
         processes.poll("the order has failed", lambda: "not done" in home.ask("GET", "/my/orders")[2])
         self.assertIn(f"not done. The recipient must be an active account. {other}", home.ask("GET", "/my/orders")[2])
-        self.assertRegex(home.ask("GET", "/my")[2], r'(?s)notice bad">((?!</div>).)*not done')
+        self.assertRegex(home.ask("GET", "/my")[2], r'(?s)order has failed((?!</li>).)*not done')
 
     def test_a_monthly_order_is_done_by_itself_and_once(self):
         home = self.member("home", self.developer)
@@ -343,13 +343,13 @@ class PortalAccountTests(PortalNetwork):
                        {"do": "change", "capacity": "7", "effective": "soon"}, {"do": "meter"},
                        {"do": "close", "end": "2090-01-01"}):
             self.assertEqual(change(**values)[0], 422, values)
-        self.assertIn("It is recorded", change(do="change", capacity="7.5")[2])
+        self.assertIn("The change is recorded", change(do="change", capacity="7.5")[2])
         # Two changes need two seconds.
         processes.poll("the meter is changed", lambda: change(do="meter", meter="SN-77")[0] == 200)
         record = self.json("show", device)
         self.assertEqual(record["capacityWatts"], 7500)
         self.assertIsNotNone(record["meterHash"])
-        processes.poll("it is closed", lambda: "It is closed" in change(do="close", sure="yes")[2])
+        processes.poll("it is closed", lambda: "This device is closed" in change(do="close", sure="yes")[2])
 
     def test_a_reading_is_typed_in(self):
         self.device(self.developer, "my roof")

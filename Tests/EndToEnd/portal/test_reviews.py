@@ -27,7 +27,7 @@ class PortalReviewTests(PortalNetwork):
         self.assertEqual(owner.ask("POST", job, {})[0], 303)
         processes.poll("the file is recorded", lambda: self.active(account) == 62 * 30 + 6 * 45)
         processes.poll("its owner is told what waits",
-                       lambda: "Some of your readings</a> exceed" in owner.ask("GET", "/my")[2])
+                       lambda: "Some readings exceed" in owner.ask("GET", "/my")[2])
         place = re.search(r'/my/reviews/\d+', owner.ask("GET", "/my/reviews")[2]).group(0)
         # Who has an interest in it has no say.
         self.assertIn("must be an auditor", owner.ask("POST", place, {"do": "release"})[2])
@@ -102,4 +102,4 @@ class PortalReviewTests(PortalNetwork):
         device = self.json("device", "list", "--owner", account)["items"][0]["id"]
         page = self.member("barn", developer).ask("GET", f"/my/devices/{device}")[2]
         self.assertIn("Less than expected", page)
-        self.assertIn("2023-10: 3 kWh", page)
+        self.assertIn("October 2023: 3 kWh", page)

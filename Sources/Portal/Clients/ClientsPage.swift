@@ -1,0 +1,155 @@
+import Client
+import HTTPTypes
+import Ledger
+import Localization
+import Markup
+import Primitives
+import Wire
+
+/// An account's clients, and the applications that the user decides.
+struct ClientsModel: Sendable {
+    struct Applicant: Sendable {
+        let id: Int64
+        let company: String
+        let person: String
+        let kind: ProtoAccountKind
+        let country: String
+        let applied: Timestamp
+    }
+
+    let own: AccountID
+    let maySponsor: Bool
+    var clients: [FleetAccount] = []
+    var applicants: [Applicant] = []
+}
+
+/// Lists and registers clients, and answers applications.
+struct ClientsPage: VisitorPage {
+    let routes: PortalRoutes
+    let visitor: Visitor
+
+    var decidesApplications: Bool { visitor.maySponsor && visitor.own == routes.sponsor }
+
+    /// - Parameter values: the list's filters, or a form that is shown again.
+    func page(
+        _ values: FormValues = FormValues(), problems: [String: String] = [:],
+        notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        var model = ClientsModel(
+            own: visitor.own, maySponsor: visitor.maySponsor, clients: try await clients(values))
+        if decidesApplications {
+            model.applicants = try await routes.store.applications().map {
+                .init(
+                    id: $0.id, company: $0.name, person: $0.applicant, kind: $0.kind,
+                    country: $0.country, applied: Timestamp($0.made))
+            }
+        }
+        return .page(
+            ClientsView(model: model, values: values, problems: problems, notice: notice).page)
+    }
+
+    func export(_ query: FormValues) async throws -> PortalAnswer {
+        .file(ClientTable(try await clients(query), query).csv, name: "clients.csv")
+    }
+
+    private func clients(_ query: FormValues) async throws -> [FleetAccount] {
+        let loader = FleetLoader(routes, visitor)
+        return try await loader.withUploads(
+            loader.clients(year: query.totalsYear), at: Timestamp(Entrance.now))
+    }
+
+    // MARK: Changes
+
+    func change(_ values: FormValues) async throws -> PortalAnswer {
+        guard visitor.maySponsor else {
+            return .problem(
+                Phrase("Your account cannot register others"),
+                "<p>\(tr("Ask the member who runs this portal."))</p>", .forbidden)
+        }
+        if let id = Int64(values["application"]) { return try await answer(id, values) }
+        guard let key = PublicKey(hex: values["link"]) else { return try await register(values) }
+        guard let (name, code) = try await routes.entrance.newLink(key, for: visitor.own) else {
+            return try await page(notice: .notice(tr("That person has already joined."), .neutral))
+        }
+        return try await page(notice: invitation(name, code))
+    }
+
+    private func register(_ values: FormValues) async throws -> PortalAnswer {
+        var problems: [String: String] = [:]
+        if values["person"].isEmpty {
+            problems["person"] = Phrase("Enter the name of the person to invite.").localized
+        }
+        guard let request = AccountForm.request(values, &problems), problems.isEmpty else {
+            return try await page(values, problems: problems)
+        }
+        let roles = ClientMandate(rawValue: values["lent"])?.roles ?? []
+        let name = String(values["person"].prefix(100))
+        do {
+            let notice = try await routes.once(values) {
+                let (account, code) = try await routes.entrance.register(
+                    request, for: name, lending: roles, by: ownSigner)
+                return .done(tr("{name} is registered.", ["name": account.description]))
+                    + invitation(name, code)
+            }
+            return try await page(notice: notice)
+        } catch ClientFailure.refused(let reason) {
+            return try await page(values, problems: ["legalName": reason.localized])
+        }
+    }
+
+    private func invitation(_ name: String, _ code: String) -> HTML {
+        InvitationView(name: name, code: code, address: routes.address).notice
+    }
+
+    private func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
+        guard decidesApplications, let application = try await routes.store.application(of: id),
+            application.declined == nil
+        else {
+            return .problem(
+                Phrase("This application is already answered"),
+                "<p>\(HTML.link("/my/clients", tr("Review applications")))</p>", .conflict)
+        }
+        if values["answer"] == "accept" {
+            let account = try await routes.entrance.accept(application, by: ownSigner)
+            await notify(application, Phrase("Your account is ready"))
+            let text = tr(
+                "{name} can now start working, as {account}.",
+                ["name": HTML(user: application.applicant), "account": account.description])
+            return try await page(notice: .done(text))
+        }
+        guard values["answer"] == "decline", let reason = values.filled("reason") else {
+            return try await page(
+                notice: .notice(tr("Give a reason: the applicant will see it."), .bad))
+        }
+        try await routes.store.decline(id, because: String(reason.prefix(500)))
+        await notify(application, Phrase("Your account was declined"))
+        return try await page(notice: .done(tr("The application is declined.")))
+    }
+
+    private func notify(_ application: Application, _ subject: Phrase) async {
+        guard let login = try? await routes.store.login(of: application.publicKey) else { return }
+        await routes.jobs.mailer.send(subject, to: login, path: "/my")
+    }
+}
+
+/// The rights that a new client grants its sponsor. The raw values are those of the form.
+enum ClientMandate: String, CaseIterable {
+    case site, all
+    case independent = "none"
+
+    var roles: KeyRoles {
+        switch self {
+        case .site: [.devices, .metering]
+        case .all: [.devices, .metering, .trading]
+        case .independent: []
+        }
+    }
+
+    var phrase: Phrase {
+        switch self {
+        case .site: Phrase("Devices and readings")
+        case .all: Phrase("Devices, readings and certificates")
+        case .independent: Phrase("Nothing: the client manages its own account")
+        }
+    }
+}

@@ -1,0 +1,76 @@
+import Catalogue
+import Localization
+import Markup
+import Primitives
+
+/// Applications, the list of clients, and the forms that add a client or switch to one.
+struct ClientsView {
+    let model: ClientsModel
+    var values = FormValues()
+    var problems: [String: String] = [:]
+    var notice = HTML.empty
+
+    var page: PortalPage {
+        let forms = model.maySponsor ? .split(registration, aside: switching) : switching
+        let add = HTML.linkButton("#register", tr("Add client"), icon: .plus)
+        return PortalPage(
+            Phrase("Clients"), menu: "/my/clients",
+            subtitle: model.clients.contains { $0.roles != nil }
+                ? tr("Select a client’s name to act for it.") : .empty,
+            actions: model.maySponsor && !model.clients.isEmpty ? add : .empty,
+            hasProblems: !problems.isEmpty,
+            body: notice + applications + ClientTable(model.clients, values).card + forms)
+    }
+
+    private var registration: HTML {
+        let mandates = ClientMandate.allCases.map { ($0.rawValue, $0.phrase.localized) }
+        let fields: [HTML.FormField] = [
+            .init(
+                "person", tr("Name of the first user"),
+                hint: tr("You get an invitation link to pass on.")),
+            .init("lent", tr("You manage"), .choice(mandates), isRequired: false),
+        ]
+        return .card(
+            tr("Register a client"), id: "register",
+            .form(
+                "/my/clients", tr("Register client"),
+                PortalRoutes.number + AccountForm.fields(values, problems, isOwn: false)
+                    + values.html(fields, problems)))
+    }
+
+    private var switching: HTML {
+        .card(
+            tr("Act for another account"),
+            note: tr(
+                "The account must have authorised {account} to act for it.",
+                ["account": model.own.description]),
+            .form(
+                "/my/act", tr("Act for it"), isPrimary: false, values.html([.account()], problems)))
+    }
+
+    private var applications: HTML {
+        guard !model.applicants.isEmpty else { return .empty }
+        return .card(
+            tr("Applications"), note: tr("You are responsible for the accounts that you admit."),
+            .tasks(model.applicants.map(application)))
+    }
+
+    private func application(_ applicant: ClientsModel.Applicant) -> HTML {
+        func form(_ answer: String, _ label: HTML, _ fields: HTML = .empty) -> HTML {
+            let id = HTML.hidden("application", "\(applicant.id)")
+            return .form(
+                "/my/clients", label, isPrimary: false, id + .hidden("answer", answer) + fields)
+        }
+        let facts: [HTML] = [
+            HTML(user: applicant.person), HTML(applicant.kind.phrase),
+            HTML(Language.current.country(applicant.country)), .date(applicant.applied),
+        ]
+        let reason = HTML.fields(
+            [.init("reason", tr("Reason, for the applicant"))], of: "a\(applicant.id)")
+        let decline = form("decline", tr("Decline"), reason)
+        return .task(
+            .people, .good, HTML(user: applicant.company), facts.joined(by: " · "),
+            action: form("accept", tr("Admit"))
+                + "<details><summary>\(tr("Decline"))</summary>\(decline)</details>")
+    }
+}

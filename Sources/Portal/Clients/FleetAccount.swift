@@ -1,0 +1,104 @@
+import Catalogue
+import Client
+import Ledger
+import Markup
+import Primitives
+import Wire
+
+/// The user's account or one of its clients, with its figures and the state of its uploads.
+struct FleetAccount: Sendable {
+    /// A connection to a partner's database that needs attention.
+    struct SourceProblem: Sendable {
+        let name: String
+        let hasFailed: Bool
+        let jobWithRefusals: Int64?
+    }
+
+    let id: AccountID
+    var name: String
+    let country: CountryCode
+    let kind: ProtoAccountKind
+    var status = ProtoAccountStatus.active
+    /// The user's roles in this account; nil if the user may not act for it.
+    var roles: KeyRoles?
+    var totals: AccountTotals
+    var latestFile: FileSummary?
+    var sources: [SourceProblem] = []
+    /// The key of its first user, until that user has joined.
+    var invitation: PublicKey?
+}
+
+extension FleetAccount {
+    init(_ account: V1.Account, roles: KeyRoles?, totals: AccountTotals) {
+        self.init(
+            id: account.id, name: account.name, country: account.country, kind: account.kind,
+            status: account.status, roles: roles, totals: totals)
+    }
+
+    /// A button that switches to this account and opens one of its pages.
+    func switchButton(_ label: HTML, to path: String = "/my") -> HTML {
+        .button(label, "/my/act", ["account": id.description, "to": path])
+    }
+}
+
+/// Loads the accounts that a user works with.
+struct FleetLoader: VisitorPage {
+    /// Older problems with a file no longer ask for attention.
+    private static let recentSeconds = 30 * Timestamp.secondsPerDay
+
+    let routes: PortalRoutes
+    let visitor: Visitor
+
+    /// A user who acts for a client does not see that client's own clients.
+    var scope: TotalsQuery { TotalsQuery(visitor.account, withClients: !visitor.isClient) }
+
+    /// The accounts that the user's own account has registered or may act for.
+    func clients(year: UInt32? = nil) async throws -> [FleetAccount] {
+        let invited = try await routes.store.firstPersonKeys(sponsoredBy: visitor.own)
+        var clients: [FleetAccount] = []
+        for record in try await routes.client.clients(TotalsQuery(visitor.own, year: year)) {
+            let roles = record.roles.isEmpty ? nil : record.roles.intersection(visitor.roles)
+            var client = FleetAccount(record.account, roles: roles, totals: record.totals)
+            if visitor.maySponsor {
+                client.invitation = record.account.keys.first(where: invited.contains)
+            }
+            if record.account.legalName == nil {
+                // The ledger has no names of individuals.
+                let people = try await routes.store.keyHolders(in: client.id)
+                client.name =
+                    record.account.keys.compactMap { people[$0]?.name }.first ?? client.name
+            }
+            clients.append(client)
+        }
+        return clients
+    }
+
+    /// The clients within ``scope``.
+    func managedClients(year: UInt32? = nil) async throws -> [FleetAccount] {
+        visitor.isClient ? [] : try await clients(year: year).filter { $0.roles != nil }
+    }
+
+    /// Adds the latest file and the failing connections of the accounts that the user may act for.
+    func withUploads(_ accounts: [FleetAccount], at now: Timestamp) async throws -> [FleetAccount] {
+        let files = try await routes.store.latestFiles(
+            of: accounts.rolesByAccount, since: now.rawValue - Self.recentSeconds)
+        // An unreadable file is in the operator's log, and no reason to fail a page.
+        let sources = (try? PartnerSourceFile(folder: routes.jobs.folder).load()) ?? []
+        var accounts = accounts
+        for (index, account) in accounts.enumerated() where account.roles != nil {
+            accounts[index].latestFile = files[account.id]
+            for source in sources where source.account == account.id {
+                let state = try await routes.store.state(ofSource: source.name)
+                accounts[index].sources.append(
+                    .init(
+                        name: source.name, hasFailed: state.hasFailed,
+                        jobWithRefusals: state.jobWithRefusals))
+            }
+        }
+        return accounts
+    }
+}
+
+extension [FleetAccount] {
+    var rolesByAccount: [AccountID: KeyRoles] { reduce(into: [:]) { $0[$1.id] = $1.roles } }
+}

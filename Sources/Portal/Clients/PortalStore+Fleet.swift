@@ -1,0 +1,111 @@
+import Foundation
+import GRDB
+import Ledger
+import Primitives
+
+/// An uploaded file, as lists across accounts show it.
+struct FileSummary: Sendable {
+    let id: Int64
+    let account: AccountID
+    let name: String
+    let state: Job.State
+    let refused: Int
+    let uploaded: Timestamp
+
+    var path: String { "/my/jobs/\(id)" }
+}
+
+/// Queries across an account and its clients.
+extension PortalStore {
+    /// The keys of clients' first users who have not joined yet.
+    func firstPersonKeys(sponsoredBy sponsor: AccountID) async throws -> Set<PublicKey> {
+        Set(
+            try await read("SELECT public_key FROM first_person WHERE sponsor = \(sponsor)") {
+                $0.key("public_key")
+            })
+    }
+
+    // MARK: Files
+
+    func latestFiles(
+        of roles: [AccountID: KeyRoles], since start: UInt64
+    ) async throws -> [AccountID: FileSummary] {
+        let latest = try await files(
+            """
+            id IN (SELECT max(id) FROM job WHERE \(Self.visible(to: roles)) AND made >= \(start)
+                GROUP BY account)
+            """)
+        return Dictionary(latest.map { ($0.account, $0) }) { $1 }
+    }
+
+    /// The newest files whose names contain a text, and the number of all.
+    func files(
+        named text: String, of roles: [AccountID: KeyRoles], offset: Int, limit: Int
+    ) async throws -> (files: [FileSummary], total: Int) {
+        let matches: SQL = "\(Self.visible(to: roles)) AND \(Self.nameContains(text))"
+        return (
+            try await files("\(matches) ORDER BY id DESC LIMIT \(limit) OFFSET \(offset)"),
+            try await count("job WHERE \(matches)")
+        )
+    }
+
+    private func files(_ condition: SQL) async throws -> [FileSummary] {
+        try await read("SELECT * FROM job WHERE \(condition)") { row in
+            Job.State(rawValue: row["state"]).map {
+                FileSummary(
+                    id: row["id"], account: row.account("account"), name: row["name"], state: $0,
+                    refused: row["refused"], uploaded: Timestamp(row.unsigned("made")))
+            }
+        }
+    }
+
+    /// Uploads hold private data, so only users who could have sent one may see it.
+    private static func visible(to roles: [AccountID: KeyRoles]) -> SQL {
+        let kinds = [Job.Kind.reads, .devices].map { kind -> SQL in
+            let accounts = roles.filter { !$0.value.isDisjoint(with: kind.roles) }.map(\.key)
+            return "kind = \(kind.rawValue) AND \(isAmong(accounts))"
+        }
+        return "(\(kinds.joined(separator: " OR ")))"
+    }
+
+    // MARK: Names of devices
+
+    /// The owners' names for some devices, by the hashes that the ledger has.
+    func deviceNames(_ devices: [Digest: AccountID]) async throws -> [Digest: String] {
+        let hashes = devices.keys.map { Data($0.bytes) }
+        let names = try await read("SELECT * FROM device_name WHERE hash IN \(hashes)") {
+            row -> (Digest, String)? in
+            // Anybody can register a hash, so it reveals a name only to the account that gave it.
+            guard let hash = Digest(bytes: row.bytes("hash")),
+                devices[hash] == row.account("account")
+            else { return nil }
+            return (hash, row["name"])
+        }
+        return Dictionary(names.filter { !$0.1.isEmpty }) { $1 }
+    }
+
+    /// The hashes of all devices whose names contain a text. Shorter names come first, so that an
+    /// exact match leads and HOME-9 precedes HOME-10.
+    func devices(named text: String, of accounts: [AccountID]) async throws -> [Digest] {
+        try await read(
+            """
+            SELECT hash FROM device_name WHERE \(Self.isAmong(accounts))
+                AND \(Self.nameContains(text)) ORDER BY length(name), name, account
+            """
+        ) { Digest(bytes: $0.bytes("hash")) }
+    }
+
+    private func count(_ rows: SQL) async throws -> Int {
+        try await read("SELECT count(*) FROM \(rows)") { $0[0] as Int }.first ?? 0
+    }
+
+    private static func isAmong(_ accounts: [AccountID]) -> SQL {
+        "account IN \(accounts.map { Int64(bitPattern: $0.rawValue) })"
+    }
+
+    /// SQLite's own `lower` is much faster, but knows only ASCII.
+    private static func nameContains(_ text: String) -> SQL {
+        let name: SQL = text.allSatisfy(\.isASCII) ? "lower(name)" : "\(Column("name").lowercased)"
+        return "instr(\(name), \(text.lowercased())) > 0"
+    }
+}

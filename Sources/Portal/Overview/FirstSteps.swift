@@ -1,0 +1,79 @@
+import Localization
+import Markup
+import Primitives
+import Wire
+
+/// The first steps of a new account, by its kind.
+struct FirstSteps {
+    let account: FleetAccount
+    let hasDevices: Bool
+
+    var card: HTML {
+        let invite = tr("<a>Invite your colleagues</a>.", link: "/my/people")
+        let clients = tr(
+            "<a>Register your clients</a>, if you act for others.", link: "/my/clients")
+        let steps =
+            switch account.kind {
+            case .buyer, .intermediary: buying
+            case .initiative: [invite] + governing
+            case .registry: [invite] + answering
+            case .auditor, .meteringOperator, .gridOperator: [invite] + checking
+            case .aggregator: [clients] + generating
+            default: generating
+            }
+        return .card(tr("How to begin"), "<ol>\(steps.map { "<li>\($0)</li>\n" as HTML })</ol>")
+    }
+
+    private var generating: [HTML] {
+        [
+            hasDevices
+                ? tr("Your devices are registered.")
+                : tr(
+                    "<a>Register your solar devices</a>, one by one or from a table.",
+                    link: "/my/devices"),
+            tr(
+                "<a>Upload their readings</a> as your logger or spreadsheet saves them.",
+                link: "/my/readings"),
+            tr(
+                "Each kWh is issued as a certificate, which you can <a>transfer or redeem</a>.",
+                link: "/my/certificates"),
+        ]
+    }
+
+    private var buying: [HTML] {
+        [
+            tr(
+                "Buy certificates on the <a>market</a>, or give a seller your number, {account}.",
+                ["account": account.id.description], link: "/my/market"),
+            tr(
+                "<a>Redeem them</a> for your electricity when your report is due.",
+                link: "/my/certificates"),
+            tr(
+                "Print the <a>statement</a>. Your auditor can check it without asking you or us.",
+                link: "/my/statements"),
+        ]
+    }
+
+    private var governing: [HTML] {
+        [
+            tr("<a>Admit applicants</a>, or register accounts yourself.", link: "/my/clients"),
+            tr(
+                "<a>Set each country’s yield</a>, which limits what a device there may report.",
+                link: "/my/network"),
+        ]
+    }
+
+    private var answering: [HTML] {
+        [
+            tr("Ask the initiative to name your account as the registrar of its programmes."),
+            tr("<a>Answer requests</a> for registry certificates.", link: "/my/registry"),
+        ]
+    }
+
+    private var checking: [HTML] {
+        [
+            tr("<a>Review readings</a> that exceed the expected generation.", link: "/my/reviews"),
+            tr("<a>Attest readings</a> that match your own records.", link: "/my/attestations"),
+        ]
+    }
+}

@@ -1,0 +1,117 @@
+import Catalogue
+import Client
+import Ledger
+import Localization
+import Primitives
+import Wire
+
+/// The state of an account and its clients, and the work that awaits the user.
+struct OverviewModel: Sendable {
+    /// The whole network's figures, for its administrators.
+    struct Network: Sendable {
+        let certifiedWattHours: UInt64
+        let accounts: UInt64
+        let devices: UInt64
+    }
+
+    let now: Timestamp
+    /// With only its own totals.
+    var account: FleetAccount
+    /// Of the account and ``clients`` together.
+    var totals: AccountTotals
+    var clients: [FleetAccount] = []
+    /// The kinds of work that this user does for others.
+    var duties: [OpenWork] = []
+    var network: Network?
+    var hasUnprintedSheet = false
+    var applications = 0
+    /// The results of standing orders' latest runs.
+    var orders: [(note: Phrase, hasFailed: Bool)] = []
+    /// The account's recent reservations that ended before their time.
+    var endedReservations: [(entry: LogIndex, state: Phrase)] = []
+    var files: JobListModel?
+    var activity: ActivityModel?
+
+    var generates: Bool { account.kind.mayOwnDevices || !totals.devices.counts.isEmpty }
+}
+
+/// Loads the overview and its export.
+struct OverviewPage: VisitorPage {
+    private static let recentItems = 5
+
+    let routes: PortalRoutes
+    let visitor: Visitor
+
+    func page(_ query: FormValues) async throws -> PortalAnswer {
+        var model = try await accounts(query, at: Timestamp(Entrance.now))
+        model.hasUnprintedSheet = visitor.sheet != nil && !visitor.isClient
+        if visitor.isAttestor { model.duties += [.verificationsToAttest, .attestationsGiven] }
+        if visitor.isReviewer { model.duties += [.reviewsToDecide] }
+        if visitor.isRegistry { model.duties += [.registryRequests, .certificatesToRetire] }
+        if visitor.isInitiative {
+            model.duties += [.pendingAccounts]
+            let network = try await routes.client.get(.totals)
+            model.network = .init(
+                certifiedWattHours: network.certifiedWattHours ?? network.issuedWattHours,
+                accounts: network.accounts, devices: network.devices)
+        } else {
+            model.endedReservations = try await endedReservations(at: model.now)
+        }
+        if ClientsPage(routes, visitor).decidesApplications {
+            model.applications = try await routes.store.applications().count
+        }
+        model.orders = try await routes.store.orders(of: visitor.account).compactMap { order in
+            order.note.isEmpty ? nil : (Phrase(verbatim: order.note), order.hasFailed)
+        }
+        model.files = try await JobListModel(
+            JobQuery(account: visitor.account, roles: visitor.roles), limit: Self.recentItems,
+            routes.store)
+        model.activity = try await ActivityModel.recent(visitor, routes.store, routes.client)
+        return .page(OverviewView(model: model).page)
+    }
+
+    func generationFile(_ query: FormValues) async throws -> PortalAnswer {
+        let totals = try await totals(query)
+        return .file(GenerationChart.csv(totals), name: "generation-\(totals.year).csv")
+    }
+
+    private func totals(_ query: FormValues) async throws -> AccountTotals {
+        var scope = FleetLoader(routes, visitor).scope
+        scope.year = query.totalsYear
+        return try await routes.client.totals(scope)
+    }
+
+    private func accounts(_ query: FormValues, at now: Timestamp) async throws -> OverviewModel {
+        let (loader, totals) = (FleetLoader(routes, visitor), try await totals(query))
+        let clients = totals.clients == 0 ? [] : try await loader.managedClients(year: totals.year)
+        var own = FleetAccount(
+            try await routes.client.get(.account(visitor.account)), roles: visitor.roles,
+            totals: totals)
+        if !clients.isEmpty {
+            own.totals = try await routes.client.totals(TotalsQuery(own.id, year: totals.year))
+        }
+        let all = try await loader.withUploads([own] + clients, at: now)
+        return OverviewModel(
+            now: now, account: all[0], totals: totals, clients: Array(all.dropFirst()))
+    }
+
+    private func endedReservations(
+        at now: Timestamp
+    ) async throws -> [(entry: LogIndex, state: Phrase)] {
+        let recent = try await routes.client.page(
+            .reservations(buyer: visitor.account), limit: Self.recentItems)
+        return recent.items.compactMap { reservation in
+            let value = ProtoReservationValue(reservation)
+            let isEarly = now.rawValue <= value.terms.end + value.terms.lateSeconds
+            return value.isOver(at: now) && isEarly
+                ? (reservation.entry, value.state(at: now)) : nil
+        }
+    }
+}
+
+extension FormValues {
+    /// The year that a URL selects; nil for the latest year with readings.
+    var totalsYear: UInt32? {
+        UInt32(self["year"]).flatMap { (1_970...9_999).contains($0) ? $0 : nil }
+    }
+}

@@ -1,0 +1,56 @@
+package import Client
+import Foundation
+import Localization
+package import Primitives
+import SwiftProtobuf
+package import Wire
+
+/// Changes an owner's registered devices. A nil time means now.
+package struct DeviceEditor: Sendable {
+    private let signer: Signer
+    private let channel: ProtoChannel
+
+    package init(_ signer: Signer, channel: ProtoChannel) {
+        self.signer = signer
+        self.channel = channel
+    }
+
+    /// The action that changes a device's latest details, which may not be in force yet.
+    package static func revision(
+        of id: DeviceID, from start: Timestamp?, _ client: NodeClient,
+        _ change: (ProtoDeviceDetails) throws -> ProtoDeviceDetails
+    ) async throws -> ProtoUpdateDevice {
+        guard let old = try await client.first(.revisions(of: id))?.details else {
+            throw ClientFailure.failed(
+                Phrase("The node describes this device in an unknown format."))
+        }
+        var update = ProtoUpdateDevice()
+        (update.device, update.effective) = (id.rawValue, start?.rawValue ?? 0)
+        update.details = try change(old)
+        return update
+    }
+
+    package func revise(
+        _ id: DeviceID, from start: Timestamp?,
+        _ change: (ProtoDeviceDetails) throws -> ProtoDeviceDetails
+    ) async throws {
+        let update = try await Self.revision(of: id, from: start, signer.client, change)
+        _ = try await signer.submit(.updateDevice(update), channel: channel)
+    }
+
+    package func replaceMeter(of id: DeviceID, by serialHash: Digest) async throws {
+        let handOver = ProtoHandOverMeter.with {
+            ($0.device, $0.meterHash) = (id.rawValue, Data(serialHash.bytes))
+        }
+        _ = try await signer.submit(.handOverMeter(handOver), channel: channel)
+    }
+
+    /// Each device takes a transaction of its own, so others may be closed if one is refused.
+    package func close(_ ids: [DeviceID], from end: Timestamp?) async throws {
+        try await signer.submit(
+            all: ids.map { id in
+                .closeDevice(
+                    .with { ($0.device, $0.effective) = (id.rawValue, end?.rawValue ?? 0) })
+            }, channel: channel)
+    }
+}
