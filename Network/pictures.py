@@ -98,7 +98,7 @@ class Reader:
             # Folded forms repeat the labels of the open one.
             field = form.get_by_label(quoted(label), exact=True).locator("visible=true")
             if field.evaluate("field => field.tagName") == "SELECT":
-                field.select_option(label=value)
+                field.select_option(value)
             else:
                 field.fill(value)
 
@@ -122,9 +122,9 @@ class Reader:
         )
 
     def expect_holding(self, year: str, country: str, kilowatt_hours: str) -> None:
-        row = self.section("What you hold").get_by_role("row").last
+        row = self.section("Your lots").get_by_role("row").last
         expect(row.locator("th, td")).to_contain_text(
-            [re.compile(f"^{text}$") for text in (year, country, kilowatt_hours)]
+            [re.compile(f"^{text}$") for text in (f"{country}, {year}", kilowatt_hours)]
         )
 
 
@@ -153,14 +153,14 @@ def get_certificates(reader: Reader) -> None:
 
 def transfer(reader: Reader) -> None:
     reader.open("Certificates")
-    reader.expect_holding("2024", "Kenya", "1000")
-    form = reader.section("Transfer them")
-    reader.fill(form, {"How many kWh": "300", "Generated in": "2024", "Who gets them": "Blue Lake Foods"})
-    reader.photograph("transfer", form.get_by_role("button").first, reader.section("What you hold"))
+    reader.expect_holding("2024", "Kenya", "1,000")
+    form = reader.section("Transfer certificates")
+    reader.fill(form, {"Amount, kWh": "300", "Year generated": "2024", "Recipient": "Blue Lake Foods"})
+    reader.photograph("transfer", form.get_by_role("button").first, reader.title)
 
     reader.click("Preview the transfer")
     reader.see("DREC101-2024-1..300")
-    reader.click("Yes, sign it")
+    reader.click("Yes, transfer 300 kWh")
     reader.see("Transferred 300 kWh to Blue Lake Foods")
 
 
@@ -172,19 +172,19 @@ def redeem(reader: Reader) -> None:
     reader.open("Certificates")
     reader.expect_holding("2024", "Kenya", "300")
     values = {
-        "How many kWh": "200",
-        "Generated in": "2024",
-        "For whom": "Blue Lake Foods",
-        "Country where it is used": "Kenya",
-        "What for": "Nairobi warehouse",
-        "Electricity of the year": "2024",
+        "Amount, kWh": "200",
+        "Year generated": "2024",
+        "Beneficiary": "Blue Lake Foods",
+        "Country of consumption": "Kenya",
+        "Purpose": "Nairobi warehouse",
+        "Year of consumption": "2024",
     }
-    reader.fill(reader.section("Use them"), values)
+    reader.fill(reader.section("Redeem certificates"), values)
     reader.click("Preview the statement")
     reader.see("DREC101-2024-1..200", "cannot be undone")
     reader.photograph("redeem", reader.main.locator("section").last, reader.title)
-    reader.click("Yes, sign it")
-    reader.see("Used 200 kWh for Blue Lake Foods")
+    reader.click("Yes, redeem 200 kWh")
+    reader.see("Redeemed 200 kWh for Blue Lake Foods")
 
     # The tutorial says that the remaining pages need no login.
     reader.page.context.clear_cookies()

@@ -17,7 +17,6 @@ package struct PortalRoutes: Sendable {
     let sponsor: AccountID?
     /// How users reach the operator.
     let contact: String?
-    let origins: Origins
     let summaries: ReadSummaries
     let answers = KeptAnswers()
     private var isSecure: Bool { address.hasPrefix("https:") }
@@ -29,16 +28,11 @@ package struct PortalRoutes: Sendable {
     var store: PortalStore { entrance.store }
     var client: NodeClient { entrance.client }
 
-    func deed(_ values: FormValues, of account: AccountID) async throws -> CertificateDeed {
-        try await CertificateDeed(values, of: account, client, origins)
-    }
-
     package init(
         _ entrance: Entrance, jobs: JobService, address: String, sponsor: AccountID?,
         contact: String?
     ) {
         self.entrance = entrance
-        origins = Origins(entrance.client)
         summaries = ReadSummaries(entrance.client)
         self.sponsor = sponsor
         self.jobs = jobs
@@ -57,63 +51,14 @@ package struct PortalRoutes: Sendable {
                 return try await Upload(self, visitor).take(request)
             }
         }
-        addCertificates(to: router)
-        addReservations(to: router)
+        addTrading(to: router)
         addReviews(to: router)
-        addMarket(to: router)
         addAccounts(to: router)
         get("/my/**", router) { _ in
             .problem(
                 Phrase("No such page"), tr("Continue from the <a>overview</a>.", link: "/my"),
                 .notFound)
         }
-    }
-
-    private func addCertificates(to router: Router<some RequestContext>) {
-        get("/my/certificates", router) { try await CertificatesPage($0).page($0.values) }
-        get("/my/orders", router) { try await OrdersPage($0).page($0.values) }
-        get("/my/orders/review", router) { try await OrdersPage($0).review($0.values) }
-        post("/my/orders", router) { try await OrdersPage($0).change($0.values) }
-        get("/my/certificates/review", router) { try await CertificatesPage($0).review($0.values) }
-        get("/my/statements", router) { try await StatementsPage($0).page() }
-        get("/my/statements/sheet", router) { try await StatementsPage($0).sheet($0.values) }
-        get("/my/receipts/{id}", router) {
-            try await ReceiptPages($0).receipt($0.id, isOld: $0.values["before"] == "yes")
-        }
-        get("/my/sent/{id}", router) { try await ReceiptPages($0).sent($0.id) }
-        post("/my/certificates/sign", router) { try await CertificatesPage($0).sign($0.values) }
-    }
-
-    private func addReservations(to router: Router<some RequestContext>) {
-        get("/my/reservations", router) { try await ReservationsPage($0).page($0.values) }
-        get("/my/reservations/review", router) { try await ReservationsPage($0).review($0.values) }
-        post("/my/reservations", router) { try await ReservationsPage($0).ask($0.values) }
-        get("/my/reservations/{id}", router) { try await ReservationPage($0).page(of: $0.id) }
-        post("/my/reservations/{id}", router) {
-            try await ReservationPage($0).change($0.id, $0.values)
-        }
-    }
-
-    private func addMarket(to router: Router<some RequestContext>) {
-        get("/my/market", router) { try await MarketPage($0).page($0.values) }
-        post("/my/market", router) { try await MarketPage($0).change($0.values) }
-        get(RouterPath(OfficialPage.place), router) { try await OfficialPage($0).page($0.values) }
-        post(RouterPath(OfficialPage.place), router) { try await OfficialPage($0).ask($0.values) }
-        get(RouterPath(RegistrarPage.place), router) { try await RegistrarPage($0).page() }
-        get(RouterPath(RegistrarPage.place + "/{id}"), router) {
-            try await RegistrarPage($0).page(of: $0.id)
-        }
-        router.post(RouterPath(RegistrarPage.place + "/{id}")) { request, context in
-            try await answer(request) { visitor in
-                guard let visitor else { return PortalRoutes.toLogin(request) }
-                return leading(
-                    try await RegistrarPage(self, visitor)
-                        .take(context.parameters.get("id") ?? "", request),
-                    at: request.uri.path, visitor)
-            }
-        }
-        get("/my/market/{id}", router) { try await MarketPage($0).page(of: $0.id, $0.values) }
-        post("/my/market/{id}", router) { try await MarketPage($0).change($0.id, $0.values) }
     }
 
     private func addReviews(to router: Router<some RequestContext>) {

@@ -37,10 +37,12 @@ package struct DueCertificates {
 
     /// - Parameters:
     ///   - owner: nil for all.
+    ///   - series: nil for all.
     ///   - number: the programme; nil for all.
     ///   - time: when the periods must be over.
     package init(
-        of owner: AccountID?, programme number: UInt64?, at time: Timestamp, _ client: NodeClient
+        of owner: AccountID?, series: SeriesID? = nil, programme number: UInt64?,
+        at time: Timestamp, _ client: NodeClient
     ) async throws {
         self.client = client
         self.time = time
@@ -51,7 +53,7 @@ package struct DueCertificates {
             throw ClientFailure.refused(
                 Phrase("There is no such programme."), advice: "See drec programme list.")
         }
-        let held = try await DueCertificates.held(by: owner, client).filter {
+        let held = try await DueCertificates.held(by: owner, in: series, client).filter {
             $0.range.count >= WattHours.drecsPerEAC
         }
         projects = try await client.projects(held.map(\.range.series.project))
@@ -66,10 +68,10 @@ package struct DueCertificates {
 
     /// Available D-RECs, joined where one account's touch.
     private static func held(
-        by owner: AccountID?, _ client: NodeClient
+        by owner: AccountID?, in series: SeriesID?, _ client: NodeClient
     ) async throws -> [(range: DRECRange, owner: AccountID)] {
         var held: [(range: DRECRange, owner: AccountID)] = []
-        try await client.forEach(.lots(owner: owner, status: .active)) { lot in
+        try await client.forEach(.lots(owner: owner, status: .active, series: series)) { lot in
             let owner = lot.owner
             for part in lot.parts where part.verdict == .available {
                 let range = part.range

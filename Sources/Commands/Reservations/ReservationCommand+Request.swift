@@ -2,6 +2,7 @@ import ArgumentParser
 import Client
 import Primitives
 import Wire
+import Workflows
 
 extension ReservationCommand {
     struct Request: AsyncParsableCommand {
@@ -20,12 +21,13 @@ extension ReservationCommand {
         @OptionGroup var question: Question
 
         func run() async throws {
-            let requests = try await ReservationRequests(
-                of: reservation, programme: programme, by: try signing.signer())
-            let names = requests.names
+            let signer = try signing.signer()
+            let requests = try await Trading(signer.account, signer.client).dueRequests(
+                of: LogIndex(reservation), programme: programme)
+            let names = requests.map(\.range.shortName)
             let list = names.joined(separator: ", ")
             if !names.isEmpty { try question.show("You request and lock \(list).") }
-            try await requests.submit(channel: .cli)
+            try await signer.submit(all: requests.map(\.action), channel: .cli)
             signing.node.answer(
                 ["requested": .array(names.map { .string($0) })],
                 or: names.isEmpty ? "no whole EAC of it is due" : "\(list) requested")

@@ -306,10 +306,3 @@ package struct Entrance: Sendable {
         try await store.end(Entrance.halves(of: secret).id)
     }
 }
-
-extension KeyRoles {
-    /// The roles that a record of a key or a delegation names.
-    init(_ record: CanonicalJSON) {
-        self.init(record.texts("roles").compactMap { KeyRoles(word: $0) })
-    }
-}

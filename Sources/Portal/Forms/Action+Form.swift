@@ -1,24 +1,25 @@
 import Catalogue
 import Client
+import Localization
 import Markup
 import Primitives
 import SwiftProtobuf
 
-/// The form of an action: a field for each that people must fill in.
+/// The form of an action, with a field for each required input.
 extension Action {
     var formFields: [HTML.FormField] {
         fields.inputs.filter(\.isRequired).map { input in
             var field = HTML.FormField(
-                input.field.name, HTML(input.field.label), hint: HTML(input.help))
+                input.field.name, HTML(input.field.phrase), hint: HTML(input.hint))
             if case .time = input.field.type { field.control = .input("date") }
             if case .account = input.field.type {
-                field.hint += " A name, or a number such as A17."
+                field.hint += " " + tr("A name, or a number such as A17.")
             }
             return field
         }
     }
 
-    /// What was filled in, and by the fields' names all that is wrong with it.
+    /// The submitted action, and its problems by field name.
     func read(
         _ values: FormValues, _ client: NodeClient
     ) async throws -> (value: Value, problems: [String: String]) {
@@ -26,13 +27,13 @@ extension Action {
         for input in fields.inputs {
             do {
                 let text = input.isRequired ? try await values.plain(input.field, client) : nil
-                if input.fill(&value, text) { continue }
-                problems[input.field.name] = "\(input.wanted.beginningSentence), please."
-                if case .units = input.field.type, values.filled(input.field.name) != nil {
-                    _ = values.number(input.field.name, places: 6, &problems)
+                if !input.fill(&value, text) {
+                    problems[input.field.name] = input.problem.localized
                 }
             } catch let unclear as UnclearName {
-                problems[input.field.name] = unclear.description
+                problems[input.field.name] = unclear.phrase.localized
+            } catch let problem as LocalNumber.Problem {
+                problems[input.field.name] = problem.phrase.localized
             }
         }
         return (value, problems)
@@ -40,12 +41,13 @@ extension Action {
 }
 
 extension FormValues {
-    /// What people typed, as a command line would have it.
+    /// A field's text as a command line would have it.
     fileprivate func plain(_ field: FieldDescription, _ client: NodeClient) async throws -> String?
     {
         switch field.type {
         case .account: "\(try await client.account(called: self[field.name]))"
-        case .units: number(field.name, places: 6).flatMap { $0 > 0 ? $0.millionth : nil }
+        case .units: try LocalNumber.parse(self[field.name], places: 6).millionth
+        case .number: String(try LocalNumber.parse(self[field.name]))
         case .text: filled(field.name)
         default: self[field.name].filter { !$0.isWhitespace }
         }

@@ -1,8 +1,10 @@
+import Catalogue
 import Client
-import Foundation
 import Ledger
+import Localization
 import Primitives
 import Wire
+import Workflows
 
 /// One month of an order that redeems or transfers, in as many transactions as its lots need.
 struct MonthlyRun {
@@ -10,9 +12,10 @@ struct MonthlyRun {
     private static let rememberedSeconds: UInt64 = 400 * 86_400
 
     let order: StandingOrder
+    let terms: MonthlyOrder
     let entrance: Entrance
-    let origins: Origins
     private var client: NodeClient { entrance.client }
+    private var trading: Trading { Trading(order.account, client) }
 
     /// The kWh to move this month, as they were first computed.
     ///
@@ -32,12 +35,14 @@ struct MonthlyRun {
     private func amount() async throws -> String {
         // After a restore the first plan is lost, and a new one would count later energy.
         if try await entrance.outbox.isOnLedger(step(0)) { return "0" }
-        return "\(try await OrderAmount(order.values, of: order.account, client).kilowattHours)"
+        return "\(terms.amount(of: try await trading.lots(for: terms)))"
     }
 
-    /// - Returns: the result, in words.
-    func run(by signer: Signer) async throws -> String {
-        guard let goal = try await plan() else { return "done; Activity has the details" }
+    /// - Returns: a summary of the result.
+    func run(by signer: Signer) async throws -> Phrase {
+        guard let goal = try await plan() else {
+            return Phrase("The activity page has the details.")
+        }
         var lots: ArraySlice<DRECRange>?
         var moved: UInt64 = 0
         for number in 0... {
@@ -45,53 +50,61 @@ struct MonthlyRun {
             do {
                 result = try await entrance.outbox.once(step(number), recovered: kilowattHours) {
                     guard moved < goal else { return "0" }
-                    var rest =
-                        if let lots { lots } else {
-                            try await OrderAmount(order.values, of: order.account, client).lots[...]
-                        }
+                    var rest = if let lots { lots } else { try await trading.lots(for: terms)[...] }
                     let ranges = Holdings.portion(of: &rest, upTo: goal - moved)
                     lots = rest
                     if !ranges.isEmpty { try await move(ranges, by: signer) }
-                    return "\(ranges.reduce(0) { $0 + $1.count })"
+                    return "\(ranges.kilowattHours)"
                 }
             } catch ClientFailure.refused(let reason) where moved > 0 {
-                throw ClientFailure.refused("After \(moved) of \(goal) kWh: \(reason)")
+                let progress = Phrase(
+                    "The order stopped after {moved} of {goal} kWh.",
+                    ["moved": moved, "goal": goal])
+                throw ClientFailure.refused(Phrase(sentences: [progress, reason.phrase]))
             }
             guard let count = result.flatMap({ UInt64($0) }), count > 0 else { break }
             moved += count
         }
-        guard moved > 0 else { return "there were no certificates" }
-        guard kind == .transfer else {
-            return "\(moved) kWh used for \(order.values["beneficiary"] ?? "")"
-        }
-        let recipient = try await OrderWords.name(of: order.values["to"] ?? "", client)
-        return "\(moved) kWh transferred to \(recipient)"
+        return moved > 0 ? try await summary(moved) : Phrase("There were no certificates.")
     }
 
-    private var kind: CertificateDeed.Kind { order.values["deed"] == "use" ? .use : .transfer }
+    private func summary(_ moved: UInt64) async throws -> Phrase {
+        switch terms.destination {
+        case .redeem(let claim):
+            return Phrase(
+                "{amount} kWh redeemed for {name}",
+                ["amount": moved, "name": PhraseValue.user(claim.beneficiary)])
+        case .transfer(let recipient):
+            var name = recipient.text
+            if case .account(let id) = recipient { name = try await client.get(.account(id)).name }
+            return Phrase(
+                "{amount} kWh transferred to {name}",
+                ["amount": moved, "name": PhraseValue.user(name)])
+        }
+    }
 
     private func step(_ number: Int) -> Outbox.Operation {
-        Outbox.Operation(
+        let action: ActionName = if case .redeem = terms.destination { .redeem } else { .trade }
+        return Outbox.Operation(
             number: order.number("step \(number) \(order.publicKey.hex)"),
-            scope: Outbox.Scope(key: order.publicKey, account: order.account, action: kind.action),
+            scope: Outbox.Scope(key: order.publicKey, account: order.account, action: action),
             seconds: MonthlyRun.rememberedSeconds)
     }
 
     private func kilowattHours(of done: Outbox.Done) async throws -> String {
-        let action = try await client.json("/v1/entries/\(done.entry.rawValue)")["action"]
-        let ranges = action?.texts("ranges").compactMap { DRECRange($0) } ?? []
-        return "\(ranges.reduce(0) { $0 + $1.count })"
+        switch try await client.get(.entry(done.entry)).action {
+        case .redeem(let action): "\(action.ranges.kilowattHours)"
+        case .trade(let action): "\(action.ranges.kilowattHours)"
+        default: "0"
+        }
     }
 
     private func move(_ ranges: [DRECRange], by signer: Signer) async throws {
-        var values = FormValues()
-        for (name, value) in order.values { values.add(value, as: name) }
-        values.add(ranges.map(\.description).joined(separator: " "), as: "drecs")
-        values.add("\(order.month.start)".prefix(7).description, as: "period")
-        let deed = try await CertificateDeed(values, of: order.account, client, origins)
-        guard let action = deed.action, deed.problems.isEmpty else {
-            throw ClientFailure.refused(deed.problems.values.sorted().joined(separator: " "))
+        do {
+            let action = try await trading.action(of: terms, moving: ranges, for: order.month)
+            _ = try await signer.submit(action, channel: .web)
+        } catch let invalid as InvalidRequest {
+            throw ClientFailure.refused(invalid.phrase)
         }
-        _ = try await signer.submit(action, channel: .web)
     }
 }

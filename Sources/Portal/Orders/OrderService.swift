@@ -1,25 +1,24 @@
-import Catalogue
 import Client
-import Foundation
+import Localization
 package import Logging
 import Primitives
 import ServiceLifecycle
+import Wire
+import Workflows
 
-/// Does standing orders when their day has come.
+/// Runs standing orders when they are due.
 package struct OrderService: Service {
     /// The interval at which due orders are looked for, and those without an answer are retried.
     private static let pause = Duration.seconds(60)
 
     private let entrance: Entrance
     private let jobs: JobService
-    private let origins: Origins
     private let logger: Logger
 
     package init(_ entrance: Entrance, jobs: JobService, logger: Logger) {
         self.entrance = entrance
         self.jobs = jobs
         self.logger = logger
-        origins = Origins(entrance.client)
     }
 
     package func run() async throws {
@@ -38,66 +37,78 @@ package struct OrderService: Service {
     private func runDueOrders() async throws {
         guard try await !entrance.store.orders(dueAt: Entrance.now).isEmpty else { return }
         try await jobs.node.waitUntilCaughtUp()
-        let due = try await entrance.store.orders(dueAt: Entrance.now)
+        let now = SystemClock.now
+        let due = try await entrance.store.orders(dueAt: now.rawValue)
         // All shares are computed before any order runs, so that two halves make a whole. A
         // failure here happens again below, and is reported with its order.
-        for order in due where RequestOrder(order.values) == nil {
-            _ = try? await MonthlyRun(order: order, entrance: entrance, origins: origins).plan()
+        for order in due {
+            guard case .move(let terms) = order.terms else { continue }
+            _ = try? await MonthlyRun(order: order, terms: terms, entrance: entrance).plan()
         }
-        for order in due { try await execute(order) }
+        for order in due { try await execute(order, at: now) }
     }
 
-    private func execute(_ order: StandingOrder) async throws {
-        let month = order.month
-        let request = RequestOrder(order.values)
-        // One run requests all that is due, so missed runs are not made up.
-        var next =
-            request?.frequency.time(after: Entrance.now) ?? StandingOrder.time(after: order.next)
-        var note: String
-        var isDone = false
+    private func execute(_ order: StandingOrder, at now: Timestamp) async throws {
+        // A request covers all that is due, so its missed runs are not made up.
+        let isRequest = if case .request = order.terms { true } else { false }
+        var next = order.terms.frequency.time(after: isRequest ? now.rawValue : order.next)
+        var outcome: (status: OrderResult.Status, summary: Phrase)
         do {
-            let signer = jobs.signer(order.account, try key(of: order))
-            if let request {
-                guard let done = try await run(request, of: order, by: signer) else {
-                    // The last result stays, and no mail is sent, while nothing is due.
-                    return try await entrance.store.settle(
-                        order, next: next, note: order.hasFailed ? "" : order.note)
-                }
-                note = done
-            } else {
-                note = try await MonthlyRun(order: order, entrance: entrance, origins: origins)
-                    .run(by: signer)
+            guard let summary = try await perform(order, at: now) else {
+                // The last result stays, and no mail is sent, while nothing is due.
+                return try await entrance.store.settle(
+                    order, next: next, result: order.hasFailed ? nil : order.result)
             }
-            isDone = true
+            outcome = (.done, summary)
         } catch ClientFailure.refused(let reason) {
-            note = "\(StandingOrder.refused) \(reason)"
+            outcome = (.refused, reason.phrase)
         } catch let failure as ClientFailure {
             logger.warning("order", metadata: ["error": "\(failure)"])
+            outcome = (.retrying, Phrase("The network did not respond. The order will be retried."))
             // The order stays due, and so keeps its month.
-            (note, next) = (StandingOrder.unanswered, order.next)
+            next = order.next
         }
-        let day = String(Timestamp(Entrance.now).description.prefix(10))
-        note = "\(request == nil ? month.words : day): \(note)"
-        try await entrance.store.settle(order, next: next, note: note)
+        let date = isRequest ? CivilDay(now).phraseValue : order.month.phraseValue
+        let result = OrderResult(
+            status: outcome.status,
+            phrase: Phrase("{date}: {result}", ["date": date, "result": outcome.summary]))
+        try await entrance.store.settle(order, next: next, result: result)
         // A retry with the same result sends no further mail.
-        guard note != order.note else { return }
-        let subject = "Your \(order.frequency) order \(isDone ? "was done" : "was not done")"
-        jobs.mailer.tell(order.login, subject, "/my/orders")
+        guard result != order.result else { return }
+        let subject =
+            result.status == .done
+            ? Phrase("Your order was done") : Phrase("Your order was not done")
+        await jobs.mailer.send(subject, to: order.login, path: OrdersPage.path)
     }
 
-    private func key(of order: StandingOrder) throws -> SigningKey {
+    /// - Returns: a summary of the result; nil if no request to a registry was due.
+    private func perform(_ order: StandingOrder, at now: Timestamp) async throws -> Phrase? {
         guard let key = entrance.signingKey(order.seed, at: StandingOrder.place(order.publicKey))
-        else { throw ClientFailure.refused("its key is no longer available; make it again") }
-        return key
-    }
-
-    private func run(
-        _ request: RequestOrder, of order: StandingOrder, by signer: Signer
-    ) async throws -> String? {
-        var result: String?
-        try await entrance.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes)) {
-            result = try await request.run(by: signer)
+        else {
+            throw ClientFailure.refused(
+                Phrase("The order’s key is no longer available. Create the order again."))
         }
-        return result
+        let signer = jobs.signer(order.account, key)
+        switch order.terms {
+        case .move(let terms):
+            return try await MonthlyRun(order: order, terms: terms, entrance: entrance).run(
+                by: signer)
+        case .request(let reservation, let programme, _):
+            var names: [PhraseValue] = []
+            try await entrance.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes)) {
+                let requests = try await Trading(order.account, signer.client) { now }
+                    .dueRequests(of: LogIndex(reservation), programme: programme)
+                guard !requests.isEmpty else { return }
+                try await signer.submit(all: requests.map(\.action), channel: .web)
+                names = requests.map { .text($0.range.shortName) }
+            }
+            guard !names.isEmpty else { return nil }
+            return Phrase(
+                "{certificates} requested. The command {command} writes the registry’s files.",
+                [
+                    "certificates": PhraseValue.list(names),
+                    "command": PhraseValue.user("drec eac export"),
+                ])
+        }
     }
 }

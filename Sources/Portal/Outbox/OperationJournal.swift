@@ -49,11 +49,11 @@ final class OperationJournal: TransactionJournal {
         let own = state.withLock { $0.own }
         var pending: Digest?
         for attempt in try await store.attempts(of: operation) where !own.contains(attempt.id) {
-            let record = try await client.jsonIfPresent("/v1/transactions/\(attempt.id)")
-            if record?.text("status") == "pending" {
-                pending = attempt.id
-            } else if let entry = record?.number("entry") {
-                throw Outbox.Done(entry: LogIndex(entry), request: attempt.request)
+            switch try await client.find(.transaction(attempt.id)) {
+            case .pending: pending = attempt.id
+            case .final(let record):
+                throw Outbox.Done(entry: record.entry, request: attempt.request)
+            case .refused, nil: continue
             }
         }
         if let pending {
@@ -71,15 +71,14 @@ final class OperationJournal: TransactionJournal {
         guard highest >> 32 > known >> 32 else { return }
         let since = Entrance.now - min(operation.seconds, Entrance.now)
         var found: [(id: Digest, nonce: Nonce)] = []
-        let path = "/v1/transactions?account=\(scope.account)&action=\(scope.action)"
-        try await client.forEach(path) { entry in
-            guard entry.time("time").rawValue >= since else { return false }
-            guard let signer = entry["signers"]?.array?.first,
-                signer.text("publicKey") == scope.key.hex, let nonce = signer.number("nonce"),
-                let id = Digest(hex: entry.text("id"))
-            else { return true }
-            guard nonce >> 32 > known >> 32 else { return false }
-            found.append((id, Nonce(nonce)))
+        try await client.forEach(.transactions(account: scope.account, action: scope.action)) {
+            entry in
+            guard entry.time.rawValue >= since else { return false }
+            guard let signer = entry.signers.first, signer.publicKey == scope.key else {
+                return true
+            }
+            guard signer.nonce >> 32 > known >> 32 else { return false }
+            found.append((entry.id, Nonce(signer.nonce)))
             return true
         }
         try await store.recordFound(found, in: scope, until: Entrance.now + operation.seconds)

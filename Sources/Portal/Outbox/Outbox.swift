@@ -1,5 +1,6 @@
 import Client
 import Foundation
+import Ledger
 import Primitives
 import Synchronization
 
@@ -28,7 +29,7 @@ final class Outbox: Sendable {
     struct Scope: Sendable {
         let key: PublicKey
         let account: AccountID
-        let action: String
+        let action: ActionName
 
         var text: String { "\(key.hex) \(account) \(action)" }
     }

@@ -61,7 +61,7 @@ struct OverviewPage: VisitorPage {
             model.applications = try await routes.store.applications().count
         }
         model.orders = try await routes.store.orders(of: visitor.account).compactMap { order in
-            order.note.isEmpty ? nil : (Phrase(verbatim: order.note), order.hasFailed)
+            order.result.map { ($0.phrase, order.hasFailed) }
         }
         model.files = try await JobListModel(
             JobQuery(account: visitor.account, roles: visitor.roles), limit: Self.recentItems,

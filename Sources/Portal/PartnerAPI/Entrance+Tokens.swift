@@ -45,12 +45,12 @@ extension Entrance {
         else { return nil }
         let (id, opener) = Entrance.halves(of: secret)
         guard let found = try await store.token(id, at: Entrance.now),
-            let seed = Seal.open(found.key.seed, opener, at: Token.place(found.key.publicKey)),
+            let seed = Seal.decrypt(found.key.seed, opener, at: Token.place(found.key.publicKey)),
             let key = SigningKey(seed: seed),
-            let record = try await client.validKey(key.publicKey.hex)
+            let record = try await client.validKey(key.publicKey)
         else { return nil }
         return TokenClient(
-            token: id, key: key, account: found.key.account, roles: KeyRoles(record))
+            token: id, key: key, account: found.key.account, roles: record.roles)
     }
 
     /// The token's roles for its own account, or for an account that has delegated to it.

@@ -49,7 +49,7 @@ struct PartnerRequest {
         let bytes = Array(
             try await http.body.collect(upTo: TradingBody.byteLimit).readableBytesView)
         let body = try TradingBody(kind, parsing: bytes)
-        let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.rawValue)
+        let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.action)
         do {
             let url = try await once(bytes, scope: scope) {
                 let action = try await body.action(Trading(account, entrance.client))

@@ -1,16 +1,22 @@
 import Foundation
 import HTTPTypes
+import Ledger
 import Localization
 import Wire
 import Workflows
 
 /// The JSON body of a transfer, a redemption or a reservation.
 struct TradingBody {
-    /// The raw values are the ledger's names of the actions.
-    enum Kind: String {
-        case transfer = "trade"
-        case redemption = "redeem"
-        case reservation = "reserve"
+    enum Kind {
+        case transfer, redemption, reservation
+
+        var action: ActionName {
+            switch self {
+            case .transfer: .trade
+            case .redemption: .redeem
+            case .reservation: .reserve
+            }
+        }
 
         /// The request's fields by their names in JSON.
         fileprivate var fields: [String: RequestField] {

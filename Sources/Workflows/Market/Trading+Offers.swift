@@ -66,6 +66,9 @@ extension Trading {
 extension V1.Holding {
     /// The reason why the seller cannot offer these lots together; nil if it can.
     func offerProblem(for seller: AccountID) -> Phrase? {
+        guard lots.count <= LedgerLimits.lotsConsumedPerTransaction else {
+            return Phrase("These certificates are in too many lots. Offer a shorter range.")
+        }
         for lot in lots {
             let name: KeyValuePairs<String, any PhraseArgument> = ["range": lot.part.description]
             if lot.owner != seller { return Phrase("Another account holds {range}.", name) }

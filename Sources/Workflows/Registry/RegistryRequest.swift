@@ -24,18 +24,35 @@ package struct RegistryRequest: Equatable, Sendable {
         guard let range, let programme else { throw reader.invalid }
         self.init(range, programme: programme)
     }
+
+    fileprivate func action() throws(InvalidRequest) -> AnyAction {
+        let eacs = try range.wholeCertificates()
+        return .requestCertificates(
+            .with {
+                ($0.project, $0.vintage) = (range.series.project.rawValue, range.series.vintage)
+                ($0.first, $0.last) = (eacs.lowerBound, eacs.upperBound)
+                $0.programme = programme
+            })
+    }
 }
 
 extension Trading {
     package func action(for request: RegistryRequest) async throws -> AnyAction {
-        let (series, eacs) = (request.range.series, try request.range.wholeCertificates())
         try await client.requireUsable([request.range])
-        return .requestCertificates(
-            .with {
-                ($0.project, $0.vintage) = (series.project.rawValue, series.vintage)
-                ($0.first, $0.last) = (eacs.lowerBound, eacs.upperBound)
-                $0.programme = request.programme
-            })
+        return try request.action()
+    }
+
+    /// Requests for the whole MWh that a reservation has delivered and that are due.
+    ///
+    /// Requested certificates are no longer due, so a repeated run requests nothing twice.
+    package func dueRequests(of reservation: LogIndex, programme: UInt64) async throws -> [(
+        range: DRECRange, action: AnyAction
+    )] {
+        let projects = try await client.get(.reservation(reservation)).projects
+        return try await DueCertificates(of: account, programme: programme, at: now, client).runs
+            .filter { projects.contains($0.series.project) }
+            .compactMap { DRECRange(series: $0.series, eacs: $0.eacs) }
+            .map { ($0, try RegistryRequest($0, programme: programme).action()) }
     }
 }
 

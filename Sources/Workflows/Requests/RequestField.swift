@@ -4,5 +4,5 @@ package enum RequestField: CaseIterable, Sendable {
     case recipient, beneficiary, location, purpose, period
     case price, minimumUnits, units, until
     case minimumSize, maximumSize, commissioned, firstDay, lastDay, frequency, answerBy
-    case share, programme, serialNumber, retirementID, day, document
+    case share, schedule, programme, serialNumber, retirementID, day, document
 }

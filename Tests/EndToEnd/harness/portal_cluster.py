@@ -86,7 +86,8 @@ class PortalCluster:
         self.change_file("UPDATE standing_order SET next = ?", int(time.time()) - 1)
 
     def order_notes(self):
-        return re.findall(r"[A-Z][a-z]+ 20\d\d: ([^<]*)", self.person.ask("GET", "/my/orders")[2])
+        page = re.sub("</?bdi>", "", self.person.ask("GET", "/my/orders")[2])
+        return re.findall(r"[A-Z][a-z]+ 20\d\d: ([^<]*)", page)
 
     def bought(self, node=None):
         return sum(lot["kilowattHours"] for lot in (node or self.node).pages(f"/v1/lots?owner={self.buyer}"))

@@ -130,7 +130,7 @@ class KillTests(unittest.TestCase):
 
             poll(site.node.account, is_over)
             was_killed = self.was_killed()
-            self.assertEqual(poll(site.node.account, site.order_notes), ["5 kWh used for Canteen"])
+            self.assertEqual(poll(site.node.account, site.order_notes), ["5 kWh redeemed for Canteen"])
             self.assertEqual(site.redeemed(), [5] * step)
             if not was_killed:
                 return self.assertGreater(step, 8)
@@ -204,6 +204,7 @@ class ManyLotsTests(unittest.TestCase):
         site.node.kill()
         site.make_orders_due()
         site.start()
-        self.assertEqual(poll(site.node.account, site.order_notes), [f"{generated * 3 // 4} kWh transferred to buyer"])
+        self.assertEqual(poll(site.node.account, site.order_notes),
+                         [f"{generated * 3 // 4:,} kWh transferred to buyer"])
         self.assertEqual(site.bought(), generated * 3 // 4)
         self.assertEqual(site.node.ask(matching)["kilowattHours"], generated - generated * 3 // 4)

@@ -6,6 +6,7 @@ import datetime
 import re
 
 from harness import far_numbers, processes
+from harness.page_text import words
 from harness.portal_client import PortalNetwork
 
 
@@ -28,12 +29,12 @@ class PortalMarketTests(PortalNetwork):
 
         seller, client = self.member("school", school), self.member("acme", acme)
         self.assertIn("Your readings are attested", seller.ask("GET", "/my")[2])
-        self.assertIn("issued", seller.ask("POST", "/my/market", {"do": "issue", "evidence": evidence})[2])
+        self.assertIn("are issued", seller.ask("POST", "/my/market", {"do": "issue", "evidence": evidence})[2])
         eacs = f"EAC{project}-2023-1..2"
         self.assertEqual([(item["eacs"], item["programme"]) for item in self.json("eac", "due")["items"]],
                          [(f"EAC{project}-2023-1..12", 3)])
         self.assertIn(f"EAC{project}-2023-1..12", seller.ask("GET", "/my/official")[2])
-        self.assertIn("requested, no answer yet", seller.ask(
+        self.assertIn("Requested, no answer yet", seller.ask(
             "POST", "/my/official", {"range": eacs, "programme": "3"})[2])
         self.assertNotIn("null", self.drec("provenance", eacs, says="at the registry: requested").stdout)
         codes = ("--device-code", "F-1", "--recipient-account", "R-1")
@@ -48,8 +49,10 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("The registry refused", registrar.ask("GET", place)[2])
         answer = {"do": "issued", "which": eacs, "day": "2023-07-31", "first": "five"}
         page = registrar.upload("", place, **answer)[2]
-        self.assertIn("A number, such as 501", page)
+        self.assertIn("Enter a number, such as 501", page)
         self.assertIn("Choose the file", page)
+        for day, says in ("2999-01-01", "is in the future"), ("2013-07-31", "Is the date right?"):
+            self.assertIn(says, registrar.upload("issue", place, **{**answer, "first": "501", "day": day})[2])
         self.assertEqual(seller.upload("issue", place, **{**answer, "first": "501"})[0], 403)
         self.assertIn("It is on the ledger", registrar.upload("issue", place, **{**answer, "first": "501"})[2])
         later = f"EAC{project}-2023-12"
@@ -65,11 +68,13 @@ class PortalMarketTests(PortalNetwork):
         self.assertIn("Nothing is pending", registrar.ask("GET", "/my/registry")[2])
         self.drec("eac", "export", eacs, self.path("again"), *codes, code=1, says="from number 501 on")
         page = seller.ask("POST", "/my/market", {"do": "sell", "range": eacs, "price": "x", "until": "2099"})[2]
-        self.assertIn("“x” is not a number", page)
+        self.assertIn("This is not a number", page)
         until = str(datetime.date.today() + datetime.timedelta(90))
-        page = seller.ask("POST", "/my/market", {
-            "do": "sell", "range": eacs, "price": "85", "until": until, "sure": "yes"})[2]
-        self.assertIn("now for sale", page)
+        sale = {"do": "sell", "range": eacs, "price": "85", "until": until, "number": "5a" * 16}
+        self.assertIn("Another account holds", client.ask("POST", "/my/market", sale)[2])
+        self.assertIn("170 EDM in all", seller.ask("POST", "/my/market", sale)[2])
+        for says in "now for sale", "already done":
+            self.assertIn(says, seller.ask("POST", "/my/market", {**sale, "sure": "yes"})[2])
         page = client.ask("GET", "/my/market")[2]
         self.assertIn("United States, 2023", page)
         place = re.search(r"/my/market/\d+", page).group(0)
@@ -84,18 +89,18 @@ class PortalMarketTests(PortalNetwork):
             self.assertRegex(seller.ask("POST", place, {**reduce, "units": units})[2],
                              'id="f-units-problem">.*' + ("2 are left" if units == "3" else ""))
         page = client.ask("GET", place)[2]
-        self.assertIn("cost 173.4 EDM", page)
-        self.assertIn("Your verified readings", seller.ask("GET", "/my/market")[2])
+        self.assertIn("Total 173.4 EDM", words(page))
+        self.assertIn("Your readings for attestation", seller.ask("GET", "/my/market")[2])
         bought = client.ask("POST", place, {"do": "buy", "units": "2", "total": "173.399999"})[2]
         self.assertIn("including the fee, exceeds the buyer", bought)
         bought = client.ask("POST", place, {"do": "buy", "units": "2", "total": "173.4"})[2]
         self.assertIn("They are yours", bought)
         self.assertIn("You have 26.6 EDM", bought)
         self.assertEqual(client.ask("GET", place)[0], 404)
-        self.assertIn("its number 501", client.ask("GET", "/my/official")[2])
+        self.assertIn(">501..502<", client.ask("GET", "/my/official")[2])
         use = "/my/certificates/review?deed=use&beneficiary=Acme&location=USA&purpose=Office&period=2023&drecs="
-        self.assertIn("1000 kWh", client.ask("GET", f"{use}EAC{project}-2023-1")[2])
-        self.assertIn("Certificates such as EAC", client.ask("GET", use + "EAC")[2])
+        self.assertIn("1,000 kWh", client.ask("GET", f"{use}EAC{project}-2023-1")[2])
+        self.assertIn("certificates such as EAC", client.ask("GET", use + "EAC")[2])
 
         second = f"EAC{project}-2023-2"
         self.drec("redeem", second, "--beneficiary", "Acme", "--location", "USA", "--purpose", "Office",
@@ -105,7 +110,7 @@ class PortalMarketTests(PortalNetwork):
         page = registrar.upload("retired", f"/my/registry/{second}", do="retired", which=second,
                                 day="2023-09-01", id="R-77")[2]
         self.assertIn("It is on the ledger", page)
-        self.assertNotIn("Used here", page)
+        self.assertNotIn("Record the retirement", page)
 
         page = client.ask("GET", f"/drecs/EAC{project}-2023-1")[2]
         self.assertIn("Verified", page)

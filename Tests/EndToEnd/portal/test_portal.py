@@ -264,8 +264,8 @@ class PortalWalkTests(PortalWalk):
         transfer = page.locator("form:has([value=transfer])")
         self.fill(transfer, amount="300", to="a3")
         transfer.locator("button").click()
-        self.assertIn("300 kWh generated in", page.inner_text("main"))
-        page.click("text=Yes, sign it")
+        self.assertIn("You transfer 300 kWh to", page.inner_text("main"))
+        page.click("text=Yes, transfer 300 kWh")
         page.click("text=See it on the ledger")
         page.wait_for_selector("text=What it changed")
         # The buyer uses them, and has a statement to show.
@@ -279,7 +279,7 @@ class PortalWalkTests(PortalWalk):
         self.fill(use, amount="250", beneficiary="Blue Lake Foods", location="Germany",
                   purpose="Scope 2 report", period=f"202{2 + number}")
         use.locator("button").click()
-        page.click("text=Yes, sign it")
+        page.click("text=Yes, redeem 250 kWh")
         page.click("text=See and print the statement")
         self.assertIn("250\u00a0kWh of solar energy", page.inner_text(".statement"))
 

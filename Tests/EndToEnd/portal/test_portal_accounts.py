@@ -137,9 +137,9 @@ class PortalAccountTests(PortalNetwork):
         self.drec("reads", "submit", path, *owner)
         self.drec("account", "suspend", other, *self.initiative)
         self.assertEqual(self.make_orders_due(account), 1)
-        processes.poll("the order has failed", lambda: "not done" in home.ask("GET", "/my/orders")[2])
-        self.assertIn(f"not done. The recipient must be an active account. {other}", home.ask("GET", "/my/orders")[2])
-        self.assertRegex(home.ask("GET", "/my")[2], r'(?s)order has failed((?!</li>).)*not done')
+        processes.poll("the order has failed", lambda: "Not done" in home.ask("GET", "/my/orders")[2])
+        self.assertIn(f": The recipient must be an active account. {other}", home.ask("GET", "/my/orders")[2])
+        self.assertRegex(home.ask("GET", "/my")[2], r'(?s)order has failed((?!</li>).)*must be an active account')
 
     def test_a_monthly_order_is_done_by_itself_and_once(self):
         home = self.member("home", self.developer)
@@ -152,11 +152,11 @@ class PortalAccountTests(PortalNetwork):
             self.assertEqual(answer[0], 422)
             self.assertIn(says, answer[2])
         seen = home.ask("GET", "/my/orders/review?" + urllib.parse.urlencode({**order, "deed": "transfer", "to": "a2"}))
-        self.assertIn("to <bdi>Aggregator</bdi> (<bdi>A2</bdi>)", seen[2])
+        self.assertIn("to <bdi>Aggregator</bdi> (A2)", seen[2])
         self.assertIn("Today that would be", seen[2])
         self.assertRegex(home.ask("GET", "/my/orders/review?" + urllib.parse.urlencode(order))[2],
                          "<dd>Kenya</dd>.*\n.*<dd><bdi>Our own electricity")
-        self.assertIn("account itself", home.ask("POST", "/my/orders", {**order, "deed": "transfer", "to": "A4"})[2])
+        self.assertIn("own account", home.ask("POST", "/my/orders", {**order, "deed": "transfer", "to": "A4"})[2])
         for says in ("each month from now on", "already done"):
             self.assertIn(says, home.ask("POST", "/my/orders", order)[2])
         self.device(self.developer, "roof-of-home")
@@ -164,13 +164,13 @@ class PortalAccountTests(PortalNetwork):
         self.drec("reads", "submit", path, *self.developer)
         held = self.json("account", "show", "A4")
         self.assertEqual(self.make_orders_due("A4"), 1)
-        processes.poll("the order is done", lambda: "kWh used" in home.ask("GET", "/my/orders")[2])
+        processes.poll("the order is done", lambda: "kWh redeemed" in home.ask("GET", "/my/orders")[2])
         uses = [use for use in self.json("redemption", "list")["items"]
                 if use["beneficiary"] == "The Otieno family"]
         self.assertEqual(len(uses), 1, held)
         self.assertGreaterEqual(uses[0]["kilowattHours"], 4)
         key = re.search(r'name="end" value="([0-9a-f]{64})"', home.ask("GET", "/my/orders")[2]).group(1)
-        self.assertIn("It has ended", home.ask("POST", "/my/orders", {"end": key})[2])
+        self.assertIn("The order has ended", home.ask("POST", "/my/orders", {"end": key})[2])
         self.assertIsNotNone(self.json("show", key)["validUntilEntry"])
 
     def test_an_aggregator_registers_a_client_and_works_for_it(self):
@@ -224,7 +224,7 @@ class PortalAccountTests(PortalNetwork):
         self.assertEqual(self.fields(page)["to"], question)
         self.assertIn("BARN", fay.ask("GET", "/my/devices")[2])
         # What was not lent: certificates and people.
-        self.assertNotIn("Transfer them", agent.ask("GET", "/my/certificates")[2])
+        self.assertNotIn("Transfer certificates", agent.ask("GET", "/my/certificates")[2])
         self.assertNotIn("Invite a colleague", agent.ask("GET", "/my/people")[2])
         activity = fay.ask("GET", "/my/activity")[2]
         self.assertIn("Web form", activity)
@@ -238,7 +238,7 @@ class PortalAccountTests(PortalNetwork):
         fay.ask("POST", "/my/people", {"delegate": "A2", "lent": "most"})
         self.assertIn("from now on", agent.ask("POST", "/my/orders", order)[2])
         key = re.search(r'name="end" value="([0-9a-f]{64})"', fay.ask("GET", "/my/orders")[2]).group(1)
-        self.assertIn("It has ended", fay.ask("POST", "/my/orders", {"end": key})[2])
+        self.assertIn("The order has ended", fay.ask("POST", "/my/orders", {"end": key})[2])
         # What has ended has ended for whoever is there.
         self.assertIn("The change is saved", fay.ask("POST", "/my/people", {"delegate": "A2"})[2])
         self.assertNotIn("Back to your own account", agent.ask("GET", "/my")[2])
@@ -433,7 +433,7 @@ class PortalAccountTests(PortalNetwork):
         page = una.ask("GET", "/my/statements")[2]
         entries = re.findall(r'name="of" value="(\d+)"', page)
         self.assertEqual(len(entries), 3)
-        self.assertIn("Choose some first", una.ask("GET", "/my/statements/sheet")[2])
+        self.assertIn("Select at least one", una.ask("GET", "/my/statements/sheet")[2])
         chosen = "&".join(f"of={entry}" for entry in entries)
         sheet = una.ask("GET", f"/my/statements/sheet?{chosen}")[1]
         self.assertEqual(sheet, "/redemptions/" + ",".join(entries))

@@ -38,14 +38,14 @@ class PromiseTests(PortalNetwork):
         self.drec("reservation", "give", second, *owner, code=1, says=f"You can commit {devices[2]}")
         person, place = self.member("uma", owner), f"/my/reservations/{second}"
         page = person.ask("GET", place)[2]
-        self.assertEqual(page.count("promised to another buyer"), 2)
+        self.assertEqual(page.count("Promised to another buyer"), 2)
         for words in f'value="{devices[2]}"', "Readings count if they are sent by":
             self.assertIn(words, page)
         self.assertIn("by their numbers", person.ask("POST", place, {"do": "give", "devices": "roof"})[2])
         gift = {"do": "give", "devices": devices[2]}
         self.assertIn("all of it", person.ask("POST", place, gift)[2])
         self.assertEqual(self.json("reservation", "show", second)["givenDevices"], 0)
-        self.assertIn("given 1 device", person.ask("POST", place, {**gift, "sure": "yes"})[2])
+        self.assertIn("committed 1 device", person.ask("POST", place, {**gift, "sure": "yes"})[2])
         buyer = self.member("bea", self.buyer)
         for deed, asked in ("release", 1), ("add", 2):
             buyer.ask("POST", f"/my/reservations/{first}", {"do": deed, "devices": devices[0]})
@@ -69,7 +69,7 @@ class PromiseTests(PortalNetwork):
         owner, _ = self.devices("TZA")
         buyer = self.member("bob", self.buyer)
         for query, words in (("country=Atlantis", "No country has"), ("from=2030-01-01", "A day, such as"),
-                             ("leastKilowatts=x", "A number"), ("country=TZA&mostKilowatts=0,5", "3 of other sizes")):
+                             ("leastKilowatts=x", "not a number"), ("country=TZA&mostKilowatts=0,5", "3 of other sizes")):
             self.assertIn(words, buyer.ask("GET", f"/find?{query}")[2])
         page = buyer.ask("GET", "/find?country=Tanzania&leastKilowatts=15")[2]
         self.assertIn("<strong>2 devices</strong>", page)
@@ -82,7 +82,7 @@ class PromiseTests(PortalNetwork):
         self.assertIn("A buyer asks", person.ask("GET", "/my")[2])
         buyer.ask("POST", f"/my/reservations/{entry}", {"do": "end"})
         self.assertNotIn("A buyer asks", person.ask("GET", "/my")[2])
-        self.assertNotIn("Give them", person.ask("GET", f"/my/reservations/{entry}")[2])
+        self.assertNotIn("Commit devices", person.ask("GET", f"/my/reservations/{entry}")[2])
 
     def test_only_what_can_be_given_is_found_and_all_of_it_can_be_asked_for(self):
         owner, devices = self.devices("USA")
@@ -95,7 +95,7 @@ class PromiseTests(PortalNetwork):
         rest = json.loads(self.network.get(f"/v1/selection?country=USA&after={devices[2][1:]}")[1])
         self.assertEqual((rest["devices"], rest["ownerAccounts"], rest["next"]), (attested, [owner[-1]], None))
         buyer, wish = self.member("ali", self.buyer), {"country": "USA", "amount": "0", **PERIOD}
-        self.assertIn("all of it", buyer.ask("GET", "/my/reservations/review?" + urllib.parse.urlencode(wish))[2])
+        self.assertIn("All energy", buyer.ask("GET", "/my/reservations/review?" + urllib.parse.urlencode(wish))[2])
         entry = re.search(r"reservation (\d+)", buyer.ask("POST", "/my/reservations", wish)[2]).group(1)
         shown = self.json("reservation", "show", entry)
         self.assertEqual((shown["askedDevices"], shown["targetKilowattHours"]), (3, 0))
@@ -143,7 +143,7 @@ class PromiseTests(PortalNetwork):
                   *owner)
         person = self.member("olga", owner)
         order = {"deed": "transfer", "to": "A3"}
-        for wrong, words in ({"to": "A999"}, "no account A999"), ({"most": "-1"}, "A whole number"):
+        for wrong, words in ({"to": "A999"}, "no account A999"), ({"most": "-1"}, "not negative"):
             status, _, page = person.ask("POST", "/my/orders", {**order, **wrong})
             self.assertEqual((status, words in page), (422, True))
         for terms in {"share": "25"}, {"share": "50"}, {"most": "7"}, {"share": "100"}:

@@ -44,7 +44,7 @@ class RequestOrderTests(PortalNetwork):
             self.assertIn(says, person.ask("POST", "/my/reservations", {**wish, **change})[2])
         self.assertEqual(self.json("reservation", "list")["items"], [])
 
-        self.assertIn("Each Monday, the whole MWh",
+        self.assertIn("<dd>Each Monday (",
                       person.ask("GET", "/my/reservations/review?issuance=weekly&" + urlencode(wish))[2])
         for frequency in "weekly", "quarterly":
             self.assertIn("requests its certificates",

@@ -37,9 +37,9 @@ class ReservationWalkTests(PortalWalk):
         self.fill(page.locator("form:has([name=beneficiary])"), amount="50", beneficiary="Lake Foods",
                   location="Germany", purpose="Scope 2", period=str(year))
         page.click("text=Preview the statement")
-        page.click("text=Yes, sign it")
+        page.click("text=Yes, redeem 50 kWh")
         page.click("main a[href^='/redemptions/']")
-        for words in ("Lake Foods", "50\u00a0kWh of solar energy", f"generated in {country} in {year}",
+        for words in ("Lake Foods", "50\u00a0kWh of solar energy", f"generated in {year} ({country})",
                       "outside the market of its use"):
             self.assertIn(words, page.inner_text("article"))
         self.look(page)
@@ -86,38 +86,39 @@ class ReservationWalkTests(PortalWalk):
             page.click("text=Find devices")
             self.assertIn("3 devices", page.inner_text("main"))
             self.look(page)
-            page.click("text=Yes, ask for it")
+            page.click("text=Yes, ask the owners")
             page.wait_for_selector("text=The owners are asked")
-            page.click("text=Log out")
+            self.menu(page, "Log out")
             # The owner hears of it on the first page.
             self.enter(page, f"Dan{mark}", self.developer)
-            page.click("text=A buyer asks for")
+            page.click("li:has-text('A buyer asks for') a")
+            page.click("tbody tr:first-child a")
             self.look(page)
-            page.click("text=Give them")
+            page.click("text=Commit devices")
             self.look(page)
-            page.click("text=Yes, give them")
-            page.wait_for_selector("text=You have given 1 device")
-            self.assertNotIn("not yet", page.inner_text("main"))
+            page.click("text=Yes, commit them")
+            page.wait_for_selector("text=You have committed 1 device")
+            self.assertNotIn("Not committed", page.inner_text("main"))
             entry = re.search(r"/reservations/(\d+)", page.url).group(1)
-            page.click("text=Log out")
+            self.menu(page, "Log out")
             self.drec("reservation", "give", entry, *second, says="1 device given")
             self.drec("reservation", "decline", entry, *third, says="1 device declined")
             # June brings a part, of those who said yes.
             self.generate(mark, f"{year - 1}-06", 15_200, owners)
             self.enter(page, f"Bob{mark}", self.buyer)
-            page.click("nav >> text=Reservations")
+            self.menu(page, "Reservations")
             page.click("tbody tr:first-child a")
-            self.assertIn("30 kWh have been delivered, 2 devices were given", page.inner_text("main"))
-            self.assertEqual(self.column(page, "Newest first", 2), ["no", "yes, 1 device", "yes, 1 device"])
+            self.assertIn("Delivered 30 kWh Devices committed 2 of 3", " ".join(page.inner_text("main").split()))
+            self.assertEqual(self.column(page, "Answers", 2), ["1 device declined", *["1 device committed"] * 2])
             # In July exactly what was wanted has come.
             self.generate(mark, f"{year - 1}-07", 30_400, owners[:2])
             page.reload()
-            for words in ("50 kWh have been delivered", "The target is met"):
-                self.assertIn(words, page.inner_text("main"))
-            self.assertEqual([self.column(page, "By the month", place) for place in (1, 2)],
-                             [[f"{year - 1}-07", f"{year - 1}-06"], ["19.6", "30.4"]])
+            for words in ("Delivered 50 kWh", "The target is met"):
+                self.assertIn(words, " ".join(page.inner_text("main").split()))
+            self.assertEqual([self.column(page, "Deliveries", place) for place in (1, 2)],
+                             [[f"July {year - 1}", f"June {year - 1}"], ["19.6", "30.4"]])
             self.look(page)
-            page.click("text=Use or transfer it")
+            page.click("text=Redeem or transfer")
             self.assertIn(country, page.inner_text("table"))
             self.check_as_a_stranger(self.redeem(page, country, year - 1))
         items = self.json("reservation", "list")["items"]

@@ -1,0 +1,58 @@
+import Client
+import HTTPTypes
+import Localization
+import Markup
+import Primitives
+import Workflows
+
+/// Handles the three steps of moving certificates: the form, its review and the signature.
+struct CertificatesPage: VisitorPage {
+    static let path = "/my/certificates"
+
+    let routes: PortalRoutes
+    let visitor: Visitor
+
+    func page(_ form: FormState = FormState()) async throws -> PortalAnswer {
+        let model = try await CertificatesModel(trading, form.values)
+        return .page(CertificatesView(model: model, mayTrade: isTrader, form: form).page)
+    }
+
+    func review(_ values: FormValues) async throws -> PortalAnswer {
+        guard isTrader else { return try await page() }
+        do {
+            let review = try await CertificateForm.preview(values, trading)
+            return CertificateReviewView(model: review, holder: visitor.accountName, values: values)
+                .answer
+        } catch let invalid as InvalidRequest {
+            let form = CertificateForm.names.state(values, invalid)
+            // Only the forms for registry certificates name ranges.
+            return values.filled("drecs") == nil
+                ? try await page(form)
+                : try await RegistryCertificatesPage(routes, visitor).page(form)
+        }
+    }
+
+    /// Signs a reviewed form once, however often it is sent.
+    func sign(_ values: FormValues) async throws -> PortalAnswer {
+        guard let number = [UInt8](hex: values["number"]), number.count == 16 else {
+            return try await page()
+        }
+        // A user who goes back to the review sees other certificates under the same form number.
+        let request = String(Digest.sha256(Array(values["drecs"].utf8)).hex.prefix(16))
+        func submit() async throws -> String {
+            let review = try await CertificateForm.preview(values, trading)
+            return "/my/receipts/\(try await signed(review.action).index.rawValue) \(request)"
+        }
+        do {
+            let result = try await routes.entrance.outbox.once(
+                Outbox.Operation(number: number, request: request),
+                recovered: { "/my/receipts/\($0.entry.rawValue) \($0.request)" }, work: submit)
+            guard let parts = result?.split(separator: " "), let path = parts.first else {
+                return .page(ReceiptView.inProgress.page)
+            }
+            return .redirect(parts.last == request[...] ? "\(path)" : "\(path)?before=yes")
+        } catch let invalid as InvalidRequest {
+            return try await page(CertificateForm.names.state(values, invalid))
+        }
+    }
+}

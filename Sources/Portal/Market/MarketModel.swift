@@ -1,0 +1,60 @@
+import Catalogue
+import Client
+import Primitives
+import Wire
+import Workflows
+
+/// The offers of others, and an account's own offers, balance and attested readings.
+struct MarketModel: Sendable {
+    let now: Timestamp
+    let balance: V1.Units
+    /// Other sellers' offers that have not expired.
+    let offers: PagedList<V1.Offer>
+    let ownOffers: PagedList<V1.Offer>
+    let verifications: PagedList<V1.Verification>
+    let sellers: AccountNames
+    let projects: [ProjectID: V1.Project]
+    /// Some of the ranges that the account could offer. The form accepts any other too.
+    let suggestions: [String]
+
+    init(_ trading: Trading, _ values: FormValues) async throws {
+        let (client, account, now) = (trading.client, trading.account, trading.now)
+        let location = ListLocation(
+            path: MarketPage.path, values: values, filters: ["vintage", "status"])
+        self.now = now
+        balance = try await client.get(.balance(of: account)).amount
+        offers = try await location.page(
+            of: .offers(vintage: location.year("vintage")), client, requests: 2,
+            where: { $0.seller != account && $0.until >= now })
+        ownOffers = try await location.page(
+            of: .offers(seller: account), client, cursor: "ownAfter")
+        verifications = try await location.page(
+            of: .verifications(
+                account: account, status: VerificationStatus(rawValue: values["status"])),
+            client, cursor: "readingsAfter")
+        let lots = try await client.page(.lots(owner: account)).items
+        let shown = offers.items + ownOffers.items
+        sellers = try await client.names(of: shown.map(\.seller))
+        let projects = try await client.projects(
+            (shown.map(\.range) + lots.map(\.range)).map(\.series.project))
+        self.projects = projects
+        func offerable(_ status: ProtoLotStatus) -> [DRECRange] {
+            lots.filter {
+                $0.status == status && projects[$0.range.series.project]?.kind == .attested
+            }
+            .flatMap(\.parts).filter { $0.verdict == .available }.map(\.range).merged
+        }
+        // Energy that no registry has issued is sold by the kWh, and must be named as D-RECs.
+        suggestions =
+            offerable(.registryLocked).map(\.shortName) + offerable(.active).map(\.description)
+    }
+}
+
+extension V1.Offer {
+    /// The range in the unit in which it is sold.
+    var name: String { unit == .eac ? range.shortName : range.description }
+    var unitSymbol: String { unit == .eac ? "MWh" : "kWh" }
+    var path: String { "\(MarketPage.path)/\(entry.rawValue)" }
+    var isSellerSuspended: Bool { parts.contains { $0.notes.contains(.holderSuspended) } }
+    var isBlocked: Bool { isSellerSuspended || !parts.faults.isEmpty }
+}

@@ -1,0 +1,134 @@
+import Catalogue
+import Client
+import Localization
+import Markup
+import Primitives
+import Wire
+
+/// The market's lists, with the forms that sell certificates and send EDM.
+struct MarketView {
+    let model: MarketModel
+    let mayTrade: Bool
+    var form = FormState()
+
+    var page: PortalPage {
+        PortalPage(
+            Phrase("Market"), menu: MarketPage.path,
+            subtitle: tr(
+                "You have {balance}. EDM is the market’s own currency, issued by the initiative.",
+                ["balance": HTML.edm(model.balance.micro)]),
+            actions: .linkButton(RegistryCertificatesPage.path, tr("Registry certificates")),
+            hasProblems: form.hasProblems,
+            body:
+                "\(form.notice)\(forSale)\(blocked)\(own)\(verifications)"
+                + (mayTrade ? forms : .empty)
+        )
+    }
+
+    private var forSale: HTML {
+        let filters = form.values.filling(
+            [.init("vintage", tr("Year generated"), .input("number"))], [:])
+        let rows = model.offers.items.filter { !$0.isBlocked }.map(row)
+        return .card(
+            tr("For sale"), note: tr("Newest first"),
+            actions: .filterBar(MarketPage.path, filters, export: model.offers.export),
+            model.offers.table(tr("For sale"), columns, rows, empty: tr("No offers found.")))
+    }
+
+    private var blocked: HTML {
+        let rows = model.offers.items.filter(\.isBlocked).map(row)
+        guard !rows.isEmpty else { return .empty }
+        return .card(
+            tr("Not for sale now"),
+            .table(tr("Not for sale now"), columns, rows, showsCaption: false))
+    }
+
+    private var own: HTML {
+        let offers = model.ownOffers
+        guard !offers.isEmpty else { return .empty }
+        return .card(
+            tr("Your offers"), actions: offers.exportButton,
+            offers.table(tr("Your offers"), columns, offers.items.map(row), empty: .empty))
+    }
+
+    private var columns: [HTML.Column] {
+        [
+            .text(tr("Seller")), .text(tr("Origin")), .number(tr("Amount")), .number(tr("Price")),
+            .text(tr("Until")),
+        ]
+    }
+
+    private func row(_ offer: V1.Offer) -> [HTML] {
+        let series = offer.range.series
+        return [
+            .link(offer.path, HTML(user: model.sellers[offer.seller])) + .faults(offer.parts)
+                + .small(HTML(offer.name)),
+            .origin(of: series, model.projects[series.project]),
+            "\(grouped: offer.units) \(offer.unitSymbol)",
+            "\(HTML.edm(offer.price.micro))/\(offer.unitSymbol)",
+            offer.until < model.now ? .status(tr("Expired"), .waiting) : .date(offer.until),
+        ]
+    }
+
+    private var verifications: HTML {
+        let list = model.verifications
+        guard !list.isEmpty || form.values.filled("status") != nil else { return .empty }
+        let statuses =
+            [("", Phrase("Any status").localized)]
+            + VerificationStatus.allCases.map { ($0.rawValue, $0.label) }
+        let filters = form.values.filling([.init("status", tr("Status"), .choice(statuses))], [:])
+        let title = tr("Your readings for attestation")
+        return .card(
+            title, actions: .filterBar(MarketPage.path, filters, export: list.export),
+            id: "readings",
+            list.table(
+                title,
+                [
+                    .text(tr("Submitted")), .number("kWh"), .number(tr("Attestations")),
+                    .text(tr("Status")),
+                ],
+                list.items.map(row), empty: tr("None.")))
+    }
+
+    private func row(_ item: V1.Verification) -> [HTML] {
+        let entry = String(item.entry.rawValue)
+        let isIssuable = (item.status == .open || item.status == .frozen) && item.hasTwoAttestors
+        let tone: Tone = item.status == .issued ? .good : item.status == .frozen ? .bad : .neutral
+        return [
+            .link("/my/attestations/\(entry)", .day(item.submitted)),
+            "\(grouped: item.wattHours / WattHours.perDREC)", "\(item.standingAttestors.count)",
+            isIssuable
+                ? .button(
+                    tr("Issue certificates"), MarketPage.path, ["evidence": entry, "do": "issue"])
+                : .status(HTML(item.status?.phrase ?? Phrase("Unknown")), tone),
+        ]
+    }
+
+    private var forms: HTML {
+        var fields = MarketActions.offer.formFields
+        fields[0].suggestions = model.suggestions
+        fields[0].value = model.suggestions.first ?? ""
+        let offer = HTML.form(
+            MarketPage.path, tr("Preview the offer"),
+            PortalRoutes.number + .hidden("do", "sell") + form.html(fields))
+        let payment = HTML.form(
+            MarketPage.path, tr("Preview the payment"), isPrimary: false,
+            PortalRoutes.number + .hidden("do", "pay")
+                + form.html(MarketActions.transfer.formFields, of: "pay"))
+        let isSelling =
+            !model.suggestions.isEmpty || form.values["do"] == "sell"
+            || form.values.filled("range") != nil
+        let note = tr(
+            """
+            Only attested certificates of a registry’s programme are sold here; ask the initiative \
+            how to join one. Other certificates go to their buyer <a>by a transfer</a>.
+            """, link: CertificatesPage.path + "#transfer")
+        let sell = HTML.card(
+            tr("Sell certificates"), note: note, id: "sell",
+            .folded(tr("New offer"), isOpen: isSelling, offer))
+        let pay = HTML.card(
+            tr("Send EDM"), note: tr("Buyers need EDM before they can buy."),
+            .folded(tr("New payment"), isOpen: form.values["do"] == "pay", payment))
+        return .columns(sell, pay)
+    }
+}

@@ -1,0 +1,37 @@
+import Client
+import Localization
+import Primitives
+import Workflows
+
+/// One offer, with the price of some of its units.
+struct OfferModel: Sendable {
+    let offer: V1.Offer
+    let seller: V1.Account
+    let project: V1.Project
+    /// The programme's indicative prices.
+    let band: Phrase?
+    let isOwn: Bool
+    let hasExpired: Bool
+    /// Nil if the account cannot buy from this offer.
+    private(set) var purchase: (quote: V1.Quotation, balance: V1.Units)?
+
+    /// Nil if the offer has ended.
+    ///
+    /// - Parameter units: nil for all. The quote is for the nearest number that can be bought.
+    init?(_ entry: LogIndex, units: UInt64?, _ trading: Trading) async throws {
+        let client = trading.client
+        guard let offer = try await client.find(.offer(entry)) else { return nil }
+        self.offer = offer
+        seller = try await client.get(.account(offer.seller))
+        project = try await client.get(.project(offer.range.series.project))
+        band = try await client.priceBand(of: offer)
+        isOwn = offer.seller == trading.account
+        hasExpired = offer.until < trading.now
+        guard !isOwn, !hasExpired, !offer.isBlocked else { return }
+        let units = min(offer.units, max(offer.least, units ?? offer.units))
+        purchase = (
+            try await client.get(.quote(offer: entry, units: units)),
+            try await client.get(.balance(of: trading.account)).amount
+        )
+    }
+}

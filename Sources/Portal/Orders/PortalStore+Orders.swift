@@ -1,0 +1,54 @@
+import Client
+import Foundation
+import GRDB
+import Primitives
+
+extension PortalStore {
+    static let orderTable = """
+        CREATE TABLE standing_order (
+            id INTEGER PRIMARY KEY, account INTEGER NOT NULL, public_key BLOB NOT NULL UNIQUE,
+            seed BLOB NOT NULL, terms TEXT NOT NULL, login TEXT NOT NULL, next INTEGER NOT NULL,
+            note TEXT NOT NULL) STRICT
+        """
+
+    func add(_ terms: OrderTerms, _ key: PersonKey, login: String, next: UInt64) async throws {
+        let terms = String(decoding: try JSONEncoder().encode(terms), as: UTF8.self)
+        try await queue.write { db in
+            // SQLite would reuse the id of an order that has ended, and with it its done months.
+            let last = try Int64.fetchOne(db, sql: "SELECT max(id) FROM standing_order") ?? 0
+            let id = max(last + 1, Int64(clamping: SystemClock.milliseconds()))
+            try db.execute(
+                literal: """
+                    INSERT INTO standing_order VALUES (\(id), \(key.account), \(key.publicKey),
+                        \(Data(key.seed)), \(terms), \(login), \(next), '')
+                    """)
+        }
+    }
+
+    func orders(of account: AccountID) async throws -> [StandingOrder] {
+        try await orders("account = \(account)")
+    }
+
+    func orders(dueAt now: UInt64) async throws -> [StandingOrder] {
+        try await orders("next <= \(now)")
+    }
+
+    private func orders(_ condition: SQL) async throws -> [StandingOrder] {
+        try await read("SELECT * FROM standing_order WHERE \(condition) ORDER BY id") { row in
+            guard let key = row.key("public_key") else { return nil }
+            let terms: String = row["terms"]
+            return StandingOrder(
+                id: row["id"], account: row.account("account"), publicKey: key,
+                seed: row.bytes("seed"),
+                terms: try JSONDecoder().decode(OrderTerms.self, from: Data(terms.utf8)),
+                login: row["login"], next: row.unsigned("next"),
+                result: OrderResult(stored: row["note"]))
+        }
+    }
+
+    func settle(_ order: StandingOrder, next: UInt64, result: OrderResult?) async throws {
+        let note = try result.map { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) }
+        try await write(
+            "UPDATE standing_order SET next = \(next), note = \(note ?? "") WHERE id = \(order.id)")
+    }
+}

@@ -1,0 +1,25 @@
+import Markup
+import Workflows
+
+/// Handles an owner's requests to a registry.
+struct RegistryCertificatesPage: VisitorPage {
+    static let path = "/my/official"
+    private static let names = FieldNames([.ranges: "range", .programme: "programme"])
+
+    let routes: PortalRoutes
+    let visitor: Visitor
+
+    func page(_ form: FormState) async throws -> PortalAnswer {
+        let model = try await RegistryCertificatesModel(trading, form.values)
+        return .page(RegistryCertificatesView(model: model, mayTrade: isTrader, form: form).page)
+    }
+
+    func request(_ values: FormValues) async throws -> PortalAnswer {
+        let result = try await submit(values) {
+            let request = try RegistryRequest(parsing: Self.names.text(in: values))
+            try await signed(trading.action(for: request))
+            return tr("Your request is recorded.")
+        }
+        return try await page(result)
+    }
+}
