@@ -47,14 +47,6 @@ enum Seal {
             nonce, key)
         return result == 0 ? plaintext : nil
     }
-
-    static func close(_ bytes: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8] {
-        encrypt(bytes, key, at: place)
-    }
-
-    static func open(_ sealed: [UInt8], _ key: [UInt8], at place: Place) -> [UInt8]? {
-        decrypt(sealed, key, at: place)
-    }
 }
 
 /// The Argon2id parameters that derive a key from a password, in about 0.1 s and 64 MiB.

@@ -1,7 +1,6 @@
 import Foundation
 import GRDB
 import Ledger
-import Localization
 import Primitives
 
 extension PortalStore {
@@ -74,10 +73,6 @@ extension PortalStore {
             current[key]?.isUploadKey = true
         }
         return current.merging(former) { current, _ in current }
-    }
-
-    func names(in account: AccountID) async throws -> [PublicKey: String] {
-        try await keyHolders(in: account).mapValues(\.title.localized)
     }
 
     /// Upload keys by their owners' keys.

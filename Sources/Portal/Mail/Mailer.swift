@@ -29,17 +29,9 @@ package struct Mailer: Sendable {
     ///
     /// - Parameter path: the portal's page with the details.
     func send(_ subject: Phrase, to login: String, path: String) async {
-        let language = try? await store.language(of: login)
-        send(subject, to: login, path: path, in: language ?? .english)
-    }
-
-    func tell(_ login: String, _ subject: String, _ path: String) {
-        send(Phrase(verbatim: subject), to: login, path: path, in: .english)
-    }
-
-    private func send(_ subject: Phrase, to login: String, path: String, in language: Language) {
         // A login has letters, digits and . _ - @ + ' only.
         guard let program, login.contains("@") else { return }
+        let language = (try? await store.language(of: login)) ?? .english
         let message = MailMessage(
             sender: sender, recipient: login, language: language, subject: subject,
             url: address + path, time: Timestamp(Entrance.now))

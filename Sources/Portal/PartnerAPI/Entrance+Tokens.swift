@@ -29,7 +29,7 @@ extension Entrance {
         let (id, opener) = Entrance.halves(of: secret)
         let own = PersonKey(
             publicKey: key.publicKey, account: signer.account,
-            seed: Seal.close(key.seed, opener, at: Token.place(key.publicKey)))
+            seed: Seal.encrypt(key.seed, opener, at: Token.place(key.publicKey)))
         try await store.add(
             Token(id: id, key: own, name: name, ends: seconds.map { Entrance.now + $0 }),
             at: Entrance.now)

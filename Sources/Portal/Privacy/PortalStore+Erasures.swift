@@ -49,7 +49,7 @@ extension PortalStore {
             """,
             "DELETE FROM job WHERE \(concerned) AND state IN (0, 3)",
             """
-            UPDATE job SET name = 'File ' || id, choices = '{}', reason = ''
+            UPDATE job SET name = '#' || id, choices = '{}', reason = ''
             WHERE \(concerned) AND state = 2
             """)
         return (jobs.filter { !$0.isWaiting }.map(\.id), jobs.contains { $0.isWaiting })

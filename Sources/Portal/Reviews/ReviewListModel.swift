@@ -46,11 +46,10 @@ struct ReviewListModel {
 
 extension PortalRoutes {
     /// The private names of an account's devices.
-    func names(of devices: [DeviceID], ownedBy account: AccountID) async throws -> [DeviceID:
-        String]
-    {
-        guard !devices.isEmpty else { return [:] }
-        return try await store.names(
+    func names(
+        of devices: [DeviceID], ownedBy account: AccountID
+    ) async throws -> [DeviceID: String] {
+        try await store.names(
             of: client.devices(devices).values.filter { $0.owner == account })
     }
 }
