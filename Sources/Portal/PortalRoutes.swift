@@ -184,7 +184,7 @@ package struct PortalRoutes: Sendable {
 
     static func toLogin(_ request: Request) -> PortalAnswer {
         guard request.method == .get else { return .redirect("/my/login?to=/my") }
-        let query = request.uri.query.flatMap { NodeClient.query("?\($0)") } ?? ""
+        let query = request.uri.query.flatMap { PageURL.escaped("?\($0)") } ?? ""
         return .redirect("/my/login?to=\(request.uri.path)\(query)")
     }
 

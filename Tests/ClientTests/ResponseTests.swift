@@ -13,6 +13,7 @@ struct ResponseTests {
         let (country, time) = (CountryCode("KEN"), Timestamp(1))
         let range = try #require(DRECRange("DREC101-2021-1"))
         let key = try #require(PublicKey(hex: Digest.zero.hex))
+        let scope = TotalsQuery(account, year: 2021)
         var criteria = DeviceCriteria()
         (criteria.country, criteria.kind, criteria.offTaker) = (country, .rooftop, .industrial)
         (criteria.owner, criteria.buyer) = (account, account)
@@ -46,6 +47,11 @@ struct ResponseTests {
             AnyResource(.block(Height(1))),
             AnyResource(.authorityChange(1)),
             AnyResource(.status),
+            AnyResource(.totals(of: scope)),
+            AnyResource(.clients(of: scope, after: "x")),
+            AnyResource(.fleet(FleetQuery(scope))),
+            AnyResource(list: .keys([key])),
+            AnyResource(list: .readSummaries(of: [entry])),
             AnyResource(.totals),
             AnyResource(.statistics),
             AnyResource(list: .accounts(country: country)),

@@ -41,7 +41,7 @@ func failure(_ body: () throws -> Void) -> String? {
         try body()
         return nil
     } catch ClientFailure.failed(let text) {
-        return text
+        return text.description
     } catch {
         Issue.record("another error: \(error)")
         return nil

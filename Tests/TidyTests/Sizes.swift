@@ -6,9 +6,10 @@ enum Sizes {
 
     /// Files with one switch over all refusals. Split up, it would need a `default`, and the
     /// compiler would no longer report a refusal that has no text.
-    private static let tables = ["Cause", "Remedy"].map {
-        "Sources/Client/Failures/RefusalCode+\($0).swift"
-    }
+    private static let tables = [
+        "Sources/Catalogue/Chain/RefusalCode+Cause.swift",
+        "Sources/Client/Failures/RefusalCode+Remedy.swift",
+    ]
 
     static func violations(in files: [SourceFile]) -> [Violation] {
         files.flatMap { file -> [Violation] in

@@ -41,22 +41,16 @@ extension NodeClient {
     func refusedRows(
         _ reads: [ReadRow], account: AccountID, replacing replaced: [ProtoReplacedReads] = []
     ) async throws -> [V1.RefusedRow] {
-        let answer = try await tryOut(reads, account: account, replacing: replaced)
-        guard answer.status == 200 else { throw failure(answer, MemberResource.dryRun.path) }
-        return try MemberResource.dryRun.decode(answer.bytes).refused
-    }
-
-    func tryOut(_ reads: [ReadRow], account: AccountID, replacing replaced: [ProtoReplacedReads])
-        async throws -> Answer
-    {
         var body =
             "{\"account\":\"\(account)\",\"reads\":\(try ProtoReadColumns(reads).jsonString())"
         if !replaced.isEmpty {
             body += ",\"replaces\":\(try ProtoReplacedReads.jsonString(from: replaced))"
         }
-        return try await send(
+        let answer = try await send(
             .post, memberURL + MemberResource.dryRun.path, body: Array((body + "}").utf8),
             type: "application/json")
+        guard answer.status == 200 else { throw failure(answer, MemberResource.dryRun.path) }
+        return try MemberResource.dryRun.decode(answer.bytes).refused
     }
 }
 

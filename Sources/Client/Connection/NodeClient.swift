@@ -14,7 +14,6 @@ package struct NodeClient: Sendable {
     /// - Parameter patience: the longest wait for a response to start or to continue.
     package init(
         publicURL: String, memberURL: String, patience: TimeAmount = .seconds(60),
-        namesCodes: Bool = true,
         note: @escaping @Sendable (String) -> Void = { _ in }
     ) {
         self.publicURL = publicURL

@@ -23,8 +23,10 @@ package enum ClientFailure: Error, CustomStringConvertible {
         .refused(Phrase(verbatim: text))
     }
 
-    /// A failure that only a terminal or a log shows, and that is not translated.
-    package static func failed(_ text: String) -> ClientFailure { .failed(Phrase(verbatim: text)) }
+    /// A failure for operators, such as an unreadable file. Pages in other languages quote it.
+    package static func failed(_ text: String) -> ClientFailure {
+        .failed(Phrase(english: text, or: Phrase("Technical error: {detail}", ["detail": text])))
+    }
 
     package static func unsettled(transaction: String) -> ClientFailure {
         let phrase = Phrase("Transaction {id} is received, but not final yet.", ["id": transaction])

@@ -69,8 +69,7 @@ enum PortalFiles {
             store: PortalStore(path: "\(folder)/portal.sqlite"),
             client: NodeClient(
                 publicURL: address(configuration.publicHost, configuration.publicPort),
-                memberURL: address(configuration.memberHost, configuration.memberPort),
-                namesCodes: false),
+                memberURL: address(configuration.memberHost, configuration.memberPort)),
             folder: folder, logger: logger)
     }
 

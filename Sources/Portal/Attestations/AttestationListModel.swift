@@ -62,14 +62,14 @@ struct AttestationListModel {
             submissions: try await Submission.load(shown, client, summaries))
         let filters = ["show", OwnerFilter.name].map { (name: $0, value: query.filled($0)) }
         if cursor != nil || before != nil {
-            model.links.first = NodeClient.address(AttestationsPage.place, filters)
+            model.links.first = PageURL.make(AttestationsPage.place, filters)
         }
         if matches.count > pageSize || page.next != nil {
             let position = [
                 ("cursor", matches.count > pageSize ? cursor : page.next),
                 ("before", shown.last?.entry.urlText),
             ]
-            model.links.next = NodeClient.address(AttestationsPage.place, filters + position)
+            model.links.next = PageURL.make(AttestationsPage.place, filters + position)
         }
         if selection == .pending {
             let frozen = try await client.page(

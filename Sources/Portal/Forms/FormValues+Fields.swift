@@ -60,7 +60,7 @@ extension FormValues {
 
     /// Where a form is that has these values already.
     func address(_ path: String, _ names: [String]) -> String {
-        NodeClient.address(path, names.map { ($0, filled($0)) })
+        PageURL.make(path, names.map { ($0, filled($0)) })
     }
 }
 

@@ -87,7 +87,7 @@ struct JobListView {
     private func name(_ value: (some CaseIterable)?) -> String? { value.map { "\($0)" } }
 
     private func url(_ query: JobQuery, at path: String = path, offset: Int = 0) -> String {
-        NodeClient.address(
+        PageURL.make(
             path,
             [
                 ("q", query.text.isEmpty ? nil : query.text), ("kind", name(query.kind)),

@@ -23,6 +23,10 @@ struct PartnerRoutes: Sendable {
     let entrance: Entrance
     let jobs: JobService
 
+    static func path(actingFor account: some CustomStringConvertible) -> String {
+        "/v1/acting/\(account)"
+    }
+
     func add(to router: Router<some RequestContext>) {
         func route(
             _ method: HTTPRequest.Method, _ path: String,
@@ -32,7 +36,7 @@ struct PartnerRoutes: Sendable {
                 try await respond { try await handle(authenticate(request, context.parameters)) }
             }
         }
-        let acting = "/v1/acting/{account}"
+        let acting = PartnerRoutes.path(actingFor: "{account}")
         for (name, submission) in PartnerRoutes.submissions {
             route(.post, "\(acting)/\(name)") { request in
                 switch submission {

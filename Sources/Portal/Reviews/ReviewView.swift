@@ -133,7 +133,7 @@ struct ReviewView {
             let isCharted =
                 reading.device == model.chart?.device
                 && CivilMonth(reading.start) == model.chart?.month.month
-            let url = NodeClient.address(
+            let url = PageURL.make(
                 review.path, [("cursor", model.cursor), ("row", "\(reading.row)")])
             return [
                 isCharted ? name(reading.device) : .link(url, name(reading.device)),

@@ -64,5 +64,5 @@ struct SearchView {
             ) + pager)
     }
 
-    private func url(_ path: String) -> String { NodeClient.address(path, [("q", model.text)]) }
+    private func url(_ path: String) -> String { PageURL.make(path, [("q", model.text)]) }
 }

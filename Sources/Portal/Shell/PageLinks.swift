@@ -18,7 +18,7 @@ extension PageLinks {
         parameter: String = "cursor", next cursor: String?
     ) {
         let kept = filters.map { (name: $0, value: query.filled($0)) }
-        first = query.filled(parameter).map { _ in NodeClient.address(path, kept) }
-        next = cursor.map { NodeClient.address(path, kept + [(parameter, $0)]) }
+        first = query.filled(parameter).map { _ in PageURL.make(path, kept) }
+        next = cursor.map { PageURL.make(path, kept + [(parameter, $0)]) }
     }
 }

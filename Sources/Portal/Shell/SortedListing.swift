@@ -61,6 +61,6 @@ struct SortedListing<Sort: RawRepresentable<String> & Equatable & Sendable>: Sen
         let position: [(String, String?)] = [
             ("sort", sort.rawValue), ("order", order.rawValue), ("page", page.map(String.init)),
         ]
-        return NodeClient.address(path, filters.map { ($0.name, $0.value) } + position)
+        return PageURL.make(path, filters.map { ($0.name, $0.value) } + position)
     }
 }

@@ -71,7 +71,7 @@ extension ReadChoices {
     var hidden: HTML { fields.map { HTML.hidden($0, $1) }.joined(by: .empty) }
 
     func url(_ path: String, replaces: Bool = false) -> String {
-        NodeClient.address(path, (fields + (replaces ? [("replace", "yes")] : [])).map { ($0, $1) })
+        PageURL.make(path, (fields + (replaces ? [("replace", "yes")] : [])).map { ($0, $1) })
     }
 }
 

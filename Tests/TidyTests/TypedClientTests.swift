@@ -1,0 +1,54 @@
+import Testing
+
+/// A misspelt key or path compiles, so clients of a node use typed resources only.
+@Suite struct TypedClientTests {
+    private static let targets: Set = ["Client", "Workflows", "Portal", "Commands"]
+
+    /// The folders that declare routes: the node's, and the portal's own for tokens.
+    private static let routeFolders = ["Sources/Client/Resources/", "Sources/Portal/PartnerAPI/"]
+
+    /// These read users' files, whose members are arbitrary and are checked one by one.
+    private static let exempt = [
+        "Sources/Commands/Node/NodeConfiguration.swift",
+        "Sources/Portal/PartnerAPI/JSONTable.swift",
+    ]
+
+    private static let untyped = [
+        "JSONSerialization", "[String: Any]", "object?[", "\"]?.string", "\"]?.array",
+        "\"]?.object", "\"]?.unsigned", "\"]?.integer",
+    ]
+
+    private func violations(in files: [SourceFile]) -> [Violation] {
+        files.filter { Self.targets.contains($0.target) && !Self.exempt.contains($0.path) }
+            .flatMap { file in
+                let declaresRoutes = Self.routeFolders.contains(where: file.path.hasPrefix)
+                return zip(1..., file.lines).compactMap { number, line -> Violation? in
+                    guard !line.trimmed.hasPrefix("//") else { return nil }
+                    if !declaresRoutes, line.contains("\"/v1/") || line.contains(")/v1/") {
+                        return Violation(file.path, number, "declare the path in Client/Resources")
+                    }
+                    guard Self.untyped.contains(where: line.contains) else { return nil }
+                    return Violation(file.path, number, "decode the JSON into a type")
+                }
+            }
+    }
+
+    @Test("Clients of a node neither read JSON by key nor write paths by hand")
+    func sourcesObey() {
+        expectNone(violations(in: Repository.sources))
+    }
+
+    @Test(
+        "a read by key or a hand-written path is found in clients, and only there",
+        arguments: [
+            #"Resource("/v1/status")"#, #""\(base)/v1/lots""#, #"json.object?["id"]"#,
+            #"members["id"]?.string"#, "subscript(name: String) -> Self? { object?[name] }",
+            "value as? [String: Any]",
+        ])
+    func findsSeeded(line: String) {
+        let found = ["Client", "Workflows", "Portal", "Commands", "API"].map { target in
+            violations(in: [SourceFile(path: "Sources/\(target)/Seeded.swift", text: line)]).count
+        }
+        #expect(found == [1, 1, 1, 1, 0])
+    }
+}
