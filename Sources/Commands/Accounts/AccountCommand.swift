@@ -19,7 +19,7 @@ struct AccountCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "profile",
             abstract: "Commit to, upload, show and erase an account's off-chain profile.",
-            subcommands: ProfileVerbs<AccountSubject>.all)
+            subcommands: ProfileCommands<AccountSubject>.all)
     }
 
     struct Register: AsyncParsableCommand {
@@ -114,7 +114,7 @@ struct AccountCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = AccountRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -130,7 +130,7 @@ struct AccountCommand: AsyncParsableCommand {
         }
     }
 
-    struct Approve: ActionVerb {
+    struct Approve: ActionCommand {
         static let action = AccountActions.approve
         static let configuration = CommandConfiguration(
             commandName: "approve",
@@ -144,7 +144,7 @@ struct AccountCommand: AsyncParsableCommand {
         }
     }
 
-    struct Suspend: ActionVerb {
+    struct Suspend: ActionCommand {
         static let action = AccountActions.suspend
         static let configuration = CommandConfiguration(
             commandName: "suspend",

@@ -109,7 +109,7 @@ extension AuthorityCommand {
         }
     }
 
-    struct Withdraw: ActionVerb {
+    struct Withdraw: ActionCommand {
         static let action = AuthorityActions.withdraw
         static let configuration = CommandConfiguration(
             commandName: "withdraw",

@@ -21,7 +21,7 @@ struct RedemptionCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = RedemptionRecord
         static let configuration = CommandConfiguration(
             commandName: "list",

@@ -8,7 +8,7 @@ struct RetirementCommand: AsyncParsableCommand {
         commandName: "retirement", abstract: "List D-RECs that were withdrawn without a claim.",
         subcommands: [List.self])
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = RetirementRecord
         static let configuration = CommandConfiguration(
             commandName: "list",

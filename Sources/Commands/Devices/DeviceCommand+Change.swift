@@ -42,7 +42,7 @@ extension DeviceCommand {
         }
     }
 
-    struct Close: ActionVerb {
+    struct Close: ActionCommand {
         static let action = DeviceActions.close
         static let configuration = CommandConfiguration(
             commandName: "close",

@@ -24,7 +24,7 @@ extension DeviceCommand {
         }
     }
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = DeviceRecord
         static let configuration = CommandConfiguration(
             commandName: "list",

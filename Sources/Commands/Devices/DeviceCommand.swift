@@ -18,7 +18,7 @@ struct DeviceCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "profile",
             abstract: "Commit to, upload, show and erase a device's off-chain profile.",
-            subcommands: ProfileVerbs<DeviceSubject>.all + [DiscloseProfileCommand.self])
+            subcommands: ProfileCommands<DeviceSubject>.all + [DiscloseProfileCommand.self])
     }
 
     struct Register: AsyncParsableCommand {

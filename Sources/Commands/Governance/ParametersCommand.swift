@@ -37,7 +37,7 @@ struct ParametersCommand: AsyncParsableCommand {
         }
     }
 
-    struct Change: DescribedVerb {
+    struct Change: DescribedCommand {
         static var described: [DescribedOption] {
             NetworkParameter.all.map {
                 DescribedOption(name: $0.option, help: $0.help, form: .number)

@@ -19,7 +19,7 @@ struct EACCommand: AsyncParsableCommand {
             Cancel.self, Retired.self,
         ])
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = CertificateRecord
         static let configuration = CommandConfiguration(
             commandName: "list",

@@ -17,7 +17,7 @@ struct MarketCommand: AsyncParsableCommand {
             """,
         subcommands: [List.self, Sell.self, Extend.self, Reduce.self, Withdraw.self, Buy.self])
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = OfferRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -33,7 +33,7 @@ struct MarketCommand: AsyncParsableCommand {
         }
     }
 
-    struct Sell: ActionVerb {
+    struct Sell: ActionCommand {
         static let action = MarketActions.offer
         static let configuration = CommandConfiguration(
             commandName: "sell",
@@ -63,7 +63,7 @@ struct MarketCommand: AsyncParsableCommand {
         }
     }
 
-    struct Extend: ActionVerb {
+    struct Extend: ActionCommand {
         static let action = MarketActions.extend
         static let configuration = CommandConfiguration(
             commandName: "extend",
@@ -85,7 +85,7 @@ struct MarketCommand: AsyncParsableCommand {
         }
     }
 
-    struct Reduce: ActionVerb {
+    struct Reduce: ActionCommand {
         static let action = MarketActions.reduce
         static let configuration = CommandConfiguration(
             commandName: "reduce",
@@ -101,7 +101,7 @@ struct MarketCommand: AsyncParsableCommand {
         }
     }
 
-    struct Withdraw: ActionVerb {
+    struct Withdraw: ActionCommand {
         static let action = MarketActions.withdraw
         static let configuration = CommandConfiguration(
             commandName: "withdraw",
@@ -115,7 +115,7 @@ struct MarketCommand: AsyncParsableCommand {
         }
     }
 
-    struct Buy: ActionVerb {
+    struct Buy: ActionCommand {
         static let action = MarketActions.buy
         static let configuration = CommandConfiguration(
             commandName: "buy",
@@ -169,7 +169,7 @@ struct UnitsCommand: AsyncParsableCommand {
         }
     }
 
-    struct Send: ActionVerb {
+    struct Send: ActionCommand {
         static let action = MarketActions.transfer
         static let subject: Int? = 1
         static let configuration = CommandConfiguration(

@@ -23,7 +23,7 @@ struct DiscloseProfileCommand: AsyncParsableCommand {
 
     func run() async throws {
         // Proofs are about the revision in force, which need not be the latest one.
-        let (bytes, root) = try await ProfileVerbs<DeviceSubject>
+        let (bytes, root) = try await ProfileCommands<DeviceSubject>
             .fetch(id, signing) { try await $1.get(.device($0)).profileRoot }
         guard let profile = Profile(parsing: bytes), profile.root == root else {
             throw ClientFailure.failed("the node's profile \(root) is damaged")

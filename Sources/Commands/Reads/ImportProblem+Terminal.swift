@@ -22,7 +22,7 @@ extension Remedy {
         case .replace: "To correct the recorded reading, send it with --replace."
         case .correct(let entry): "Attested readings are replaced with --corrects \(entry)."
         case .withdraw(let entries):
-            "Withdraw them first: drec reads withdraw "
+            "Withdraw them first: drec readings withdraw "
                 + entries.prefix(3).map { "'\(LogIndex($0))'" }.joined(separator: ", ")
                 + (entries.count > 3 ? " and \(entries.count - 3) more" : "")
         case .handOver: "For a new meter: drec device hand-over, then send the file again."

@@ -13,7 +13,7 @@ struct PreviewReadsCommand: AsyncParsableCommand {
             Nothing is recorded, and no key is needed. For each device: the first and the last \
             time, the energy, and the best day in hours at full power, typically 3 to 8.
 
-            Example: drec reads preview reads.csv --account A2
+            Example: drec readings preview reads.csv --account A2
             """)
     @OptionGroup var member: MemberOptions
     @Option(

@@ -36,7 +36,7 @@ struct ReadFileOptions: ParsableArguments {
         String?
     @Option(
         name: .customLong("as"),
-        help: "Options that drec reads preview --save stored under this name.")
+        help: "Options that drec readings preview --save stored under this name.")
     var savedName: String?
 
     func options() throws -> ReadOptions {
@@ -76,7 +76,7 @@ struct ReadFileOptions: ParsableArguments {
 extension ReadFile {
     /// The command that submits a file which is read as this one was.
     func submitCommand(for path: String) -> String {
-        "drec reads submit \(path.shellWord)"
+        "drec readings submit \(path.shellWord)"
             + settledOptions.map { " \($0.choice.option) \($0.value.shellWord)" }.joined()
     }
 }

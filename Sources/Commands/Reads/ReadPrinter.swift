@@ -35,7 +35,7 @@ struct ReadPrinter: RowPrinter {
         case .deferred(let count, let entry):
             row(
                 "recorded  \(count.counted("reading")), not issued  (entry \(entry)); "
-                    + "issue them with: drec mint '\(entry)' FILE",
+                    + "issue them with: drec issue '\(entry)' FILE",
                 [
                     "status": "deferred", "reads": .integer(Int64(count)),
                     "entry": .unsigned(entry.rawValue),
@@ -136,7 +136,7 @@ struct ReadPrinter: RowPrinter {
             text +=
                 "\nstill held for a review: \(part.rows.counted("row")) already "
                 + "recorded (\(part.wattHours) Wh). Wait for a reviewer, or withdraw them and "
-                + "submit again: drec reads review '\(entry)' --reject"
+                + "submit again: drec readings review '\(entry)' --reject"
         }
         if totals.stillUnattested > 0 {
             text +=

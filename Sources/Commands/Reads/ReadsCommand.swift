@@ -21,19 +21,19 @@ struct ReadsCommand: AsyncParsableCommand {
             discussion: """
                 Takes what portals, loggers and spreadsheets save: CSV in any of the usual forms, \
                 .xlsx, .gz, .zip. Where a file can be read in two ways nothing is recorded, and \
-                the message names the option that settles it; drec reads preview shows how the \
+                the message names the option that settles it; drec readings preview shows how the \
                 file is read. Each row gets a receipt or a reason with its line number; running \
                 the same file again changes nothing. Headers that are always recognised: \
                 id,timestamp,value,unit · \
                 deviceExternalId,timezone,type,unit,value,startDate,endDate · device,start,end,wh.
 
                 Each device's fraction below 1 Wh is stored in the carry file. With --defer the \
-                readings are recorded now, and drec mint issues their D-RECs later. \
+                readings are recorded now, and drec issue issues their D-RECs later. \
                 With --json each row is an object on a line of its own, the last one a summary.
 
                 Exit code 0: every row that has a value is recorded now or was before.
 
-                Example: drec reads submit reads.csv --key developer.key --account A2
+                Example: drec readings submit reads.csv --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The file.") var file: String
@@ -119,7 +119,7 @@ struct ReadsCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "deferred",
             abstract: "List readings that were submitted with --defer and are not issued yet.",
-            discussion: "Example: drec reads deferred --account A4")
+            discussion: "Example: drec readings deferred --account A4")
         @OptionGroup var options: ListOptions
         @Option(help: "Only this account's.") var account: AccountID?
         @Flag(help: "Include those already issued.") var all = false

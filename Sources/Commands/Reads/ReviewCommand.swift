@@ -8,11 +8,11 @@ struct ReviewCommand: AsyncParsableCommand {
         commandName: "review", abstract: "List readings that were held for a review.",
         subcommands: [List.self])
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = ReviewRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List reviews, newest first; drec reads review decides one.",
+            abstract: "List reviews, newest first; drec readings review decides one.",
             discussion: "Example: drec review list --account A2 --status held")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>

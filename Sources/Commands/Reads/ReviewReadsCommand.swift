@@ -10,10 +10,10 @@ struct ReviewReadsCommand: AsyncParsableCommand {
         discussion: """
             Without a verdict it lists pending reviews. --release needs a key of an auditor, a \
             metering operator or the initiative that is independent of the owner; then the owner \
-            issues them with drec mint. --reject reopens their period for corrected readings, \
+            issues them with drec issue. --reject reopens their period for corrected readings, \
             which the owner may do too.
 
-            Example: drec reads review '#1234' --release --key auditor.key --account A9
+            Example: drec readings review '#1234' --release --key auditor.key --account A9
             """)
     @OptionGroup var signing: SigningOptions
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?

@@ -42,7 +42,7 @@ enum SavedOptions {
             let value = try? CanonicalJSON(
                 parsing: try KeyFile.readFile(file.path), limit: byteLimit), let kept = value.object
         else {
-            throw ClientFailure.failed("drec reads preview --save did not write \(file.path)")
+            throw ClientFailure.failed("drec readings preview --save did not write \(file.path)")
         }
         return kept
     }

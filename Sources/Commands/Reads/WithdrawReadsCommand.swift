@@ -12,7 +12,7 @@ struct WithdrawReadsCommand: AsyncParsableCommand {
             reopened for corrected readings. All these D-RECs must still be the owner's. Without \
             --yes it first shows what would happen and asks for confirmation.
 
-            Example: drec reads withdraw '#1234' --rows 3,7-9 --key developer.key --account A2
+            Example: drec readings withdraw '#1234' --rows 3,7-9 --key developer.key --account A2
             """)
     @OptionGroup var signing: SigningOptions
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex

@@ -31,7 +31,7 @@ extension ReservationCommand {
         }
     }
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = ReservationRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -51,6 +51,6 @@ extension ReservationCommand {
         return "\(item.entry.rawValue)  \(item.buyer)  "
             + "\(item.completedKilowattHours) of \(target) kWh  "
             + "\(item.start.isoDate) to \(last.isoDate)  "
-            + "\(item.givenDevices) of \(item.askedDevices.counted("device")) given"
+            + "\(item.givenDevices) of \(item.askedDevices.counted("device")) committed"
     }
 }

@@ -130,7 +130,8 @@ struct ReservationCommand: AsyncParsableCommand {
             let what = declined ? "declined" : "given"
             signing.node.answer(
                 ["reservation": .unsigned(reservation), what: .unsigned(count)],
-                or: "\(Digits.count(count, "device", "devices")) \(what)")
+                or: "\(Digits.count(count, "device", "devices")) "
+                    + (declined ? "declined" : "committed"))
         }
     }
 

@@ -20,7 +20,7 @@ struct DescribedOption {
 }
 
 /// A command with such options.
-protocol DescribedVerb: AsyncParsableCommand, SendableMetatype {
+protocol DescribedCommand: AsyncParsableCommand, SendableMetatype {
     static var described: [DescribedOption] { get }
 }
 
@@ -28,7 +28,7 @@ protocol DescribedVerb: AsyncParsableCommand, SendableMetatype {
 ///
 /// ArgumentParser finds options by `Mirror` and fills them by `Decodable`. Both are answered from
 /// the descriptions here, so help and completions are those of any other command.
-struct DescribedOptions<Verb: DescribedVerb>: ParsableArguments, CustomReflectable {
+struct DescribedOptions<Command: DescribedCommand>: ParsableArguments, CustomReflectable {
     private(set) var texts: [String: String] = [:]
     private(set) var numbers: [String: UInt64] = [:]
 
@@ -36,7 +36,7 @@ struct DescribedOptions<Verb: DescribedVerb>: ParsableArguments, CustomReflectab
 
     init(from decoder: any Decoder) throws {
         let given = try decoder.container(keyedBy: Key.self)
-        for option in Verb.described {
+        for option in Command.described {
             let (name, key) = (option.name, Key(stringValue: option.name))
             switch option.form {
             case .optional:
@@ -52,7 +52,7 @@ struct DescribedOptions<Verb: DescribedVerb>: ParsableArguments, CustomReflectab
     }
 
     var customMirror: Mirror {
-        let children = Verb.described.map { option -> Mirror.Child in
+        let children = Command.described.map { option -> Mirror.Child in
             let help = ArgumentHelp(option.help)
             return switch option.form {
             case .optional: (option.name, Option<String?>(help: help))

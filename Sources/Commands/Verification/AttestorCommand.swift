@@ -10,7 +10,7 @@ struct AttestorCommand: AsyncParsableCommand {
         abstract: "List attestors and, as the initiative, allow or ban them.",
         subcommands: [List.self, Allow.self, Ban.self, Bond.self])
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = AttestorRecord
         static let configuration = CommandConfiguration(
             commandName: "list",

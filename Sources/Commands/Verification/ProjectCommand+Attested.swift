@@ -7,7 +7,7 @@ import Primitives
 import Wire
 
 extension ProjectCommand {
-    struct Open: ActionVerb {
+    struct Open: ActionCommand {
         static let action = VerificationActions.openProject
         static let subject: Int? = nil
         static let configuration = CommandConfiguration(

@@ -14,12 +14,12 @@ struct VerificationCommand: AsyncParsableCommand {
         abstract: "Attest readings, revoke attestations, and issue certificates.",
         discussion: """
             Readings of devices in an attested project become certificates when an auditor \
-            and a metering or grid operator have attested them. Submit them with drec reads \
+            and a metering or grid operator have attested them. Submit them with drec readings \
             submit.
             """,
         subcommands: [List.self, Attest.self, Revoke.self, Issue.self])
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = VerificationRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -41,7 +41,7 @@ struct VerificationCommand: AsyncParsableCommand {
             commandName: "attest",
             abstract: "Compare readings with your own, and attest them if they agree.",
             discussion: """
-                The file has your own readings of the same time, in any form that drec reads \
+                The file has your own readings of the same time, in any form that drec readings \
                 submit accepts; finer or coarser ones are added up. Nothing is signed unless all \
                 agree, as precisely as your file is written.
 

@@ -143,7 +143,7 @@ struct HomePage: Sendable {
                 ["command": HTML.code("drec device import devices.xlsx")]),
             tr(
                 "They send what the devices have generated: {command}",
-                ["command": HTML.code("drec reads submit june.csv")]),
+                ["command": HTML.code("drec readings submit june.csv")]),
         ].map { "<li>\($0)</li>\n" as HTML }
         return .section(
             tr("Nothing is certified here yet"),

@@ -143,7 +143,7 @@ class ReplacingTests(Corrections):
                        for n in range(30 * 288))
         size = self.log_size()
         refused = self.submit(WINDOWS + rows, "--replace", "--quiet", code=REFUSED)["refused"]
-        self.assertIn("drec reads withdraw", refused[0]["reason"])
+        self.assertIn("drec readings withdraw", refused[0]["reason"])
         self.assertEqual((len(refused), self.recorded(), self.log_size()), (30 * 288, [9_000_000], size))
 
     def test_readings_that_were_minted_later_are_replaced_too(self):

@@ -6,7 +6,7 @@ import Primitives
 import Wire
 
 /// Off-chain profiles: the chain knows a root, the members keep fields with their salts.
-enum ProfileVerbs<Subject: ProfileSubject> {
+enum ProfileCommands<Subject: ProfileSubject> {
     static var all: [any ParsableCommand.Type] {
         [Commit.self, Upload.self, Show.self, Erase.self, Withdraw.self]
     }

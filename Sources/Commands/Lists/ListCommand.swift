@@ -4,7 +4,7 @@ import Client
 import Primitives
 
 /// A command that prints a list of the catalogue, with an option for each of its filters.
-protocol ListVerb: DescribedVerb {
+protocol ListCommand: DescribedCommand {
     associatedtype Item: Listed
     associatedtype Row: V1.Response
 
@@ -16,7 +16,7 @@ protocol ListVerb: DescribedVerb {
     func line(_ item: Row) -> String
 }
 
-extension ListVerb {
+extension ListCommand {
     static var described: [DescribedOption] {
         Item.list.filters.map { filter in
             let about = filter.about.isEmpty ? "" : " " + filter.about

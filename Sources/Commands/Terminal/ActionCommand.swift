@@ -5,7 +5,7 @@ import Primitives
 import SwiftProtobuf
 
 /// A command that signs one action, with an option for each field that the user fills in.
-protocol ActionVerb: DescribedVerb {
+protocol ActionCommand: DescribedCommand {
     associatedtype Value: Message
 
     static var action: Action<Value> { get }
@@ -17,7 +17,7 @@ protocol ActionVerb: DescribedVerb {
     func sentence(_ action: Value, _ receipt: FinalReceipt) -> String
 }
 
-extension ActionVerb {
+extension ActionCommand {
     static var subject: Int? { 0 }
 
     static var described: [DescribedOption] {

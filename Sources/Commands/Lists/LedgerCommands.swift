@@ -8,7 +8,7 @@ struct LotCommand: AsyncParsableCommand {
         commandName: "lot", abstract: "List runs of D-RECs with one owner and one status.",
         subcommands: [List.self])
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = LotRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -44,7 +44,7 @@ struct ProjectCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = ProjectRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
@@ -88,7 +88,7 @@ struct TransactionCommand: AsyncParsableCommand {
         }
     }
 
-    struct List: ListVerb {
+    struct List: ListCommand {
         typealias Item = TransactionRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
