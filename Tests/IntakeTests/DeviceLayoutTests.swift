@@ -136,7 +136,8 @@ struct DeviceLayoutTests {
     func missingColumns() {
         #expect(
             throws: IntakeError.missingColumns(
-                ["capacity", "commissioningDate"], layout: "devices")
+                ["capacity", "commissioningDate"],
+                layout: "externalId,latitude,longitude,countryCode,capacity,commissioningDate")
         ) { try TestFiles.devices("EXTERNALID,longitude,Latitude,countrycode\n") }
         #expect(throws: IntakeError.duplicateColumn("capacity")) {
             try TestFiles.devices(DeviceLayoutTests.header + ",Capacity\n")

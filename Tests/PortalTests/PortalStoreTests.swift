@@ -1,5 +1,6 @@
 import Client
 import Foundation
+import GRDB
 import Intake
 import Primitives
 import Testing
@@ -173,8 +174,12 @@ struct PortalStoreTests {
                 try await store.remember([(id, "Roof (1)")], of: AccountID(2))
             }
             let hash = DeviceNaming.hash(of: id, owner: AccountID(2)).hex
-            #expect(try await store.deviceNames(of: AccountID(2)) == [hash: "Roof (1)"])
-            #expect(try await store.deviceNames(of: AccountID(3)) == [:])
+            let stored = try await store.read("SELECT hash FROM device_name") {
+                $0.bytes("hash").hex
+            }
+            #expect(stored == [hash])
+            #expect(try await store.suggestions(for: AccountID(2)) == ["Roof (1)"])
+            #expect(try await store.suggestions(for: AccountID(3)) == [])
         }
     }
 }

@@ -81,6 +81,8 @@ import Testing
             "b", .reads, size: 1, for: account, key, ReadChoices(), at: 1)
         try await store.note(clients: [AccountID(5)], ofJob: shared)
         #expect(try await store.eraseUploads(of: AccountID(5)).jobs == [shared])
-        #expect(try await store.jobs(of: account, openTo: .metering).map(\.id) == [other])
+        #expect(
+            try await store.jobs(JobQuery(account: account, roles: .metering), limit: 9).map(\.id)
+                == [other])
     }
 }

@@ -125,7 +125,7 @@ struct ReadsCommand: AsyncParsableCommand {
         @Flag(help: "Include those already issued.") var all = false
 
         func run() async throws {
-            // Those that were taken back wait for nothing. Older nodes know no reviews.
+            // Rejected readings are not pending. Older nodes know no reviews.
             let reviews =
                 all ? nil : try? await options.node.client.all(.reviews(status: .freed))
             let freed = Set((reviews ?? []).map(\.entry))
@@ -137,8 +137,8 @@ struct ReadsCommand: AsyncParsableCommand {
             try await Listing.show(
                 .deferredEvidence, options, where: isWhole ? nil : isWanted
             ) { item in
-                "\(item.entry)  \(item.account)  \(item.readsCount.counted("read"))  "
-                    + (item.mintedByEntry.map { "minted by \($0)" } ?? "not minted")
+                "\(item.entry)  \(item.account)  \(item.readsCount.counted("reading"))  "
+                    + (item.mintedByEntry.map { "issued by \($0)" } ?? "not issued")
             }
         }
     }

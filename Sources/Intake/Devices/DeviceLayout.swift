@@ -94,7 +94,9 @@ package struct DeviceLayout: RowLayout {
         }
         let missing = Column.mandatory.filter { places[$0] == nil }
         guard missing.isEmpty else {
-            throw .missingColumns(missing.map(\.rawValue), layout: "devices")
+            throw .missingColumns(
+                missing.map(\.rawValue),
+                layout: Column.mandatory.map(\.rawValue).joined(separator: ","))
         }
     }
 

@@ -75,11 +75,6 @@ extension PortalStore {
         try await jobs("WHERE id = \(id)").first
     }
 
-    /// The latest ones that a user with these roles may see.
-    func jobs(of account: AccountID, openTo roles: KeyRoles) async throws -> [Job] {
-        try await jobs(JobQuery(account: account, roles: roles), limit: 50)
-    }
-
     func jobs(_ query: JobQuery, offset: Int = 0, limit: Int) async throws -> [Job] {
         let order: SQL = query.isOldestFirst ? "ASC" : "DESC"
         return try await jobs(
@@ -210,18 +205,14 @@ extension PortalStore {
         }
     }
 
-    /// Names that a field for a device suggests: not all of somebody who has thousands.
+    /// The first names in alphabetical order, for a text field's suggestions.
     func suggestions(for account: AccountID) async throws -> [String] {
-        Array(try await deviceNames(of: account).values.sorted().prefix(500))
-    }
-
-    /// Names of devices by the hashes that the ledger has, in hexadecimal digits.
-    func deviceNames(of account: AccountID) async throws -> [String: String] {
-        let query: SQL = "SELECT * FROM device_name WHERE account = \(account) AND name != ''"
-        let names = try await read(query) { row in
-            (row.bytes("hash").hex, row["name"] as String)
-        }
-        return Dictionary(names) { _, last in last }
+        try await read(
+            """
+            SELECT name FROM device_name WHERE account = \(account) AND name != ''
+            ORDER BY name LIMIT 500
+            """
+        ) { $0["name"] as String }
     }
 }
 

@@ -16,7 +16,7 @@ struct ColumnTableView {
     var html: HTML {
         let rows = outline.columns.enumerated().map { index, column -> [HTML] in
             [
-                HTML(user: name(index)) + .small(HTML(user: column.example)), select(index),
+                .cell(HTML(user: name(index)), detail: HTML(user: column.example)), select(index),
                 .small(reason(column.role)),
             ]
         }

@@ -18,7 +18,8 @@ struct CorrectionView {
             ],
             found.shown.map {
                 cells(
-                    HTML(user: $0.device) + .small(.window($0.start, $0.end)), $0.before, $0.after)
+                    .cell(HTML(user: $0.device), detail: .window($0.start, $0.end)), $0.before,
+                    $0.after)
             },
             total: cells(tr("Total"), found.before, found.after))
         let warning: HTML =

@@ -48,7 +48,7 @@ struct DeviceReviewView {
     private var samples: HTML {
         let rows = found.samples.map { row -> [HTML] in
             [
-                HTML(user: row.name) + .small(row.meter.map { HTML(user: $0) } ?? .empty),
+                .cell(HTML(user: row.name), detail: row.meter.map { HTML(user: $0) } ?? .empty),
                 HTML(row.kind), HTML(row.offTaker), HTML(value: .country(row.country)),
                 "\(decimal: row.watts.thousandth)", HTML(value: .day(seconds: row.commissioned)),
             ]
@@ -73,7 +73,7 @@ struct DeviceReviewView {
         guard model.mayServeClients else { return .empty }
         let rows = found.owners.map { owner -> [HTML] in
             [
-                HTML(user: owner.name) + .small(HTML(owner.id.description)),
+                .cell(HTML(user: owner.name), detail: HTML(owner.id.description)),
                 HTML(count: owner.devices), "\(decimal: owner.watts.thousandth)",
             ]
         }

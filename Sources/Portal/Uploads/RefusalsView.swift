@@ -83,7 +83,7 @@ struct RefusalsView {
 
     private func action(_ row: RefusedRow) -> HTML {
         switch (row.cause, row.problem.remedy) {
-        case (.unknownDevice, _): .linkButton("/my/devices", tr("Register device"))
+        case (.unknownDevice, _): .linkButton("/my/devices#more", tr("Register device"))
         case (.unclearClient, _): .linkButton("/my/clients", tr("View clients"))
         case (_, .replace):
             correction.map { .linkButton($0, tr("Review as a correction")) } ?? .empty

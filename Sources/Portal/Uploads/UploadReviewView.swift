@@ -102,7 +102,8 @@ struct UploadReviewView {
             ],
             found.owners.map {
                 cells(
-                    HTML(user: $0.name) + .small(HTML($0.id.description)), $0.devices, $0.rows,
+                    .cell(HTML(user: $0.name), detail: HTML($0.id.description)), $0.devices,
+                    $0.rows,
                     $0.issuance)
             },
             total: cells(
@@ -119,7 +120,7 @@ struct UploadReviewView {
                 owner.map { found.owners.count > 1 ? HTML(user: $0.name) : .empty }
                 ?? tr("No matching device")
             return [
-                HTML(user: device.name) + .small(remark),
+                .cell(HTML(user: device.name), detail: remark),
                 device.period.map(HTML.init(days:)) ?? .empty, HTML(count: device.rows),
                 "\(decimal: device.wattHours.thousandth)",
             ]
