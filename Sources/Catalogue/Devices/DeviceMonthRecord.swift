@@ -42,11 +42,4 @@ extension DeviceMonthRecord: Described {
 extension CivilMonth {
     /// `2021-03`
     package var text: String { "\(year)-\(month < 10 ? "0" : "")\(month)" }
-
-    package static let names = [
-        "January", "February", "March", "April", "May", "June", "July", "August", "September",
-        "October", "November", "December",
-    ]
-    /// `March 2021`
-    package var words: String { "\(CivilMonth.names[month - 1]) \(year)" }
 }

@@ -122,7 +122,7 @@ extension DeviceSelection: Described {
         Field("ownerAccounts", "Their accounts", .list(.account)) { $0.owners.sorted() }
         Field("capacityWatts", "Capacity", .watts) { $0.capacity }
         Field("expectedWattHours", "Expected in a year", .wattHours) { $0.yearWattHours }
-        Field("promised", "Promised to others in that time", .number) { $0.promised }
+        Field("promised", "Committed to others in that time", .number) { $0.promised }
         Field("isCut", "More results available", .flag) { $0.isCut }
         Field("next", "Continues after", .numberOrNone, about: "`after` of the next request.") {
             $0.next ?? 0

@@ -64,7 +64,7 @@ package enum ReservationEvents {
     ) {
         Field("reservation", "Reservation", .reservation) { $0.reservation }
         Field("buyer", "Buyer", .account) { $0.buyer }
-        Field("given", "Devices given so far", .number) { $0.given }
+        Field("given", "Devices committed so far", .number) { $0.given }
         Field("declined", "Devices declined now", .number) { $0.declined }
     }.inHistories { [$0.buyer] }
 }

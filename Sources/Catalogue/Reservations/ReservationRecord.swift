@@ -20,7 +20,7 @@ extension ReservationRecord: NumberedItem {
         Field("buyer", "Buyer", .account) { $0.value.buyer }
         ReservationActions.terms.of { $0.value.terms }
         Field("askedDevices", "Devices asked for", .number) { $0.value.devices.count }
-        Field("givenDevices", "Devices given", .number) { $0.value.given }
+        Field("givenDevices", "Devices committed", .number) { $0.value.given }
         Field("completedKilowattHours", "Delivered so far (kWh)", .kilowattHours) {
             $0.value.completed
         }
@@ -128,9 +128,9 @@ package struct ReservedDevice: Described {
         Field("kind", "Kind", .choice) { $0.device.value.details.kind }
         Field("offTaker", "Off-taker", .choice) { $0.device.value.details.offTaker }
         Field("capacityWatts", "Capacity", .watts) { $0.device.value.details.capacityWatts }
-        Field("given", "Given", .flag) { $0.isGiven }
+        Field("given", "Committed", .flag) { $0.isGiven }
         Field(
-            "promised", "Promised to another buyer", .flag, about: "Or to an attested project."
+            "promised", "Committed to another buyer", .flag, about: "Or to an attested project."
         ) { $0.isPromised }
     }
 }

@@ -13,11 +13,11 @@ extension ProtoReservationValue {
     package func state(at time: Timestamp) -> Phrase {
         if isMet { return Phrase("The target is met.") }
         if hasLapsed(at: time) {
-            return Phrase("It has lapsed: not every device was given in time.")
+            return Phrase("It has lapsed: not every device was committed in time.")
         }
         if isOver(at: time) { return Phrase("It has ended.") }
-        if terms.allOrNone, !isWhole { return Phrase("It waits until every device is given.") }
-        if given == 0 { return Phrase("Delivery starts once an owner gives a device.") }
+        if terms.allOrNone, !isWhole { return Phrase("It waits until every device is committed.") }
+        if given == 0 { return Phrase("Delivery starts once an owner commits a device.") }
         if time.rawValue >= terms.end {
             return Phrase("Its period has ended; late readings still count.")
         }
@@ -28,7 +28,7 @@ extension ProtoReservationValue {
 
 extension ProtoReserve {
     package static let certifiedEnergyStays =
-        Phrase("Energy that was certified before a device is given stays with the owner.")
+        Phrase("Energy that was certified before a device is committed stays with the owner.")
 
     /// A sentence for each term that decides whose a reading's energy is.
     package var conditions: [Phrase] {
@@ -42,7 +42,7 @@ extension ProtoReserve {
             localDays ? Phrase("Its first and last day are those at each device’s location.") : nil,
             answerBy > 0
                 ? Phrase("Owners can answer through {day}.", ["day": lastDay(answerBy)]) : nil,
-            allOrNone ? Phrase("Nothing is delivered unless every device is given.") : nil,
+            allOrNone ? Phrase("Nothing is delivered unless every device is committed.") : nil,
         ]
         return sentences.compactMap(\.self)
     }

@@ -97,7 +97,7 @@ struct FindPage: Sendable {
         var answer = HTML.lead(sentence) + part
         if found.promised > 0 {
             answer += .paragraph(
-                tr("Promised to others in that time: {number} more.", ["number": found.promised]))
+                tr("Committed to others in that time: {number} more.", ["number": found.promised]))
         }
         if found.isFull {
             return answer

@@ -114,7 +114,8 @@ extension ReservationRecord: ListItem {
             [
                 tr("generated {during}", ["during": during]),
                 tr(
-                    "{given} of {count} device given", plural: "{given} of {count} devices given",
+                    "{given} of {count} device committed",
+                    plural: "{given} of {count} devices committed",
                     count: value.devices.count, ["given": value.given]),
             ],
             "\(grouped: value.completed) kWh" + .small(tr("delivered")))

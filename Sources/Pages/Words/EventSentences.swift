@@ -101,8 +101,9 @@ struct EventSentences {
     private mutating func reservation(_ changed: ProtoReservationChanged) async throws -> HTML {
         let number = HTML.link("/reservations/\(changed.reservation)", "\(changed.reservation)")
         let given = tr(
-            "Reservation {number} of {buyer}: {count} device given.",
-            plural: "Reservation {number} of {buyer}: {count} devices given.", count: changed.given,
+            "Reservation {number} of {buyer}: {count} device committed.",
+            plural: "Reservation {number} of {buyer}: {count} devices committed.",
+            count: changed.given,
             ["number": number, "buyer": try await link(changed.buyer)])
         guard changed.declined > 0 else { return given }
         return .sentences([

@@ -43,7 +43,7 @@ struct JobView {
             lines.append(tr("You can close this page: processing continues."))
         }
         if job.state == .done { lines += consequences }
-        var body = lines.map(HTML.paragraph).joined(by: .empty)
+        var body = lines.map { HTML.paragraph($0) }.joined(by: .empty)
         if let problem = job.problem { body += .notice(HTML(problem.formPhrase), .bad) }
         if job.state != .waiting {
             let hasFiles = job.state == .stopped || counts.refused > 0

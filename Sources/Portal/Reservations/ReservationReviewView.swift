@@ -77,6 +77,6 @@ struct ReservationReviewView {
         if issuance != nil {
             remarks.append(tr("Requested certificates are locked until the registry answers."))
         }
-        return remarks.map(HTML.paragraph)
+        return remarks.map { HTML.paragraph($0) }
     }
 }

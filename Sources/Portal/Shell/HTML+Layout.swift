@@ -3,13 +3,6 @@ import Markup
 import Primitives
 
 extension HTML {
-    static func paragraph(_ text: HTML) -> HTML { "<p>\(text)</p>\n" }
-
-    /// The paragraph that a page starts with.
-    static func lead(_ text: HTML) -> HTML { "<p class=\"lead\">\(text)</p>\n" }
-
-    static func note(_ text: HTML) -> HTML { "<p class=\"note\">\(text)</p>\n" }
-
     /// The only card of a page with one question or form.
     static func narrow(_ parts: HTML...) -> HTML {
         "<section class=\"narrow\">\(parts)</section>\n"
