@@ -6,7 +6,6 @@ import Localization
 enum FullDisk {
     static let phrase = Phrase(
         "The disk of this portal is full. Tell its operator, and try again later.")
-    static let advice = phrase.description
 
     static func isCause(of error: any Error) -> Bool {
         if let error = error as? DatabaseError { return error.resultCode == .SQLITE_FULL }

@@ -1,3 +1,5 @@
+import Client
+import Foundation
 import HTTPTypes
 import Ledger
 import Localization
@@ -128,6 +130,17 @@ struct LoginPagesTests {
             "\"https://south.example/privacy\"",
         ] { #expect(view.page.markup.contains(part)) }
         try expectPage(has: ["has not published a contact"]) { HelpView(contact: nil).page }
+    }
+
+    @Test func `failures that any page may meet are explained`() throws {
+        let failures: [(any Error, String)] = [
+            (POSIXError(.ENOSPC), "Tell its operator"),
+            (ClientFailure.refused(FailureReason(.quorumMissing)), "(refusal 725)"),
+            (ClientFailure.failed(FullDisk.phrase), "Try again in a minute."),
+        ]
+        for (error, text) in failures {
+            try expectPage(has: [text]) { try Sample.page(#require(PortalAnswer(error))) }
+        }
     }
 
     @Test func `erasure says which data goes and which stays`() throws {

@@ -103,7 +103,7 @@ struct PartnerRoutes: Sendable {
         } catch let full as UploadQuota.Exceeded {
             return PartnerProblem(.tooManyRequests, full.description).response
         } catch let error where FullDisk.isCause(of: error) {
-            return PartnerProblem(.serviceUnavailable, FullDisk.advice).response
+            return PartnerProblem(.serviceUnavailable, FullDisk.phrase.description).response
         }
     }
 }

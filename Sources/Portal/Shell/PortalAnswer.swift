@@ -45,18 +45,18 @@ extension PortalAnswer {
     init?(_ error: any Error) {
         switch error {
         case ClientFailure.refused(let reason):
-            self = .problem("Refused by the ledger", "<p>\(user: reason.localized)</p>", .conflict)
+            self = .problem(Phrase("Refused by the ledger"), HTML(reason.phrase), .conflict)
         case ClientFailure.unsettled(let transaction, _):
             self = .redirect("/my/sent/\(transaction)")
         case ClientFailure.failed(let reason):
             self = .problem(
-                "That did not work",
-                "<p>\(user: reason.localized)</p><p>Try again in a minute.</p>",
+                Phrase("That did not work"),
+                .paragraph(HTML(reason.phrase)) + .paragraph(tr("Try again in a minute.")),
                 .serviceUnavailable)
         case let full as UploadQuota.Exceeded:
-            self = .problem("Too many uploads", "<p>\(full.description)</p>", .tooManyRequests)
+            self = .problem(Phrase("Too many uploads"), HTML(full.phrase), .tooManyRequests)
         case _ where FullDisk.isCause(of: error):
-            self = .problem("The disk is full", "<p>\(FullDisk.advice)</p>", .serviceUnavailable)
+            self = .problem(Phrase("The disk is full"), HTML(FullDisk.phrase), .serviceUnavailable)
         default: return nil
         }
     }

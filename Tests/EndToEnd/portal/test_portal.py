@@ -417,7 +417,7 @@ class PortalWalkTests(PortalWalk):
             page.goto(self.invite("Ines", self.initiative))
             self.fill(page, login=f"ines-{mark}", password=PASSWORD)
             page.click("text=Begin")
-            page.click("text=An account waits")
+            page.click(".tasks li:has-text('waiting for approval') a")
             self.look(page)
             page.click("button:text('Approve')")
             page.wait_for_selector("text=can act")

@@ -44,7 +44,7 @@ class ReviewWalkTests(PortalWalk):
             self.menu(page, "Log out")
 
             self.enter(page, f"Rita{mark}", auditor)
-            page.click("text=awaiting your review")
+            page.click(".tasks li:has-text('awaiting your review') a")
             page.click("tbody tr:first-child a")
             for words in ("7 Sep 2023", "on 7 days of September 2023", "is expected to generate about"):
                 self.assertIn(words, page.inner_text("main"))
@@ -66,7 +66,8 @@ class ReviewWalkTests(PortalWalk):
             # Sent by the command line, so the portal has no key that could mint them by itself.
             self.assertEqual(len(self.json("reads", "deferred", "--account", home)["items"]), 1)
             self.enter(page, f"Hugo{mark}", owner)
-            page.click("text=Readings were released")
+            page.click(".tasks li:has-text('Readings were released') a")
+            page.click("tbody tr:first-child a")
             page.click("button:text('Issue certificates')")
             page.wait_for_selector("text=have become certificates")
             self.menu(page, "Log out")
