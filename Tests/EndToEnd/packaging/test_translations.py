@@ -17,6 +17,7 @@ let page = tr(
     of\\u{A0}{name}.
     """, ["name": name], link: "/")
 '''
+HEADER = 'msgid ""\nmsgstr "Plural-Forms: nplurals=2; plural=(n > 1);\\n"\n\n'
 FRENCH = """
 msgid "{count} row"
 msgid_plural "{count} rows"
@@ -35,7 +36,7 @@ def run(*arguments):
 
 def sources(folder, code, french):
     (folder / "CTranslations").mkdir()
-    (folder / "CTranslations/fr.po").write_text(french, encoding="utf-8")
+    (folder / "CTranslations/fr.po").write_text(HEADER + french, encoding="utf-8")
     (folder / "View.swift").write_text(code, encoding="utf-8")
     return f"--sources={folder}"
 
