@@ -197,7 +197,11 @@ package struct PortalRoutes: Sendable {
             acceptLanguage: request.headers[.acceptLanguage])
         // A form's target may have no page of its own.
         if request.method == .post { choice.path = "/my" }
-        return try await choice.apply { try await authenticate(request, make) }
+        return try await choice.apply {
+            try await RequestCounter.$current.withValue(RequestCounter()) {
+                try await authenticate(request, make)
+            }
+        }
     }
 
     private func authenticate(

@@ -3,7 +3,7 @@ import Markup
 
 /// Asks for confirmation before an action that cannot be undone, by sending the same form again.
 enum ConfirmationPage {
-    static var title: String { Phrase("Is that right?").localized }
+    static let title = Phrase("Is that right?")
 
     static func isConfirmed(_ values: FormValues) -> Bool { values["sure"] == "yes" }
 
@@ -13,39 +13,41 @@ enum ConfirmationPage {
     ///   - isGrave: whether it takes something away.
     static func page(
         _ sentence: HTML, _ values: FormValues, to path: String, _ yes: HTML, place: String,
-        back: String? = nil, title: String = ConfirmationPage.title, isGrave: Bool = false
+        back: String? = nil, title: Phrase = ConfirmationPage.title, isGrave: Bool = false
     ) -> PortalAnswer {
-        // The page says for whom it is by itself.
+        // Every form adds its own `for`.
         let fields = values.filled.filter { !["for", "sure"].contains($0.name) }
             .map { HTML.hidden($0.name, $0.value) }
         return .page(
-            title: title, place: place,
-            body: """
-                <section class="narrow"><p class="lead">\(sentence)</p>
-                \(HTML.form(
+            PortalPage(
+                title, menu: place,
+                body: """
+                    <section class="narrow"><p class="lead">\(sentence)</p>
+                    \(HTML.form(
                     path, yes, isGrave: isGrave,
                     fields.joined(by: .empty) + HTML.hidden("sure", "yes")))
-                <p><a href="\(back ?? place)">\(tr("No, back"))</a></p></section>
+                    <p><a href="\(back ?? place)">\(tr("No, back"))</a></p></section>
 
-                """)
+                    """))
     }
 
-    /// For a form that only asked: its yes goes to another address, and counts once.
+    /// Confirms a preview that was requested by GET. The confirmation is posted, and counts once.
     ///
     /// - Parameters:
     ///   - text: paragraphs that say what will happen.
-    ///   - fields: what the yes sends.
+    ///   - fields: the hidden fields of the confirmation.
     static func review(
         _ text: HTML, _ values: FormValues, sending fields: [HTML], to path: String, _ yes: HTML,
         place: String, back: String
     ) -> PortalAnswer {
         .page(
-            title: title, place: place,
-            body: """
-                <section class="narrow">\(FormOwner.warning(values))\(text)
-                \(HTML.form(path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
-                <p><a href="\(back)">\(tr("No, change it"))</a></p></section>
+            PortalPage(
+                title, menu: place,
+                body: """
+                    <section class="narrow">\(FormOwner.warning(values))\(text)
+                    \(HTML.form(path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
+                    <p><a href="\(back)">\(tr("No, change it"))</a></p></section>
 
-                """)
+                    """))
     }
 }

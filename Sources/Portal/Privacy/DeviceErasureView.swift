@@ -31,7 +31,7 @@ struct DeviceErasureView {
                 """,
                 ["device": device.description]),
             values, to: path, tr("Yes, erase the data"), place: "/my/devices", back: path,
-            title: Phrase("Erase private data?").localized, isGrave: true)
+            title: Phrase("Erase private data?"), isGrave: true)
     }
 
     static func notice(isComplete: Bool) -> HTML {

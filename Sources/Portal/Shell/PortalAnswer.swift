@@ -9,34 +9,16 @@ import Primitives
 
 /// A response of the portal before it is written out.
 enum PortalAnswer: Sendable {
-    /// With a new cookie where there is one, as below.
     case page(PortalPage, cookie: String? = nil, seen: String? = nil)
-    /// 303, and a new cookie where there is one; an empty one ends the session.
+    /// 303. As with a page, `cookie` starts a session, and an empty one ends it.
     ///
-    /// - Parameter seen: tells later that the browser got in once.
+    /// - Parameter seen: marks a browser that has logged in before.
     case redirect(String, cookie: String? = nil, seen: String? = nil)
     /// A file to save.
     case file([UInt8], name: String)
 }
 
 extension PortalAnswer {
-    /// - Parameters:
-    ///   - heading: where it is not the title.
-    ///   - problems: what is wrong with which field of its form.
-    static func page(
-        title: String, heading: HTML? = nil, place: String = "", problems: [String: String] = [:],
-        body: HTML
-    ) -> PortalAnswer {
-        .page(
-            PortalPage(
-                title: title, heading: heading ?? HTML(title), body: body,
-                status: problems.isEmpty ? .ok : .unprocessableContent, place: place))
-    }
-
-    static func problem(_ title: String, _ body: HTML, _ status: HTTPResponse.Status) -> Self {
-        .page(.problem(title, body, status))
-    }
-
     static func problem(_ title: Phrase, _ body: HTML, _ status: HTTPResponse.Status) -> Self {
         .page(.problem(title, body, status))
     }
@@ -70,33 +52,39 @@ extension PortalAnswer {
         headers[.cacheControl] = "no-store"
         headers[.setCookie] = LanguageChoice.current.cookie
         if isSecure { headers[.strictTransportSecurity] = "max-age=31536000" }
+        // Not before the login, where the count could reveal whether a name exists.
+        if visitor != nil, let counter = RequestCounter.current,
+            let name = HTTPField.Name("Server-Timing")
+        {
+            headers[name] = "node-requests;desc=\(counter.count)"
+        }
         // With `no-referrer` browsers would say `Origin: null` of a form.
         if let name = HTTPField.Name("Referrer-Policy") { headers[name] = "same-origin" }
-        func keep(_ name: String, _ value: String, seconds: UInt64) {
+        func setCookie(_ name: String, _ value: String, seconds: UInt64) {
             headers[values: .setCookie].append(
                 "\(name)=\(value); Path=/; HttpOnly; SameSite=Lax; Max-Age=\(seconds)"
                     + (isSecure ? "; Secure" : ""))
         }
-        func keep(_ cookie: String?, _ seen: String?) {
+        func setCookie(_ cookie: String?, _ seen: String?) {
             if let cookie {
-                keep(
+                setCookie(
                     PortalAnswer.cookieName(isSecure), cookie,
                     seconds: cookie.isEmpty ? 0 : PortalStore.wholeSeconds)
             }
             if let seen {
-                keep(PortalAnswer.seenName(isSecure), seen, seconds: 365 * 86_400)
+                setCookie(PortalAnswer.seenName(isSecure), seen, seconds: 365 * 86_400)
             }
         }
         switch self {
         case .page(let page, let cookie, let seen):
-            keep(cookie, seen)
+            setCookie(cookie, seen)
             headers[.contentType] = "text/html; charset=utf-8"
             return Response(
                 status: page.status, headers: headers,
                 body: .init(byteBuffer: ByteBuffer(bytes: page.document(for: visitor).bytes)))
         case .redirect(let path, let cookie, let seen):
             headers[.location] = path
-            keep(cookie, seen)
+            setCookie(cookie, seen)
             return Response(status: .seeOther, headers: headers)
         case .file(let bytes, let name):
             headers[.contentType] =
@@ -109,7 +97,7 @@ extension PortalAnswer {
         }
     }
 
-    /// Browsers take the first one from https alone, and for this host alone.
+    /// Browsers accept a `__Host-` cookie only over HTTPS, and only for this host.
     static func seenName(_ isSecure: Bool) -> String { isSecure ? "__Host-seen" : "seen" }
 
     static func cookieName(_ isSecure: Bool) -> String { isSecure ? "__Host-drec" : "drec" }

@@ -17,19 +17,6 @@ struct PortalPage: Sendable {
     /// Buttons or steps beside the heading.
     var actions = HTML.empty
 
-    /// Something that went wrong, in words that say what to do.
-    static func problem(_ title: String, _ body: HTML, _ status: HTTPResponse.Status) -> PortalPage
-    {
-        PortalPage(
-            title: title, heading: HTML(title),
-            body: "<div class=\"notice bad\" role=\"alert\">\(body)</div>\n", status: status)
-    }
-
-    /// Why something was refused.
-    static func refusal(_ reason: String) -> HTML {
-        "<p class=\"notice bad\" role=\"alert\">\(user: reason)</p>\n"
-    }
-
     func document(for visitor: Visitor?) -> HTML {
         let head: HTML =
             refresh.map { "<meta http-equiv=\"refresh\" content=\"\($0)\">\n" } ?? .empty

@@ -71,7 +71,7 @@ class Client:
     """A browser as far as forms and cookies go."""
 
     def __init__(self, port):
-        self.port, self.cookies = port, {}
+        self.port, self.cookies, self.headers = port, {}, {}
 
     def ask(self, method, path, values=None, headers=None, body=None):
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
@@ -83,6 +83,7 @@ class Client:
             own["Sec-Fetch-Site"] = "same-origin"
         connection.request(method, path, body, {**own, **(headers or {})})
         answer = connection.getresponse()
+        self.headers = answer.headers
         for name, value in answer.getheaders():
             if name.lower() == "set-cookie":
                 key, content = value.split(";")[0].split("=", 1)

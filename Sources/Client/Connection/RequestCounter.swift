@@ -1,0 +1,14 @@
+import Synchronization
+
+/// Counts the requests that a task and its children send to nodes.
+package final class RequestCounter: Sendable {
+    @TaskLocal package static var current: RequestCounter?
+
+    private let requests = Atomic(0)
+
+    package init() {}
+
+    package var count: Int { requests.load(ordering: .relaxed) }
+
+    func increment() { requests.add(1, ordering: .relaxed) }
+}
