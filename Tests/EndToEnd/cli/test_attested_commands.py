@@ -85,7 +85,7 @@ class AttestedCommandTests(AttestedNetwork):
         june, july = (self.issued(self.readings("FROZEN", **{month: 2_000_000})) for month in ("june", "july"))
         self.drec("market", "sell", f"DREC{project}-2025-1..10", "--price", "0.085", "--until", SOON, *self.owner)
         offer = self.last_entry()
-        self.assertIn("United States for sale", self.page(f"/offers/{offer}"))
+        self.assertIn("10 kWh for sale (United States)", self.page(f"/offers/{offer}"))
         self.drec("verification", "revoke", june, "--reason", "fraud", "--yes", *self.auditor)
         revocation = self.last_entry()
         lower = self.readings("FROZEN", july=1_900_000)
@@ -108,7 +108,7 @@ class AttestedCommandTests(AttestedNetwork):
         for fact in ("generated July 2025", f"device {device}", "because its readings were corrected",
                      f"entry {correction}", "when the correction is attested"):
             self.assertIn(fact, page)
-        self.assertIn("United States, not for sale now", self.page(f"/offers/{offer}"))
+        self.assertIn("not for sale now (United States)", self.page(f"/offers/{offer}"))
         later = str(datetime.date.today() + datetime.timedelta(days=60))
         self.refused("market", "extend", offer, "--until", later, *self.owner, says="are frozen")
         for attestor in self.auditor, self.operator:

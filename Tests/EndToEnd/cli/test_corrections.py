@@ -158,7 +158,7 @@ class ReplacingTests(Corrections):
         buyer, options = self.register("developer")
         self.drec("device", "take-over", self.roof, *options, code=REFUSED)
         self.drec("device", "sell", self.roof, "--to", self.account, *self.owner, code=REFUSED,
-                  says=f"{self.account} owns it already. (buyer)")
+                  says=(f"{self.account} owns it already.", "(buyer; refusal 317)"))
         self.drec("device", "sell", self.roof, "--to", buyer, "--effective", "2023-06-03", *self.owner,
                   says="without its reservations")
         successor = self.drec("device", "take-over", self.roof, "--external-id", "ROOF", *options).stdout.split()[0]

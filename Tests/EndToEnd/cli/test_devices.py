@@ -33,7 +33,7 @@ class DeviceTests(RunningNetwork):
         register = ["device", "register", "--external-id", "alone", "--capacity-kw", "20",
                     "--commissioned", "2021-03-01", "--latitude", "1", "--longitude", "1"]
         told = self.drec(*register, "--country", "KEN", "--type", "TC160", *self.developer,
-                         code=REFUSED, says="alone: 305").stdout
+                         code=REFUSED, says=("alone: The technology code", "(refusal 305)")).stdout
         told += self.drec(*register, "--country", "KEN", *self.developer).stdout
         told += self.drec(*register, "--country", "KEN", *self.developer, says="registered").stdout
         self.assertRegex(told, r"(?m)^alone  D\d+$")
@@ -206,7 +206,7 @@ class ReadTests(RunningNetwork):
             "counter.csv", "deviceExternalId,timezone,type,unit,value,startDate,endDate\n"
             "counter,UTC,Aggregate,kWh,5,,2022-05-01T00:00:00Z\n")
         self.drec("reads", "submit", "--defer", file, *self.delegate, code=REFUSED,
-                  says="line 2, counter: 418")
+                  says=("line 2, counter: A reading", "(refusal 418)"))
 
     def test_bad_options(self):
         submit = ["reads", "submit", self.write("none.csv", self.HEADER), *self.delegate]

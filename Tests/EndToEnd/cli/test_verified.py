@@ -97,7 +97,7 @@ class VerifiedFileTests(ProofNetwork):
 
         offer = sell(f"DREC{self.project[1:]}-2023-6001..6100")
         self.drec("market", "reduce", offer, "--units", "101", *self.school, code=1, says="100 are left")
-        self.drec("market", "reduce", offer, "--units", "40", *self.school, says="40 taken back")
+        self.drec("market", "reduce", offer, "--units", "40", *self.school, says="40 withdrawn")
         self.drec("market", "buy", offer, "--units", "2", "--at-most", "174", *self.buyer, says="6041..6042")
         self.drec("market", "withdraw", offer, *self.school)
         self.holds("6001", "6041", "6001..6101")
