@@ -45,7 +45,8 @@ enum ConfirmationPage {
                 title, menu: place,
                 body: """
                     <section class="narrow">\(FormOwner.warning(values))\(text)
-                    \(HTML.form(path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
+                    \(HTML.form(
+                        path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
                     <p><a href="\(back)">\(tr("No, change it"))</a></p></section>
 
                     """))
