@@ -110,7 +110,8 @@ package struct ReadImport {
         defer { report.flush() }
         (replaced, restarted) = ([], [])
         recorded.forgetDevices()
-        for (owner, records) in byOwner(try await ofKnownDevices(items)) {
+        let known = try await ofKnownDevices(items)
+        for (owner, records) in byOwner(known) {
             try await submit(records, of: owner, isLast: false)
         }
     }

@@ -128,7 +128,7 @@ class MonthTests(RunningNetwork):
                 "2025-06-01,M-1,export,14.8,kWh\n2025-06-02,M-2,export,11.1,kWh\n")
         device = ["--device", "one-meter"]
         self.nothing(text, "--only", *device)
-        self.nothing(text, "M-1, M-2", *device, "--only", "direction=export")
+        self.nothing(text, "M-1 and M-2", *device, "--only", "direction=export")
         rows = self.submit(text, *device, "--only", "direction=export", "--only", "meter=M-1")
         self.assertEqual(self.energy(rows), 14_800)
 
