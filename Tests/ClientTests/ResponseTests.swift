@@ -153,6 +153,16 @@ struct ResponseTests {
             ])
     }
 
+    @Test("A meter without an earlier claim differs from a node that reports no claims")
+    func nullOrMissing() throws {
+        var members = try #require(RecordedResponses.current("answers")["/v1/devices/D1"]?.object)
+        for value in [CanonicalJSON.null, nil] {
+            members["meterClaimedUntil"] = value
+            let device: V1.Device = try CanonicalJSON.object(members).decoded()
+            #expect((device.meterClaimedUntil == nil) == (value == nil))
+        }
+    }
+
     private let lot: [String: CanonicalJSON] = [
         "entry": 1, "kilowattHours": 2, "owner": "A2", "range": "DREC101-2021-1..2",
         "status": "listed",

@@ -8,12 +8,10 @@ struct ForgottenMeters {
 
     mutating func claimedUntil(_ device: V1.Device, _ client: NodeClient) async throws -> Timestamp?
     {
-        guard device.meterClaimedUntil == nil, let meter = device.meterHash else {
-            return device.meterClaimedUntil
-        }
+        if let reported = device.meterClaimedUntil { return reported.value }
+        guard let meter = device.meterHash else { return nil }
         if closed == nil {
-            let hasIndex = try await client.allIfSupported(.devices(meterHash: meter)) != nil
-            let devices = hasIndex ? [] : try await client.all(.devices(status: .closed))
+            let devices = try await client.all(.devices(status: .closed))
             closed = Dictionary(grouping: devices, by: \.meterHash)
         }
         // A device that was revised may have got the meter later, by a hand-over.

@@ -248,7 +248,7 @@ class AnswerTests(RunningNetwork):
     def redirect(self, status, target):
         return Server(self, answers={
             path: (status, {"Location": target + path}, b"", None)
-            for path in ("/v1/transactions", "/v1/status")})
+            for path in ("/v1/transactions", "/v1/status", "/v1/totals", "/v1/parameters")})
 
     def test_a_submission_is_not_sent_on_and_the_new_address_is_told(self):
         real = self.network.environment()["DREC_MEMBER"]
