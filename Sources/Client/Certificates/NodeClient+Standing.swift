@@ -10,12 +10,24 @@ package enum HoldingKind: String, CaseIterable, Sendable {
     /// Requested from a registry, or issued by it.
     case official = "registryLocked"
 
-    var status: ProtoLotStatus {
+    package func includes(_ lot: V1.Lot) -> Bool { lot.status == status }
+
+    fileprivate var status: ProtoLotStatus {
         switch self {
         case .plain: .active
         case .offered: .listed
         case .official: .registryLocked
         }
+    }
+}
+
+extension ListResource<V1.Lot> {
+    /// An account's lots of one kind. Only their parts show whether they are usable.
+    package static func lots(
+        of account: AccountID, _ kind: HoldingKind, vintage: UInt32? = nil,
+        country: CountryCode? = nil
+    ) -> Self {
+        lots(owner: account, status: kind.status, vintage: vintage, country: country)
     }
 }
 
@@ -26,7 +38,7 @@ extension NodeClient {
         country: CountryCode? = nil
     ) async throws -> [Standing.Part] {
         try await all(
-            .lots(owner: account, status: kind.status, vintage: vintage, country: country)
+            .lots(of: account, kind, vintage: vintage, country: country)
         ).flatMap(\.parts)
     }
 

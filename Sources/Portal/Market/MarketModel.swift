@@ -38,15 +38,15 @@ struct MarketModel: Sendable {
         let projects = try await client.projects(
             (shown.map(\.range) + lots.map(\.range)).map(\.series.project))
         self.projects = projects
-        func offerable(_ status: ProtoLotStatus) -> [DRECRange] {
+        func offerable(_ kind: HoldingKind) -> [DRECRange] {
             lots.filter {
-                $0.status == status && projects[$0.range.series.project]?.kind == .attested
+                kind.includes($0) && projects[$0.range.series.project]?.kind == .attested
             }
             .flatMap(\.parts).filter { $0.verdict == .available }.map(\.range).merged
         }
         // Energy that no registry has issued is sold by the kWh, and must be named as D-RECs.
         suggestions =
-            offerable(.registryLocked).map(\.shortName) + offerable(.active).map(\.description)
+            offerable(.official).map(\.shortName) + offerable(.plain).map(\.description)
     }
 }
 

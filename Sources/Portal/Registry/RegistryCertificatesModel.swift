@@ -33,7 +33,7 @@ struct RegistryCertificatesModel {
         let location = ListLocation(
             path: RegistryCertificatesPage.path, values: values, filters: ["vintage"])
         lots = try await location.page(
-            of: .lots(owner: account, status: .registryLocked, vintage: location.year("vintage")),
+            of: .lots(of: account, .official, vintage: location.year("vintage")),
             client)
         // One request finds the numbers of a single series, or all numbers of a small network.
         let series = Set(lots.items.map(\.range.series))
