@@ -18,7 +18,8 @@ struct TradeCommand: AsyncParsableCommand {
     @OptionGroup var question: Question
 
     func run() async throws {
-        let request = TransferRequest(try certificates.selection(), to: .account(to))
+        var request = TransferRequest(try certificates.selection(), to: .account(to))
+        request.allowsOwnAccount = true
         let preview = try await signing.trading().preview(request)
         let count = preview.certificates.kilowattHours
         // The name reveals a mistyped number.

@@ -8,6 +8,8 @@ import Wire
 package struct TransferRequest: Equatable, Sendable {
     package let certificates: CertificateSelection
     package let recipient: Recipient
+    /// The ledger accepts a transfer to the holder, which regroups its lots. Forms refuse it.
+    package var allowsOwnAccount = false
 
     package init(_ certificates: CertificateSelection, to recipient: Recipient) {
         self.certificates = certificates
@@ -39,7 +41,7 @@ extension Trading {
             try await select(request.certificates)
         }
         let recipient = try await invalid.attempt(.recipient) {
-            try await resolve(request.recipient)
+            try await resolve(request.recipient, allowsOwnAccount: request.allowsOwnAccount)
         }
         guard let certificates, let recipient else { throw invalid }
         return TransferPreview(certificates: certificates, recipient: recipient)

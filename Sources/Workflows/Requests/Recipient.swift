@@ -25,13 +25,15 @@ package enum Recipient: Equatable, Sendable {
 
 extension Trading {
     /// - Throws: a refusal unless the recipient is another account, and active.
-    package func resolve(_ recipient: Recipient) async throws -> V1.Account {
+    package func resolve(_ recipient: Recipient, allowsOwnAccount: Bool = false) async throws
+        -> V1.Account
+    {
         let id =
             switch recipient {
             case .account(let id): id
             case .named(let name): try await client.account(called: name)
             }
-        guard id != account else {
+        guard id != account || allowsOwnAccount else {
             throw ClientFailure.refused(Phrase("That is your own account."))
         }
         guard let found = try await client.find(.account(id)) else {
