@@ -84,10 +84,12 @@ struct LoginPagesTests {
                     id: "\($0)", start: Sample.june($0), lastActive: Sample.june(4),
                     isCurrent: $0 == 1)
             })
-        try expectPage(has: [
-            "Set it up to continue", "GEZDGNBV", "1 Jun 2026, 00:00 4 Jun 2026 This browser",
-            "End all other",
-        ]) { SettingsView(model: model).page }
+        try expectPage(
+            has: [
+                "Set it up to continue", "GEZDGNBV", "1 Jun 2026, 00:00 4 Jun 2026 This browser",
+                "End all other",
+            ], except: [SecondFactor.link(Array("12345".utf8), login: model.login)]
+        ) { SettingsView(model: model).page }
         model.newSecret = nil
         try expectPage(has: ["requires this of everybody"], lacks: ["Turn off", "Set it up"]) {
             SettingsView(model: model).page

@@ -24,6 +24,8 @@ class PortalReviewTests(PortalNetwork):
         usual = reads("ROOF", range(62), 30_000) + reads("ROOF", range(62, 68), 45_000)
         text = "".join(["device,start,end,wh\n", *usual, *reads("ROOF", [68], 150_000)])
         job = owner.upload(text, kind="reads")[1]
+        # The preview tells the portal the name of a device from the command line.
+        self.assertIn("ROOF", owner.ask("GET", job)[2])
         self.assertEqual(owner.ask("POST", job, {})[0], 303)
         processes.poll("the file is recorded", lambda: self.active(account) == 62 * 30 + 6 * 45)
         processes.poll("its owner is told what waits",
@@ -54,7 +56,7 @@ class PortalReviewTests(PortalNetwork):
                   says=("still held for a review: 1 row already recorded (180000 Wh)", f"'#{row['entry']}' --reject"))
         self.drec("reads", "review", str(row["entry"]), "--free", *developer)
         self.assertIn("are held again", owner.ask("GET", f"/my/reviews/{row['entry']}")[2])
-        self.drec("mint", str(row["entry"]), *developer, code=1, says="no such")
+        self.drec("mint", str(row["entry"]), *developer, code=1, says="no readings in this entry that await")
         self.assertEqual(self.json("reads", "deferred", "--account", account)["items"], [])
         right = self.write("right.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 10_000)]))
         self.assertEqual(len(self.rows("reads", "submit", right, *developer)["accepted"]), 1)
