@@ -69,7 +69,8 @@ class PromiseTests(PortalNetwork):
         owner, _ = self.devices("TZA")
         buyer = self.member("bob", self.buyer)
         for query, words in (("country=Atlantis", "No country has"), ("from=2030-01-01", "A day, such as"),
-                             ("leastKilowatts=x", "not a number"), ("country=TZA&mostKilowatts=0,5", "3 of other sizes")):
+                             ("leastKilowatts=x", "not a number"),
+                             ("country=TZA&mostKilowatts=0,5", "3 of other sizes")):
             self.assertIn(words, buyer.ask("GET", f"/find?{query}")[2])
         page = buyer.ask("GET", "/find?country=Tanzania&leastKilowatts=15")[2]
         self.assertIn("<strong>2 devices</strong>", page)

@@ -61,8 +61,10 @@ final class TradingNode: NodeTransport {
 
     private func page(_ list: [Record], _ query: FormValues) -> Record {
         let filters = query.filled
+        let ids = query.filled("ids")?.components(separatedBy: ",")
         let matches = list.filter { item in
-            filters.allSatisfy { Self.text(item[$0.name]) ?? $0.value == $0.value }
+            ids?.contains(Self.text(item["id"]) ?? "") != false
+                && filters.allSatisfy { Self.text(item[$0.name]) ?? $0.value == $0.value }
         }
         let items = matches.dropFirst(Int(query["cursor"]) ?? 0).prefix(Int(query["limit"]) ?? 0)
         return [
