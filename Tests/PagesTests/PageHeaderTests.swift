@@ -73,7 +73,7 @@ struct PageHeaderTests {
         #expect(sheet.headers[.contentType] == "text/css; charset=utf-8")
         #expect(!sheet.body.contains("http") && !sheet.body.contains("url("))
         #expect(!sheet.body.contains("@import"))
-        for part in ["prefers-color-scheme:dark", "@media print", ":focus-visible"] {
+        for part in ["prefers-color-scheme: dark", "@media print", ":focus-visible"] {
             #expect(sheet.body.contains(part))
         }
         let opened = sheet.body.filter { $0 == "{" }.count

@@ -222,11 +222,11 @@ export function statementTables(statement) {
     statement.sources.map((source) => [source.device, source.start, source.end,
       grouped(source.shareWattHours), `#${source.entry}`]));
   add(tr("History, oldest first"),
-    [tr("Step"), tr("When"), "D-RECs", tr("Sender"), tr("Recipient"), tr("Entry")],
+    [tr("Step"), tr("When"), tr("D-RECs"), tr("Sender"), tr("Recipient"), tr("Entry")],
     statement.steps.map((step) => [
       labelOf(step.kind), step.time, step.range, step.from ?? "–", step.to,
       `#${step.entry}`]));
-  add(tr("Current owners"), ["D-RECs", tr("Owner"), tr("Status")],
+  add(tr("Current owners"), [tr("D-RECs"), tr("Owner"), tr("Status")],
     statement.lots.map((lot) => [lot.range, lot.owner, labelOf(lot.status)]));
   add(tr("For whom it was redeemed"),
     [tr("Beneficiary"), tr("Country of consumption"), tr("Purpose"), tr("From"), tr("Until"),

@@ -140,25 +140,25 @@ export function verifiedTables({
   standingParts, refills, verifications, frozen, certificates, registryRetirements,
 }) {
   return [
-    [tr("Standing"), ["D-RECs", tr("Verdict"), tr("Notes")],
+    [tr("Standing"), [tr("D-RECs"), tr("Verdict"), tr("Notes")],
       standingParts.map(({ range, standing, notes }) => [range, labelOf(standing),
         notes.map(labelOf).join(", ") || "–"])],
-    [tr("Energy that was frozen earlier"), ["D-RECs", tr("Now"), tr("Entry")],
+    [tr("Energy that was frozen earlier"), [tr("D-RECs"), tr("Now"), tr("Entry")],
       refills.map((one) => [one.range, labelOf(one.kind), `#${one.entry}`])],
     [tr("Attestations"),
       [tr("Attestor"), tr("Account"), tr("Role"), tr("Readings"), tr("When"), tr("Entry")],
       verifications.flatMap(({ entry, attestors }) => attestors.map((one) => [
         written(one.name), one.account, roleOfAttestor(one), `#${entry}`, one.time,
         `#${one.entry}`]))],
-    [tr("Frozen energy"), ["D-RECs", tr("Since"), tr("Entry")],
+    [tr("Frozen energy"), [tr("D-RECs"), tr("Since"), tr("Entry")],
       frozen.map((one) => [one.range, one.since, `#${one.entry}`])],
     [tr("Registry certificates"),
-      ["EACs", tr("Registry"), tr("Programme"), tr("Block of numbers"),
+      [tr("EACs"), tr("Registry"), tr("Programme"), tr("Block of numbers"),
         tr("Serial numbers"), tr("Issued")],
       certificates.map((one) => [one.range, written(one.registry), written(one.programme),
         written(one.block), one.issued === null ? "–" : numbersOfRun(one),
         one.issued ?? tr("requested")])],
-    [tr("Retired by the registry"), ["EACs", tr("Registry’s id"), tr("When")],
+    [tr("Retired by the registry"), [tr("EACs"), tr("Registry’s id"), tr("When")],
       registryRetirements.map((one) => [one.range, written(one.id), one.retired])],
   ].filter(([, , rows]) => rows.length > 0).map((parts) => table(...parts));
 }

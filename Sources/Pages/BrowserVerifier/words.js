@@ -8,7 +8,7 @@ const PLURALS = new Intl.PluralRules(LANGUAGE);
 const PLURAL_FORMS = ["zero", "one", "two", "few", "many", "other"]
   .filter((form) => PLURALS.resolvedOptions().pluralCategories.includes(form));
 
-function filledIn(pattern, values, format) {
+function patternParts(pattern, values, format) {
   return pattern.split(/\{(\w+)\}/).map((part, at) => (at % 2 ? format(values[part]) : part));
 }
 
@@ -20,7 +20,7 @@ function filledIn(pattern, values, format) {
 export function tr(pattern, values = {}) {
   const forms = CATALOGUE.translations[pattern] ?? [pattern, values.plural];
   const form = values.plural ? PLURAL_FORMS.indexOf(PLURALS.select(values.count)) : 0;
-  const parts = filledIn(forms[form] ?? forms.at(-1), values,
+  const parts = patternParts(forms[form] ?? forms.at(-1), values,
     (value) => (["number", "bigint"].includes(typeof value) ? grouped(value) : value));
   return parts.some((part) => part instanceof Node) ? fragment(...parts) : parts.join("");
 }
@@ -29,7 +29,7 @@ export function tr(pattern, values = {}) {
 export class Phrase {
   constructor(pattern, values = {}) {
     this.localized = tr(pattern, values);
-    this.english = filledIn(pattern, values, String).join("");
+    this.english = patternParts(pattern, values, String).join("");
   }
 
   toJSON() {

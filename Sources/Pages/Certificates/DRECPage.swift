@@ -259,7 +259,7 @@ struct DRECPage: Sendable {
         let table = HTML.table(
             tr("History, oldest first"),
             [
-                .text(tr("Step")), .text(tr("When")), .text("D-RECs"), .text(tr("Sender")),
+                .text(tr("Step")), .text(tr("When")), .text(tr("D-RECs")), .text(tr("Sender")),
                 .text(tr("Recipient")),
                 .text(tr("Entry")), .text(tr("Submitted with")),
             ], rows)

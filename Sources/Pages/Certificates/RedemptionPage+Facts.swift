@@ -110,7 +110,7 @@ extension RedemptionPage {
         let hasNumbers = !generation.certificates.isEmpty
         let programmes = hasNumbers ? try await gateway.programmes() : []
         let hasFaults = !record.parts.faults.isEmpty
-        var columns: [HTML.Column] = [.text("D-RECs"), .number("kWh"), .number(tr("Vintage"))]
+        var columns: [HTML.Column] = [.text(tr("D-RECs")), .number("kWh"), .number(tr("Vintage"))]
         if hasNumbers { columns.append(.text(tr("Registry’s serials"))) }
         if hasFaults { columns.append(.text(tr("Standing"))) }
         return HTML.table(

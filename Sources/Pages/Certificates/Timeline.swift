@@ -147,6 +147,14 @@ struct Timeline {
             "\(Words.energy(energy)) \(Words.during(from: start, to: end))", HTML.date(start))
     }
 
+    private func withdrawal(_ step: ProvenanceStep, by owner: HTML) -> HTML {
+        let parts = records.flatMap(\.lots).filter { $0.entry == step.entry }.flatMap(
+            \.standing.parts)
+        return parts.worst == .withdrawn
+            ? tr("<b>Withdrawn as a correction</b> by {owner}", ["owner": owner])
+            : tr("<b>Withdrawn without a claim</b> by {owner}", ["owner": owner])
+    }
+
     private func item(_ event: Event, _ names: inout AccountNames) async throws -> HTML {
         let step = event.step
         let owner = try await names.link(step.to)
@@ -192,13 +200,7 @@ struct Timeline {
                     "<b>Retired</b> at {registrar} for {owner}",
                     ["registrar": registrar, "owner": owner]), .cross, "waiting")
         case .moved(.retire):
-            let parts = records.flatMap(\.lots).filter { $0.entry == step.entry }.flatMap(
-                \.standing.parts)
-            let sentence =
-                parts.worst == .withdrawn
-                ? tr("<b>Withdrawn as a correction</b> by {owner}", ["owner": owner])
-                : tr("<b>Withdrawn without a claim</b> by {owner}", ["owner": owner])
-            return line(sentence, .cross, "waiting")
+            return line(withdrawal(step, by: owner), .cross, "waiting")
         case .moved(.offer):
             return line(tr("<b>Offered</b> by {owner}", ["owner": owner]), .transfer)
         case .moved(.withdrawOffer):

@@ -17,6 +17,9 @@ from babel import Locale
 LANGUAGES = "ar bn de es fr ha hi id it ja ko nl pl pt ru sw tr uk ur vi zh".split()
 # What people write, and the data has otherwise.
 ALSO = {"CIV": ["Elfenbeinküste"], "COD": ["RDC", "Kongo-Kinshasa"]}
+# Names that pages show, where Foundation's data differs from Babel's.
+ALSO |= {"CHN": ["Chine continentale", "China continental"], "UMI": ["Îles mineures éloignées des É.-U."],
+         "IOT": ["Archipel des Chagos", "Archipiélago de Chagos"]}
 
 # Either Congo.
 LEFT_OUT = {"kongo", "congo"}
