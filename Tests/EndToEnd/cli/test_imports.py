@@ -446,7 +446,8 @@ class SharedKeyTests(RunningNetwork):
         class LastNonce(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
                 if self.path.startswith("/v1/keys/"):
-                    body = b'{"highestNonce":"18446744073709551615"}'
+                    key = json.loads(network.get(self.path)[1])
+                    body = json.dumps({**key, "highestNonce": str(2**64 - 1)}).encode()
                 else:
                     body = network.get(self.path)[1]
                     body = body if isinstance(body, bytes) else body.encode()

@@ -243,6 +243,7 @@ class PortalWalkTests(PortalWalk):
         page.set_input_files("[name=file]", path)
         self.fill(page.locator("form:has([name=file])"), device=device)
         page.click("main button:has-text('Preview')")
+        page.wait_for_selector("text=Discard upload")
         # The file leaves things open, and is asked about them one after the other.
         answers = {"unit": "kWh", "dates": "dmy", "decimal": "comma"}
         while "How should it be read?" in page.inner_text("main"):
@@ -251,7 +252,8 @@ class PortalWalkTests(PortalWalk):
                 if page.locator(f"select[name={name}]").is_visible():
                     self.fill(page, **{name: answers.pop(name)})
             self.assertEqual(page.locator("text=Discard upload").count(), 1)
-            page.click("text=Update preview")
+            with page.expect_navigation():
+                page.click("text=Update preview")
             self.look(page)
         self.assertLess(len(answers), 3)
         page.wait_for_selector("text=Device by device")
