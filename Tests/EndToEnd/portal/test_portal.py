@@ -238,7 +238,9 @@ class PortalWalkTests(PortalWalk):
         page.wait_for_selector("text=A new meter")
         self.look(page)
         self.menu(page, "Readings")
-        path = self.write("june.csv", "Datum;Erzeugung\n" + "".join(
+        # The walks share an account, which remembers the answers for a header.
+        header = ("Datum;Erzeugung\n", "Date;Production\n")[number]
+        path = self.write("june.csv", header + "".join(
             f"{day:02}/06/202{2 + number};{40 + day % 5},5\n" for day in range(1, 13)))
         page.set_input_files("[name=file]", path)
         self.fill(page.locator("form:has([name=file])"), device=device)
