@@ -77,13 +77,13 @@ struct ReadsCommand: AsyncParsableCommand {
                 plan: ReadImport.Plan(
                     isDeferred: isDeferred, isDryRun: dryRun, replaces: replace,
                     isQuiet: quiet, corrects: corrects),
-                carries: { _ in carry ?? signing.key + ".carry" }
-            ) { event in
-                printer.show(event)
-                if refused != nil, case .refused(let row, _) = event {
-                    reasons[row.line] = row.terminalReason
-                }
-            }
+                carries: { _ in carry ?? signing.key + ".carry" },
+                notify: { event in
+                    printer.show(event)
+                    if refused != nil, case .refused(let row, _) = event {
+                        reasons[row.line] = row.terminalReason
+                    }
+                })
             importer.confirm = { [question] sentence in
                 do { try question.show(sentence) } catch {
                     // Earlier batches may be recorded by now.

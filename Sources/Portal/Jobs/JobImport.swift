@@ -53,8 +53,8 @@ struct JobImport {
         var importer = try await ReadImport(
             signer, recorded: recorded,
             plan: ReadImport.Plan(replaces: job.replaces, isQuiet: true, corrects: job.evidence),
-            carries: { files.path(of: $0) + ".carry" }
-        ) { if case .refused(let row, _) = $0 { refused.add(row) } }
+            carries: { files.path(of: $0) + ".carry" },
+            notify: { if case .refused(let row, _) = $0 { refused.add(row) } })
         var awaited: Set<LogIndex> = []
         var isLast = false
         while !isLast {
