@@ -154,7 +154,8 @@ class SwitchTests(AttestedNetwork):
 
         def check():
             for device in ("BOUGHT", "SECOND"):
-                self.refused("reads", "submit", self.readings(device, july=11_000_000), *self.owner, says="refusal 420)")
+                self.refused("reads", "submit", self.readings(device, july=11_000_000), *self.owner,
+                             says="refusal 420)")
             self.refused("device", "replace-meter", other, "--meter", "SN-4", "--at", "2025-06-15", *self.owner,
                          "--cosign", self.operator[1], says="refusal 420)")
             self.refused("project", "open", "--programme", "3", "--region", "US-NJ", "--facility", "nj 4711",
