@@ -28,7 +28,7 @@ LABEL = re.compile(rf'\b(?:Field\(|Filter\(\s*\.\w+,)\s*"\w+",\s*(?P<text>{LITER
 JOINED = r'"[^"]*"(?:\s*\+\s*"[^"]*")*'
 SCRIPT_CALL = re.compile(rf"\b(?:Phrase|tr)\(\s*(?P<text>{JOINED})(?:,\s*\{{\s*plural:\s*(?P<plural>{JOINED}))?")
 # A pattern that is chosen at run time would escape translation unnoticed.
-INDIRECT_CALL = re.compile(r'(?<!func )\b(?:Phrase|tr)\((?!\s*(?:"|verbatim:|value:|sentences:|label:|from:))')
+INDIRECT_CALL = re.compile(r'(?<!func )\b(?:Phrase|tr)\((?!\s*(?:"|verbatim:|english:|value:|sentences:|label:|from:))')
 MARKER = re.compile(r"\{[A-Za-z0-9]+\}|</?[ab]>")
 
 
