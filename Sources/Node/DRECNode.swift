@@ -31,9 +31,9 @@ package struct DRECNode: Sendable {
     package struct Authority: Sendable {
         package let voteKey: SigningKey
         package let safety: SafetyStore
-        package let word: OperatorWord?
+        package let word: ResumeConfirmation?
 
-        package init(voteKey: SigningKey, safety: SafetyStore, word: OperatorWord? = nil) {
+        package init(voteKey: SigningKey, safety: SafetyStore, word: ResumeConfirmation? = nil) {
             self.voteKey = voteKey
             self.safety = safety
             self.word = word

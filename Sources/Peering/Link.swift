@@ -6,7 +6,7 @@ import Synchronization
 
 /// A connection in the hands of the shell.
 final class Link: Sendable {
-    enum Verdict: Sendable {
+    enum Admission: Sendable {
         case admitted(PeerRole)
         case refused
     }
@@ -20,8 +20,8 @@ final class Link: Sendable {
     private let writer: LinkWriter
     let meter = LinkMeter()
     /// Has one value, once the greeting was judged.
-    let verdict: AsyncStream<Verdict>
-    private let judge: AsyncStream<Verdict>.Continuation
+    let verdict: AsyncStream<Admission>
+    private let judge: AsyncStream<Admission>.Continuation
     private let ending = Mutex<LinkEnd?>(nil)
 
     init(

@@ -29,15 +29,19 @@ extension PortalRoutes {
         }
         router.get("/my/you") { request, _ in
             try await answer(request) { visitor, cookie in
-                try await SettingsPage(entrance: entrance, visitor: visitor, cookie: cookie).page()
+                try await SettingsPage(
+                    authenticator: authenticator, visitor: visitor, cookie: cookie
+                ).page()
             }
         }
         router.post("/my/you") { request, _ in
             try await answer(request) { visitor, cookie in
                 let form = try await FormValues(request)
                 try FormOwner.check(form, visitor, to: .form(request.uri.path))
-                return try await SettingsPage(entrance: entrance, visitor: visitor, cookie: cookie)
-                    .change(form)
+                return try await SettingsPage(
+                    authenticator: authenticator, visitor: visitor, cookie: cookie
+                )
+                .change(form)
             }
         }
     }
@@ -64,9 +68,9 @@ extension PortalRoutes {
             if let name = values.filled("account") {
                 account = try await client.account(called: name)
             }
-            if try await entrance.act(for: account, visitor, cookie) {
+            if try await authenticator.act(for: account, visitor, cookie) {
                 guard let form = KeptForm(in: values),
-                    let visitor = try await entrance.visitor(cookie)
+                    let visitor = try await authenticator.visitor(cookie)
                 else {
                     let target = values["to"]
                     return .redirect(KeptForm.isOwn(target) ? target : "/my")
@@ -88,7 +92,7 @@ extension PortalRoutes {
             return try await make()
         }
         var notice: HTML?
-        let answer = try await entrance.outbox.once(
+        let answer = try await authenticator.outbox.once(
             Outbox.Operation(number: number), recovered: { _ in "done" },
             work: {
                 notice = try await make()

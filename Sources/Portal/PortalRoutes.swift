@@ -9,7 +9,7 @@ package import Primitives
 
 /// The pages that people work on, below `/my`.
 package struct PortalRoutes: Sendable {
-    let entrance: Entrance
+    let authenticator: Authenticator
     let jobs: JobService
     /// Where browsers reach the portal: `https://portal.example`.
     let address: String
@@ -22,18 +22,18 @@ package struct PortalRoutes: Sendable {
     private var isSecure: Bool { address.hasPrefix("https:") }
 
     private var pages: LoginPages {
-        LoginPages(entrance: entrance, takesApplications: sponsor != nil)
+        LoginPages(authenticator: authenticator, takesApplications: sponsor != nil)
     }
 
-    var store: PortalStore { entrance.store }
-    var client: NodeClient { entrance.client }
+    var store: PortalStore { authenticator.store }
+    var client: NodeClient { authenticator.client }
 
     package init(
-        _ entrance: Entrance, jobs: JobService, address: String, sponsor: AccountID?,
+        _ authenticator: Authenticator, jobs: JobService, address: String, sponsor: AccountID?,
         contact: String?
     ) {
-        self.entrance = entrance
-        summaries = ReadSummaries(entrance.client)
+        self.authenticator = authenticator
+        summaries = ReadSummaries(authenticator.client)
         self.sponsor = sponsor
         self.jobs = jobs
         self.contact = contact
@@ -41,8 +41,8 @@ package struct PortalRoutes: Sendable {
     }
 
     package func add(to router: Router<some RequestContext>) {
-        addEntrance(to: router)
-        PartnerRoutes(entrance: entrance, jobs: jobs).add(to: router)
+        addLogins(to: router)
+        PartnerRoutes(authenticator: authenticator, jobs: jobs).add(to: router)
         addFleet(to: router)
         addUploads(to: router)
         router.post("/my/upload") { request, context in
@@ -72,7 +72,7 @@ package struct PortalRoutes: Sendable {
         }
     }
 
-    private func addEntrance(to router: Router<some RequestContext>) {
+    private func addLogins(to router: Router<some RequestContext>) {
         let (apply, recovery) = (ApplyPages(routes: self), RecoveryPages(routes: self))
         open(.get, RouterPath(HelpView.path), router) { _, _ in
             .page(HelpView(contact: contact).page)
@@ -99,10 +99,10 @@ package struct PortalRoutes: Sendable {
         open(.post, "/my/leave", router) { form, request in
             let asksAgain = form["again"] == "yes"
             if let cookie = cookie(of: request) {
-                if asksAgain, let application = try await entrance.application(cookie) {
+                if asksAgain, let application = try await authenticator.application(cookie) {
                     try await store.withdraw(application.id)
                 }
-                try await entrance.logOut(cookie)
+                try await authenticator.logOut(cookie)
             }
             return .redirect(asksAgain ? "/my/register" : "/my/login", cookie: "")
         }
@@ -219,9 +219,9 @@ package struct PortalRoutes: Sendable {
             }
             let cookie = cookie(of: request)
             let isAlwaysOpen = ["/my/leave", HelpView.path].contains(request.uri.path)
-            if let cookie { visitor = try await entrance.visitor(cookie) }
+            if let cookie { visitor = try await authenticator.visitor(cookie) }
             if visitor == nil, let cookie, !isAlwaysOpen,
-                let application = try await entrance.application(cookie)
+                let application = try await authenticator.application(cookie)
             {
                 answer = .page(ApplicationView.status(of: application))
             } else if let visitor, visitor.needsSecond, !visitor.hasSecond,

@@ -16,7 +16,7 @@ package struct Mutant: Sendable {
     var change: @Sendable (inout Scenario) -> Void = { _ in }
 
     /// The same network and weather with the bug or without it.
-    package func verdict(seed: UInt64, isMutant: Bool) throws -> Verdict {
+    package func verdict(seed: UInt64, isMutant: Bool) throws -> SimulationResult {
         var scenario = Scenario(calm: members, seed: seed)
         change(&scenario)
         if isMutant {
@@ -28,7 +28,7 @@ package struct Mutant: Sendable {
     }
 
     /// The first run that is faulty under one of the rules with the bug; nil where none is.
-    package func firstFault() throws -> Verdict? {
+    package func firstFault() throws -> SimulationResult? {
         for seed in seeds {
             let verdict = try verdict(seed: seed, isMutant: true)
             if verdict.violations.contains(where: { rules.contains($0.rule) }) { return verdict }

@@ -17,7 +17,7 @@ extension Simulation {
     private var settling: UInt64 { 5_000 + 4 * scenario.distanceMilliseconds }
 
     /// Runs everything and says what was seen.
-    package func run() -> Verdict {
+    package func run() -> SimulationResult {
         do {
             try runPhases()
         } catch Stop.fault {
@@ -25,7 +25,7 @@ extension Simulation {
         } catch {
             auditor.report("run", "\(error)")
         }
-        return Verdict(self)
+        return SimulationResult(self)
     }
 
     private func runPhases() throws {

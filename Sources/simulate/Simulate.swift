@@ -83,7 +83,7 @@ struct Simulate: AsyncParsableCommand {
     }
 
     private func summary(of all: ClosedRange<UInt64>) async -> Summary {
-        await withTaskGroup(of: Verdict?.self) { group in
+        await withTaskGroup(of: SimulationResult?.self) { group in
             var summary = Summary()
             var rest = all.makeIterator()
             for _ in 0..<jobs {
@@ -103,7 +103,7 @@ struct Simulate: AsyncParsableCommand {
         }
     }
 
-    private func verdict(of seed: UInt64) -> Verdict? {
+    private func verdict(of seed: UInt64) -> SimulationResult? {
         var scenario = Scenario(seed: seed, members: members)
         if let steps { scenario.chaosMilliseconds = steps }
         if faults != nil { _ = scenario.restrict(to: faultNames) }
@@ -117,7 +117,7 @@ struct Simulate: AsyncParsableCommand {
         }
     }
 
-    private func report(_ verdict: Verdict) {
+    private func report(_ verdict: SimulationResult) {
         if verbose {
             print(
                 "seed \(verdict.seed): \(verdict.members) members, height \(verdict.height), "

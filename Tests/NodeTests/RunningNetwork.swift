@@ -87,7 +87,7 @@ final class RunningNetwork: Sendable {
             genesis: network.genesis, store: store, profiles: profiles,
             authority: safety.map {
                 DRECNode.Authority(
-                    voteKey: voteKey, safety: $0, word: mayResume ? OperatorWord() : nil)
+                    voteKey: voteKey, safety: $0, word: mayResume ? ResumeConfirmation() : nil)
             }, peers: peers, logKey: isObserver ? nil : key("\(name) log"),
             checkpointFile: directory.path + "/checkpoint", audience: audience, version: "test",
             limits: limits,

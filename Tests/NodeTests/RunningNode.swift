@@ -88,7 +88,7 @@ struct RunningNode {
             genesis: network.genesis, store: store, profiles: profiles,
             authority: DRECNode.Authority(
                 voteKey: voteKey, safety: safety,
-                word: resumes ? OperatorWord(givesUpLostBlocks: true) : nil), version: "test",
+                word: resumes ? ResumeConfirmation(givesUpLostBlocks: true) : nil), version: "test",
             limits: limits, environment: .standing(clock), logger: Logger(label: "test"))
     }
 

@@ -64,7 +64,7 @@ package struct PortResponder: HTTPResponder {
         return reply
     }
 
-    private func count(_ client: ClientAddress?) -> RequestAllowance.Verdict? {
+    private func count(_ client: ClientAddress?) -> RequestAllowance.Decision? {
         client.flatMap { allowance?.take($0, at: NIODeadline.now().uptimeNanoseconds) }
     }
 
@@ -120,7 +120,7 @@ extension HTTPFields {
     private static let limitName = HTTPField.Name("RateLimit")
 
     /// Says what is left to the client (draft-ietf-httpapi-ratelimit-headers).
-    fileprivate mutating func tell(_ policy: String, _ verdict: RequestAllowance.Verdict) {
+    fileprivate mutating func tell(_ policy: String, _ verdict: RequestAllowance.Decision) {
         guard let policyName = HTTPFields.policyName, let limitName = HTTPFields.limitName
         else { return }
         self[policyName] = policy

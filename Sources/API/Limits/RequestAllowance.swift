@@ -4,7 +4,7 @@ import Synchronization
 /// which it will be full again (GCRA, ITU-T I.371).
 final class RequestAllowance: Sendable {
     /// What is said to a client of its allowance.
-    struct Verdict: Equatable, Sendable {
+    struct Decision: Equatable, Sendable {
         let isAllowed: Bool
         /// Requests that it may make at once.
         let remaining: Int
@@ -40,12 +40,12 @@ final class RequestAllowance: Sendable {
     /// Takes a request out of a client's bucket.
     ///
     /// - Parameter now: nanoseconds of a clock that never goes back.
-    func take(_ client: ClientAddress, at now: UInt64) -> Verdict {
+    func take(_ client: ClientAddress, at now: UInt64) -> Decision {
         state.withLock { state in
             let full = max(now, state.new[client] ?? state.old[client] ?? 0)
             let next = full + interval
             guard next - now <= capacity else {
-                return Verdict(
+                return Decision(
                     isAllowed: false, remaining: 0,
                     seconds: RequestAllowance.seconds(next - now - capacity))
             }
@@ -53,7 +53,7 @@ final class RequestAllowance: Sendable {
                 (state.old, state.new) = (state.new, [:])
             }
             state.new[client] = next
-            return Verdict(
+            return Decision(
                 isAllowed: true, remaining: Int((capacity - (next - now)) / interval),
                 seconds: RequestAllowance.seconds(next - now))
         }

@@ -8,8 +8,10 @@ package enum SystemClock {
         UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
     }
 
-    /// To the second.
-    package static var now: Timestamp { Timestamp(milliseconds() / 1_000) }
+    /// Seconds since 1970 UTC.
+    package static var seconds: UInt64 { milliseconds() / 1_000 }
+
+    package static var now: Timestamp { Timestamp(seconds) }
 
     /// Milliseconds of a clock that never goes back.
     package static func uptime() -> UInt64 {

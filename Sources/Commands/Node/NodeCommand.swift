@@ -145,7 +145,7 @@ struct NodeCommand: AsyncParsableCommand {
             ].compactMapValues { $0 }
             var configuration = try NodeConfiguration.load(file: config, flags: flags)
             if resumeSigning {
-                configuration.signingWord = OperatorWord(
+                configuration.signingWord = ResumeConfirmation(
                     without: without, givesUpLostBlocks: giveUpLostBlocks)
             }
             try await NodeRunner.run(configuration)

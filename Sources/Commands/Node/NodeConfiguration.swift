@@ -49,7 +49,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var logLevel: String
     /// The operator's word that an authority whose record of its votes is lost may sign again. It
     /// is given for one start and has no place in a file.
-    package var signingWord: OperatorWord?
+    package var signingWord: ResumeConfirmation?
 
     /// The portal's settings.
     package struct Portal: Equatable, Sendable {

@@ -22,7 +22,9 @@ struct SourceCommand: AsyncParsableCommand {
     struct Place: ParsableArguments {
         @Option(help: "The node's configuration file, JSON.") var config: String
 
-        func open() throws -> (files: PartnerSourceFile, entrance: Entrance, folder: String) {
+        func open() throws -> (
+            files: PartnerSourceFile, authenticator: Authenticator, folder: String
+        ) {
             let configuration = try NodeConfiguration.load(file: config, flags: [:])
             guard configuration.portal != nil else {
                 throw ClientFailure.failed(
@@ -111,7 +113,7 @@ extension SourceCommand {
             if let problem = PartnerSource.problem(inName: name) {
                 throw ValidationError("the name has \(problem)")
             }
-            let (files, entrance, folder) = try place.open()
+            let (files, authenticator, folder) = try place.open()
             guard try files.load().allSatisfy({ $0.name != name }) else {
                 throw ClientFailure.failed(
                     "there is a source \(name) already: remove it first, or choose another name")
@@ -119,13 +121,13 @@ extension SourceCommand {
             let signer = try signing.signer()
             let begin = since?.timestamp ?? Timestamp(0)
             let told = try await tried(folder, signer, begin)
-            let source = try await entrance.makeSource(
+            let source = try await authenticator.makeSource(
                 name, command: command, folder: FileManager.default.currentDirectoryPath,
                 everySeconds: every.seconds, lateSeconds: late.seconds,
                 try reading.choices(), by: signer)
             var state = PartnerSource.State()
             state.since = begin.rawValue + (begin.rawValue > 0 ? late.seconds : 0)
-            try await entrance.store.keep(state, ofSource: name)
+            try await authenticator.store.keep(state, ofSource: name)
             try await SourceCommand.change(files) { $0.append(source) }
             if signing.node.json {
                 Output.json(["source": .string(name), "understood": .string(told)])
@@ -162,9 +164,9 @@ extension SourceCommand {
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            let (files, entrance, _) = try place.open()
+            let (files, authenticator, _) = try place.open()
             for source in try files.load() {
-                let state = try await entrance.store.state(ofSource: source.name)
+                let state = try await authenticator.store.state(ofSource: source.name)
                 if json {
                     Output.json([
                         "source": .string(source.name), "account": .string("\(source.account)"),
@@ -196,12 +198,12 @@ extension SourceCommand {
         @Option(help: "Start date, such as 2025-01-01.") var since: Moment?
 
         func run() async throws {
-            let (files, entrance, _) = try place.open()
+            let (files, authenticator, _) = try place.open()
             let source = try SourceCommand.source(name, in: files)
-            var state = try await entrance.store.state(ofSource: name)
+            var state = try await authenticator.store.state(ofSource: name)
             if let since { state.since = since.timestamp.rawValue + source.lateSeconds }
             state.next = 0
-            try await entrance.store.keep(state, ofSource: name)
+            try await authenticator.store.keep(state, ofSource: name)
             Output.line("The node asks \(name) within seconds.")
         }
     }
@@ -219,11 +221,11 @@ extension SourceCommand {
         @Argument(help: "The source.") var name: String
 
         func run() async throws {
-            let (files, entrance, _) = try place.open()
+            let (files, authenticator, _) = try place.open()
             let source = try SourceCommand.source(name, in: files)
-            try await entrance.end(source, by: try signing.signer())
+            try await authenticator.end(source, by: try signing.signer())
             try await SourceCommand.change(files) { $0.removeAll { $0.name == name } }
-            try await entrance.store.forget(source: name)
+            try await authenticator.store.forget(source: name)
             if !signing.node.json { Output.line("\(name) was removed.") }
         }
     }

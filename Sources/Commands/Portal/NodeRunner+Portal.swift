@@ -16,17 +16,17 @@ extension NodeRunner {
         _ node: HostNode, _ router: Router<BasicRequestContext>, _ limits: ServerLimits,
         _ logger: Logger
     ) async throws -> [any Service] {
-        let entrance = try PortalFiles.open(configuration, logger: logger)
+        let authenticator = try PortalFiles.open(configuration, logger: logger)
         let jobs = JobService(
-            entrance, folder: PortalFiles.folder(configuration.data), node: node,
+            authenticator, folder: PortalFiles.folder(configuration.data), node: node,
             mailer: Mailer(
                 program: portal.mail, address: portal.link, sender: portal.mailFrom,
-                store: entrance.store, logger: logger),
+                store: authenticator.store, logger: logger),
             logger: logger)
-        let housekeeping = Housekeeping(entrance, jobs: jobs, logger: logger)
+        let housekeeping = Housekeeping(authenticator, jobs: jobs, logger: logger)
         await housekeeping.prepare()
         PortalRoutes(
-            entrance, jobs: jobs, address: portal.link, sponsor: portal.sponsor,
+            authenticator, jobs: jobs, address: portal.link, sponsor: portal.sponsor,
             contact: portal.contact
         ).add(to: router)
         var limits = limits
@@ -36,9 +36,9 @@ extension NodeRunner {
             router, host: portal.host, port: portal.port, name: "portal", limits: limits,
             logger: logger)
         return [
-            jobs, housekeeping, OrderService(entrance, jobs: jobs, logger: logger),
-            PullService(entrance, jobs: jobs, logger: logger),
-            MintService(entrance, jobs: jobs, logger: logger),
+            jobs, housekeeping, OrderService(authenticator, jobs: jobs, logger: logger),
+            PullService(authenticator, jobs: jobs, logger: logger),
+            MintService(authenticator, jobs: jobs, logger: logger),
             ListeningServer(server: server, host: portal.host, port: portal.port),
         ]
     }
@@ -61,11 +61,11 @@ enum PortalFiles {
 
     /// Opens the portal's files, and makes them where they are missing.
     static func open(_ configuration: NodeConfiguration, logger: Logger = Logger(label: "drec"))
-        throws -> Entrance
+        throws -> Authenticator
     {
         let folder = folder(configuration.data)
         try NewFile.makePrivateDirectory(folder)
-        return try Entrance(
+        return try Authenticator(
             store: PortalStore(path: "\(folder)/portal.sqlite"),
             client: NodeClient(
                 publicURL: address(configuration.publicHost, configuration.publicPort),

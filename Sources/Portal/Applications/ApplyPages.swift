@@ -21,10 +21,10 @@ struct ApplyPages: Sendable {
             return try await page(values, problems: problems)
         }
         do {
-            let cookie = try await routes.entrance.apply(request, as: form.credentials)
-            let mark = routes.entrance.mark(of: form.credentials.login)
+            let cookie = try await routes.authenticator.apply(request, as: form.credentials)
+            let mark = routes.authenticator.mark(of: form.credentials.login)
             return .redirect("/my", cookie: cookie, seen: mark)
-        } catch let refusal as Entrance.Refusal {
+        } catch let refusal as Authenticator.Refusal {
             return try await page(values, problems: CredentialFields.problem(refusal))
         }
     }

@@ -75,14 +75,14 @@ extension PortalStore {
     static let applicationSeconds: UInt64 = 90 * 86_400
 
     /// - Returns: the user's number; nil if the login is taken.
-    /// - Throws: ``Entrance/Refusal/tooManyApplications``.
+    /// - Throws: ``Authenticator/Refusal/tooManyApplications``.
     func apply(
         _ newcomer: Newcomer, _ application: Application, at now: UInt64
     ) async throws -> Int64? {
         try await queue.write { db in
             let waiting = "SELECT count(*) FROM application WHERE declined IS NULL"
             guard try Int.fetchOne(db, sql: waiting) ?? 0 < PortalStore.applicationLimit else {
-                throw Entrance.Refusal.tooManyApplications
+                throw Authenticator.Refusal.tooManyApplications
             }
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
             let id = try PortalStore.add(newcomer, db, at: now)

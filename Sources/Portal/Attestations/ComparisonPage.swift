@@ -71,7 +71,7 @@ struct ComparisonPage: Sendable {
                 _ = try await reads.attest(
                     routes.jobs.signer(visitor.account, visitor.key), channel: .web)
                 try? FileManager.default.removeItem(atPath: routes.jobs.files.file(job.id))
-                try await routes.store.end(job.id, .done, at: Entrance.now)
+                try await routes.store.end(job.id, .done, at: SystemClock.seconds)
                 return .done(tr("You have attested these readings."))
             }
         } catch ClientFailure.refused(let reason) {

@@ -44,7 +44,7 @@ struct CertificatesPage: VisitorPage {
             return "/my/receipts/\(try await signed(review.action).index.rawValue) \(request)"
         }
         do {
-            let result = try await routes.entrance.outbox.once(
+            let result = try await routes.authenticator.outbox.once(
                 Outbox.Operation(number: number, request: request),
                 recovered: { "/my/receipts/\($0.entry.rawValue) \($0.request)" }, work: submit)
             guard let parts = result?.split(separator: " "), let path = parts.first else {

@@ -55,7 +55,7 @@ struct ClientsPage: VisitorPage {
     private func clients(_ query: FormValues) async throws -> [FleetAccount] {
         let loader = FleetLoader(routes, visitor)
         return try await loader.withUploads(
-            loader.clients(year: query.totalsYear), at: Timestamp(Entrance.now))
+            loader.clients(year: query.totalsYear), at: SystemClock.now)
     }
 
     // MARK: Changes
@@ -68,7 +68,8 @@ struct ClientsPage: VisitorPage {
         }
         if let id = Int64(values["application"]) { return try await answer(id, values) }
         guard let key = PublicKey(hex: values["link"]) else { return try await register(values) }
-        guard let (name, code) = try await routes.entrance.newLink(key, for: visitor.own) else {
+        guard let (name, code) = try await routes.authenticator.newLink(key, for: visitor.own)
+        else {
             return try await page(notice: .notice(tr("That person has already joined."), .neutral))
         }
         return try await page(notice: invitation(name, code))
@@ -86,7 +87,7 @@ struct ClientsPage: VisitorPage {
         let name = String(values["person"].prefix(100))
         do {
             let notice = try await routes.once(values) {
-                let (account, code) = try await routes.entrance.register(
+                let (account, code) = try await routes.authenticator.register(
                     request, for: name, lending: roles, by: ownSigner)
                 return .done(tr("{name} is registered.", ["name": account.description]))
                     + invitation(name, code)
@@ -110,7 +111,7 @@ struct ClientsPage: VisitorPage {
                 "<p>\(HTML.link("/my/clients", tr("Review applications")))</p>", .conflict)
         }
         if values["answer"] == "accept" {
-            let account = try await routes.entrance.accept(application, by: ownSigner)
+            let account = try await routes.authenticator.accept(application, by: ownSigner)
             await notify(application, Phrase("Your account is ready"))
             let text = tr(
                 "{name} can now start working, as {account}.",

@@ -30,7 +30,7 @@ struct DeviceClosing: VisitorPage {
         }
         let problem: Phrase
         do {
-            let end = try DeviceFields.start("end", values, now: Timestamp(Entrance.now))
+            let end = try DeviceFields.start("end", values, now: SystemClock.now)
             for (owner, own) in Dictionary(grouping: devices, by: \.owner).sorted(by: {
                 $0.key < $1.key
             }) {

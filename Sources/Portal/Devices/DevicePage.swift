@@ -43,7 +43,8 @@ struct DevicePage: VisitorPage {
     private func roles(for owner: AccountID) async throws -> KeyRoles? {
         if owner == visitor.account { return visitor.roles }
         guard !visitor.isClient else { return nil }
-        return try await routes.entrance.roles(visitor.own, for: owner)?.intersection(visitor.roles)
+        return try await routes.authenticator.roles(visitor.own, for: owner)?.intersection(
+            visitor.roles)
     }
 
     func editor(for owner: AccountID) -> DeviceEditor {
@@ -55,7 +56,7 @@ struct DevicePage: VisitorPage {
             let device = try await routes.client.find(.device(id)),
             let roles = try await roles(for: device.owner)
         else { return nil }
-        var model = DeviceModel(now: Timestamp(Entrance.now), device: device, roles: roles)
+        var model = DeviceModel(now: SystemClock.now, device: device, roles: roles)
         model.name = try await routes.store.names(of: [device])[id]
         model.mayErase = device.owner == visitor.account && DeviceErasure(routes, visitor).isAllowed
         return model

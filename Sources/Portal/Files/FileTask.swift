@@ -108,8 +108,9 @@ package struct FileTask: Codable, Sendable {
         case .convertJSON(let path): return .converted(hash: try JSONTable.convert(path))
         case .record(let id):
             let store = try PortalStore(path: folder + "/portal.sqlite")
-            let entrance = try Entrance(store: store, client: client, folder: folder)
-            try await JobImport(entrance: entrance, files: UploadFiles(folder: folder)).record(id)
+            let authenticator = try Authenticator(store: store, client: client, folder: folder)
+            try await JobImport(authenticator: authenticator, files: UploadFiles(folder: folder))
+                .record(id)
             return .done
         }
     }

@@ -45,7 +45,7 @@ struct CredentialFields {
     }
 
     /// The message for a refusal, by the field that it concerns.
-    static func problem(_ refusal: Entrance.Refusal) -> [String: String] {
+    static func problem(_ refusal: Authenticator.Refusal) -> [String: String] {
         let (field, phrase) =
             switch refusal {
             case .loginTaken: ("login", Phrase("This name is already taken."))
@@ -83,7 +83,7 @@ struct CredentialFields {
     }
 }
 
-extension Entrance.Proof {
+extension Authenticator.Proof {
     /// Nil if the password or code was accepted.
     func problem(ifWrong phrase: Phrase) -> Phrase? {
         switch self {

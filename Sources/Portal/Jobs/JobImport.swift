@@ -12,25 +12,25 @@ import Wire
 struct JobImport {
     private static let rowsAtOnce = 5_000
 
-    let entrance: Entrance
+    let authenticator: Authenticator
     let files: UploadFiles
 
     func record(_ id: Int64) async throws {
-        guard let job = try await entrance.store.job(id), let sealed = job.seed,
-            let key = entrance.signingKey(sealed, at: Job.place(id))
+        guard let job = try await authenticator.store.job(id), let sealed = job.seed,
+            let key = authenticator.signingKey(sealed, at: Job.place(id))
         else { throw ClientFailure.refused(Phrase("The key of this job is no longer available.")) }
         if job.choices.servesClients == true,
-            try await entrance.client.get(.key(key.publicKey)).account != job.account
+            try await authenticator.client.get(.key(key.publicKey)).account != job.account
         {
             throw ClientFailure.refused(
                 Phrase("Only an account's own users can send files for its clients."))
         }
         let signer = Signer(
-            client: entrance.client, account: job.account, keys: [key],
+            client: authenticator.client, account: job.account, keys: [key],
             path: files.path(of: job.account))
         // The encrypted key differs each time that a job is started.
         let operation = Outbox.Operation(number: Digest.sha256(sealed).bytes)
-        try await entrance.outbox.resuming(operation) {
+        try await authenticator.outbox.resuming(operation) {
             switch job.kind {
             // A comparison by the readings' owner: the file takes their place.
             case .reads, .comparison: try await reads(job, signer)
@@ -67,13 +67,13 @@ struct JobImport {
             }
             // Known ones too: they may have been recorded just before a restart.
             for (owner, held) in importer.entriesUnderReview {
-                try await entrance.wait(
+                try await authenticator.wait(
                     for: held.subtracting(awaited).sorted(), of: owner, with: signer.keys[0])
                 awaited.formUnion(held)
             }
-            try await entrance.store.note(
+            try await authenticator.store.note(
                 clients: Array(importer.entriesUnderReview.keys), ofJob: job.id)
-            try await entrance.store.report(
+            try await authenticator.store.report(
                 job.id, done: Int64(clamping: rows.position), Job.Counts(importer.totals))
         }
         guard !refused.reasons.isEmpty else { return }
@@ -86,7 +86,7 @@ struct JobImport {
         var outcomes: [DeviceOutcome] = []
         var importers: [AccountID: DeviceImport] = [:]
         while let batch = try await table.next(refuse: { refused.add($0) }) {
-            try await entrance.store.note(clients: batch.map(\.owner), ofJob: job.id)
+            try await authenticator.store.note(clients: batch.map(\.owner), ofJob: job.id)
             for (owner, rows) in batch {
                 try Task.checkCancellation()
                 if importers[owner] == nil {
@@ -106,11 +106,11 @@ struct JobImport {
                 counts.known += outcomes.count { $0.status == .known }
                 counts.recorded += outcomes.count { $0.entry != nil }
                 let present = outcomes.filter { $0.device != nil }.compactMap(\.row)
-                try await entrance.store.remember(
+                try await authenticator.store.remember(
                     present.map { ($0.externalID, $0.writtenName) }, of: owner)
             }
             counts.refused = refused.summary.count
-            try await entrance.store.report(
+            try await authenticator.store.report(
                 job.id, done: Int64(clamping: table.file.position), counts)
         }
         guard !refused.reasons.isEmpty else { return }

@@ -18,27 +18,29 @@ package final class JobService: Service {
     let reader: FileReader
     let node: HostNode
     let mailer: Mailer
-    private let entrance: Entrance
+    private let authenticator: Authenticator
     private let logger: Logger
     private let news = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
     var folder: String { files.folder }
 
     package init(
-        _ entrance: Entrance, folder: String, node: HostNode, mailer: Mailer, logger: Logger
+        _ authenticator: Authenticator, folder: String, node: HostNode, mailer: Mailer,
+        logger: Logger
     ) {
-        self.entrance = entrance
+        self.authenticator = authenticator
         self.node = node
         self.mailer = mailer
         self.logger = logger
         files = UploadFiles(folder: folder)
-        reader = FileReader(folder: folder, entrance.client)
+        reader = FileReader(folder: folder, authenticator.client)
     }
 
     /// Signs for an account; its imports keep their files in the portal's folder.
     func signer(_ account: AccountID, _ key: SigningKey) -> Signer {
         Signer(
-            client: entrance.client, account: account, keys: [key], path: files.path(of: account))
+            client: authenticator.client, account: account, keys: [key],
+            path: files.path(of: account))
     }
 
     /// Moves a received file into a new job, which waits to be started.
@@ -52,9 +54,9 @@ package final class JobService: Service {
         let handle = try FileHandle(forUpdating: URL(fileURLWithPath: path))
         defer { try? handle.close() }
         try handle.synchronize()
-        let id = try await entrance.store.upload(
+        let id = try await authenticator.store.upload(
             name, kind, size: Int(try handle.seekToEnd()), for: account, key, choices,
-            evidence: evidence, channel: channel, at: Entrance.now)
+            evidence: evidence, channel: channel, at: SystemClock.seconds)
         // An earlier job with this number may have left files.
         files.remove(job: id)
         try FileManager.default.moveItem(atPath: path, toPath: files.file(id))
@@ -65,14 +67,14 @@ package final class JobService: Service {
     /// - Parameter key: the user's. The job gets its upload key instead, if there is one.
     func start(_ id: Int64, _ key: SigningKey, _ choices: ReadChoices, replaces: Bool) async throws
     {
-        let least = try await entrance.uploadKey(for: key)
-        let seed = Seal.encrypt(least.seed, entrance.nodeKey, at: Job.place(id))
-        try await entrance.store.start(id, seed: seed, choices, replaces: replaces)
+        let least = try await authenticator.uploadKey(for: key)
+        let seed = Seal.encrypt(least.seed, authenticator.nodeKey, at: Job.place(id))
+        try await authenticator.store.start(id, seed: seed, choices, replaces: replaces)
         news.continuation.yield()
     }
 
     func discard(_ id: Int64) async throws {
-        try await entrance.store.forget(job: id)
+        try await authenticator.store.forget(job: id)
         files.remove(job: id)
     }
 
@@ -81,14 +83,14 @@ package final class JobService: Service {
             await self.work()
             for await _ in self.news.stream { await self.work() }
         }
-        try await entrance.hasher.stop()
+        try await authenticator.hasher.stop()
     }
 
     /// Does all jobs that wait.
     private func work() async {
         while !Task.isCancelled {
             do {
-                guard let job = try await entrance.store.nextJob() else { return }
+                guard let job = try await authenticator.store.nextJob() else { return }
                 try await finish(job)
             } catch {
                 guard !Task.isCancelled else { return }
@@ -128,9 +130,9 @@ package final class JobService: Service {
     }
 
     private func end(_ job: Job, _ state: Job.State, _ problem: ImportProblem?) async throws {
-        try await entrance.store.end(job.id, state, problem: problem, at: Entrance.now)
+        try await authenticator.store.end(job.id, state, problem: problem, at: SystemClock.seconds)
         if state == .done { try? FileManager.default.removeItem(atPath: files.file(job.id)) }
-        if let login = try await entrance.store.login(of: job.publicKey) {
+        if let login = try await authenticator.store.login(of: job.publicKey) {
             let subject =
                 state == .done
                 ? Phrase("Your file is recorded") : Phrase("Your file was not recorded")

@@ -4,7 +4,7 @@ import Primitives
 
 /// Handles logins and invitations.
 struct LoginPages: Sendable {
-    let entrance: Entrance
+    let authenticator: Authenticator
     /// Whether visitors may apply for an account.
     let takesApplications: Bool
 
@@ -15,11 +15,12 @@ struct LoginPages: Sendable {
     func logIn(_ values: FormValues, seen: String?) async throws -> PortalAnswer {
         let name = values["login"].lowercased()
         let problem: Phrase
-        switch try await entrance.logIn(name, values.exact("password"), seen: seen) {
-        case .in(let cookie): return resume(values, cookie: cookie, seen: entrance.mark(of: name))
+        switch try await authenticator.logIn(name, values.exact("password"), seen: seen) {
+        case .in(let cookie):
+            return resume(values, cookie: cookie, seen: authenticator.mark(of: name))
         case .code(let cookie):
             return .page(
-                LoginView(values: values).code, cookie: cookie, seen: entrance.mark(of: name))
+                LoginView(values: values).code, cookie: cookie, seen: authenticator.mark(of: name))
         case .wrong: problem = Phrase("Incorrect name or password.")
         case .wait(let seconds): problem = CredentialFields.tooManyAttempts(wait: seconds)
         case .busy: problem = Phrase("Too many people are logging in right now. Please try again.")
@@ -29,7 +30,7 @@ struct LoginPages: Sendable {
 
     func confirm(_ values: FormValues, _ cookie: String?) async throws -> PortalAnswer {
         guard let cookie else { return .redirect("/my/login") }
-        let proof = try await entrance.confirm(cookie, code: values["code"])
+        let proof = try await authenticator.confirm(cookie, code: values["code"])
         guard let problem = proof.problem(ifWrong: CredentialFields.wrongCode) else {
             return resume(values)
         }
@@ -50,13 +51,13 @@ struct LoginPages: Sendable {
     func invitation(_ values: FormValues, problems: [String: String] = [:]) async throws
         -> PortalAnswer
     {
-        guard let invitation = try await entrance.invitation(values["code"]) else {
+        guard let invitation = try await authenticator.invitation(values["code"]) else {
             return .page(JoinView.unknown)
         }
-        guard try await entrance.client.find(.key(invitation.key.publicKey)) != nil else {
+        guard try await authenticator.client.find(.key(invitation.key.publicKey)) != nil else {
             return .page(JoinView.unconfirmed)
         }
-        let account = try await entrance.client.get(.account(invitation.key.account))
+        let account = try await authenticator.client.get(.account(invitation.key.account))
         return .page(
             JoinView(
                 accountName: account.name, name: invitation.name, values: values, problems: problems
@@ -69,11 +70,12 @@ struct LoginPages: Sendable {
             return try await invitation(values, problems: form.problems)
         }
         do {
-            let cookie = try await entrance.join(values["code"], as: form.credentials)
-            return .redirect("/my", cookie: cookie, seen: entrance.mark(of: form.credentials.login))
-        } catch Entrance.Refusal.codeUnknown {
+            let cookie = try await authenticator.join(values["code"], as: form.credentials)
+            return .redirect(
+                "/my", cookie: cookie, seen: authenticator.mark(of: form.credentials.login))
+        } catch Authenticator.Refusal.codeUnknown {
             return .page(JoinView.unknown)
-        } catch let refusal as Entrance.Refusal {
+        } catch let refusal as Authenticator.Refusal {
             return try await invitation(values, problems: CredentialFields.problem(refusal))
         }
     }

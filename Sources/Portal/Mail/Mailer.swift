@@ -1,3 +1,4 @@
+import Client
 import Foundation
 import Localization
 package import Logging
@@ -34,7 +35,7 @@ package struct Mailer: Sendable {
         let language = (try? await store.language(of: login)) ?? .english
         let message = MailMessage(
             sender: sender, recipient: login, language: language, subject: subject,
-            url: address + path, time: Timestamp(Entrance.now))
+            url: address + path, time: SystemClock.now)
         let process = Process()
         process.executableURL = URL(fileURLWithPath: program)
         process.arguments = ["-t", "-i"]

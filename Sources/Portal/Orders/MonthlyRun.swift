@@ -13,8 +13,8 @@ struct MonthlyRun {
 
     let order: StandingOrder
     let terms: MonthlyOrder
-    let entrance: Entrance
-    private var client: NodeClient { entrance.client }
+    let authenticator: Authenticator
+    private var client: NodeClient { authenticator.client }
     private var trading: Trading { Trading(order.account, client) }
 
     /// The kWh to move this month, as they were first computed.
@@ -22,7 +22,8 @@ struct MonthlyRun {
     /// - Returns: nil if version 0.6.0 has already run this month.
     func plan() async throws -> UInt64? {
         let operation = Outbox.Operation(number: order.number("plan \(order.publicKey.hex)"))
-        let plan = try await entrance.outbox.once(operation, recovered: { _ in "0" }, work: amount)
+        let plan = try await authenticator.outbox.once(
+            operation, recovered: { _ in "0" }, work: amount)
         let numbers = (plan ?? "").split(separator: " ").compactMap { UInt64($0) }
         // Version 0.6.0 stored the nonce that the month's only transaction would use.
         if numbers.count == 2 {
@@ -34,7 +35,7 @@ struct MonthlyRun {
 
     private func amount() async throws -> String {
         // After a restore the first plan is lost, and a new one would count later energy.
-        if try await entrance.outbox.isOnLedger(step(0)) { return "0" }
+        if try await authenticator.outbox.isOnLedger(step(0)) { return "0" }
         return "\(terms.amount(of: try await trading.lots(for: terms)))"
     }
 
@@ -48,7 +49,8 @@ struct MonthlyRun {
         for number in 0... {
             let result: String?
             do {
-                result = try await entrance.outbox.once(step(number), recovered: kilowattHours) {
+                result = try await authenticator.outbox.once(step(number), recovered: kilowattHours)
+                {
                     guard moved < goal else { return "0" }
                     var rest = if let lots { lots } else { try await trading.lots(for: terms)[...] }
                     let ranges = Holdings.portion(of: &rest, upTo: goal - moved)

@@ -11,12 +11,12 @@ package struct OrderService: Service {
     /// The interval at which due orders are looked for, and those without an answer are retried.
     private static let pause = Duration.seconds(60)
 
-    private let entrance: Entrance
+    private let authenticator: Authenticator
     private let jobs: JobService
     private let logger: Logger
 
-    package init(_ entrance: Entrance, jobs: JobService, logger: Logger) {
-        self.entrance = entrance
+    package init(_ authenticator: Authenticator, jobs: JobService, logger: Logger) {
+        self.authenticator = authenticator
         self.jobs = jobs
         self.logger = logger
     }
@@ -35,15 +35,18 @@ package struct OrderService: Service {
     }
 
     private func runDueOrders() async throws {
-        guard try await !entrance.store.orders(dueAt: Entrance.now).isEmpty else { return }
+        guard try await !authenticator.store.orders(dueAt: SystemClock.seconds).isEmpty else {
+            return
+        }
         try await jobs.node.waitUntilCaughtUp()
         let now = SystemClock.now
-        let due = try await entrance.store.orders(dueAt: now.rawValue)
+        let due = try await authenticator.store.orders(dueAt: now.rawValue)
         // All shares are computed before any order runs, so that two halves make a whole. A
         // failure here happens again below, and is reported with its order.
         for order in due {
             guard case .move(let terms) = order.terms else { continue }
-            _ = try? await MonthlyRun(order: order, terms: terms, entrance: entrance).plan()
+            _ = try? await MonthlyRun(order: order, terms: terms, authenticator: authenticator)
+                .plan()
         }
         for order in due { try await execute(order, at: now) }
     }
@@ -56,7 +59,7 @@ package struct OrderService: Service {
         do {
             guard let summary = try await perform(order, at: now) else {
                 // The last result stays, and no mail is sent, while nothing is due.
-                return try await entrance.store.settle(
+                return try await authenticator.store.settle(
                     order, next: next, result: order.hasFailed ? nil : order.result)
             }
             outcome = (.done, summary)
@@ -72,7 +75,7 @@ package struct OrderService: Service {
         let result = OrderResult(
             status: outcome.status,
             phrase: Phrase("{date}: {result}", ["date": date, "result": outcome.summary]))
-        try await entrance.store.settle(order, next: next, result: result)
+        try await authenticator.store.settle(order, next: next, result: result)
         // A retry with the same result sends no further mail.
         guard result != order.result else { return }
         let subject =
@@ -83,7 +86,8 @@ package struct OrderService: Service {
 
     /// - Returns: a summary of the result; nil if no request to a registry was due.
     private func perform(_ order: StandingOrder, at now: Timestamp) async throws -> Phrase? {
-        guard let key = entrance.signingKey(order.seed, at: StandingOrder.place(order.publicKey))
+        guard
+            let key = authenticator.signingKey(order.seed, at: StandingOrder.place(order.publicKey))
         else {
             throw ClientFailure.refused(
                 Phrase("The order’s key is no longer available. Create the order again."))
@@ -91,11 +95,13 @@ package struct OrderService: Service {
         let signer = jobs.signer(order.account, key)
         switch order.terms {
         case .move(let terms):
-            return try await MonthlyRun(order: order, terms: terms, entrance: entrance).run(
-                by: signer)
+            return try await MonthlyRun(order: order, terms: terms, authenticator: authenticator)
+                .run(
+                    by: signer)
         case .request(let reservation, let programme, _):
             var names: [PhraseValue] = []
-            try await entrance.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes)) {
+            try await authenticator.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes))
+            {
                 let requests = try await Trading(order.account, signer.client) { now }
                     .dueRequests(of: LogIndex(reservation), programme: programme)
                 guard !requests.isEmpty else { return }

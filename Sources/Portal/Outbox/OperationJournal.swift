@@ -69,7 +69,7 @@ final class OperationJournal: TransactionJournal {
         let highest = try await client.nextNonce(of: scope.key).rawValue - 1
         // Each labelled transaction raises the high 32 bits.
         guard highest >> 32 > known >> 32 else { return }
-        let since = Entrance.now - min(operation.seconds, Entrance.now)
+        let since = SystemClock.seconds - min(operation.seconds, SystemClock.seconds)
         var found: [(id: Digest, nonce: Nonce)] = []
         try await client.forEach(.transactions(account: scope.account, action: scope.action)) {
             entry in
@@ -81,7 +81,8 @@ final class OperationJournal: TransactionJournal {
             found.append((entry.id, Nonce(signer.nonce)))
             return true
         }
-        try await store.recordFound(found, in: scope, until: Entrance.now + operation.seconds)
+        try await store.recordFound(
+            found, in: scope, until: SystemClock.seconds + operation.seconds)
     }
 
     func nonceChoice() -> NonceChoice {
@@ -93,7 +94,8 @@ final class OperationJournal: TransactionJournal {
         // The nonce may come from a newer state than the last check saw, and an earlier attempt
         // may be final in that state.
         try await checkLedger()
-        try await store.record(transactions, of: operation, replacing: false, at: Entrance.now)
+        try await store.record(
+            transactions, of: operation, replacing: false, at: SystemClock.seconds)
         state.withLock { $0.own.formUnion(transactions.map(\.id)) }
     }
 

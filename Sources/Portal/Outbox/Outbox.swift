@@ -83,7 +83,7 @@ final class Outbox: Sendable {
         } catch let done as Done {
             result = try await recovered(done)
         }
-        try await store.finish(operation, result, at: Entrance.now)
+        try await store.finish(operation, result, at: SystemClock.seconds)
         return result
     }
 
@@ -105,7 +105,7 @@ final class Outbox: Sendable {
         }
         let journal = LatestBatchJournal(operation: operation, store: store)
         try await Signer.$journal.withValue(journal) { try await work() }
-        try await store.record([], of: operation, replacing: true, at: Entrance.now)
+        try await store.record([], of: operation, replacing: true, at: SystemClock.seconds)
     }
 }
 
@@ -117,7 +117,8 @@ private struct LatestBatchJournal: TransactionJournal {
     func nonceChoice() -> NonceChoice { .next }
 
     func record(_ transactions: [SignedBytes]) async throws {
-        try await store.record(transactions, of: operation, replacing: true, at: Entrance.now)
+        try await store.record(
+            transactions, of: operation, replacing: true, at: SystemClock.seconds)
     }
 
     func discard(_ transaction: SignedBytes) async throws {

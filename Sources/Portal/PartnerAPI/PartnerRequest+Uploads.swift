@@ -48,7 +48,7 @@ extension PartnerRequest {
     func job() async throws -> Job { try await job(Int64(parameter("id"))) }
 
     private func job(_ id: Int64?) async throws -> Job {
-        guard let id, let job = try await entrance.store.job(id),
+        guard let id, let job = try await authenticator.store.job(id),
             job.publicKey == caller.key.publicKey
         else { throw PartnerProblem(.notFound, "This token has no such job.") }
         return job

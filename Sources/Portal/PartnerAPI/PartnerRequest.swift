@@ -15,7 +15,7 @@ struct PartnerRequest {
     let http: Request
     let parameters: Parameters
     let caller: TokenClient
-    let entrance: Entrance
+    let authenticator: Authenticator
     let jobs: JobService
 
     func parameter(_ name: String) -> String { parameters.get(name)?.removingPercentEncoding ?? "" }
@@ -26,7 +26,8 @@ struct PartnerRequest {
         guard let account = AccountID(argument: text) else {
             throw PartnerProblem(.notFound, "\(text) is not an account number. Example: A17")
         }
-        guard try await !entrance.roles(of: caller, for: account).isDisjoint(with: roles) else {
+        guard try await !authenticator.roles(of: caller, for: account).isDisjoint(with: roles)
+        else {
             throw PartnerProblem(.forbidden, "This token may not do that for \(account).")
         }
         return account
@@ -36,7 +37,7 @@ struct PartnerRequest {
         let owner = try await account(requiringAnyOf: [.devices, .metering])
         let text = parameter("externalId")
         guard let hash = ExternalID(written: text).map({ DeviceNaming.hash(of: $0, owner: owner) }),
-            let device = try await entrance.client.first(
+            let device = try await authenticator.client.first(
                 ListResource.devices(externalIdHash: hash).withJSON),
             // The ledger cannot check a hash, so another account may have registered this one.
             device.owner == owner
@@ -52,7 +53,7 @@ struct PartnerRequest {
         let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.action)
         do {
             let url = try await once(bytes, scope: scope) {
-                let action = try await body.action(Trading(account, entrance.client))
+                let action = try await body.action(Trading(account, authenticator.client))
                 let receipt = try await jobs.signer(account, caller.key).submit(
                     action, channel: .api)
                 return Resource.entry(receipt.index).path
@@ -82,7 +83,7 @@ struct PartnerRequest {
             "This Idempotency-Key was already used for a different request; nothing was done.")
         let stored: String?
         do {
-            stored = try await entrance.outbox.once(
+            stored = try await authenticator.outbox.once(
                 Outbox.Operation(number: number, request: fingerprint, scope: scope),
                 recovered: { "\(fingerprint) \(Resource.entry($0.entry).path)" },
                 work: { "\(fingerprint) \(try await work())" })

@@ -20,7 +20,7 @@ struct PartnerRoutes: Sendable {
         "redemptions": .trading(.redemption), "reservations": .trading(.reservation),
     ]
 
-    let entrance: Entrance
+    let authenticator: Authenticator
     let jobs: JobService
 
     static func path(actingFor account: some CustomStringConvertible) -> String {
@@ -77,7 +77,7 @@ struct PartnerRoutes: Sendable {
     {
         let words = (request.headers[.authorization] ?? "").split(separator: " ")
         guard words.count == 2, words[0].lowercased() == "bearer",
-            let caller = try await entrance.tokenClient(String(words[1]))
+            let caller = try await authenticator.tokenClient(String(words[1]))
         else {
             throw PartnerProblem(
                 .unauthorized,
@@ -87,7 +87,8 @@ struct PartnerRoutes: Sendable {
                 """)
         }
         return PartnerRequest(
-            http: request, parameters: parameters, caller: caller, entrance: entrance, jobs: jobs)
+            http: request, parameters: parameters, caller: caller, authenticator: authenticator,
+            jobs: jobs)
     }
 
     private func respond(_ handle: () async throws -> any PartnerResponse) async throws -> Response

@@ -68,7 +68,7 @@ package struct PartnerSourceFile: Sendable {
     }
 }
 
-extension Entrance {
+extension Authenticator {
     /// Makes a source with a metering key of its own, which the ledger gets.
     package func makeSource(
         _ name: String, command: [String], folder: String, everySeconds: UInt64,

@@ -13,14 +13,14 @@ package final class PullService: Service {
     /// One that failed is asked again after so long, or sooner if it is asked more often.
     private static let retrySeconds: UInt64 = 600
 
-    private let entrance: Entrance
+    private let authenticator: Authenticator
     private let jobs: JobService
     private let file: PartnerSourceFile
     private let logger: Logger
     private let working = Mutex<Set<String>>([])
 
-    package init(_ entrance: Entrance, jobs: JobService, logger: Logger) {
-        self.entrance = entrance
+    package init(_ authenticator: Authenticator, jobs: JobService, logger: Logger) {
+        self.authenticator = authenticator
         self.jobs = jobs
         self.logger = logger
         file = PartnerSourceFile(folder: jobs.folder)
@@ -48,7 +48,9 @@ package final class PullService: Service {
     private func due() async throws -> [PartnerSource] {
         var found: [PartnerSource] = []
         for source in try file.load() {
-            guard try await entrance.store.state(ofSource: source.name).next <= Entrance.now,
+            guard
+                try await authenticator.store.state(ofSource: source.name).next
+                    <= SystemClock.seconds,
                 working.withLock({ $0.insert(source.name).inserted })
             else { continue }
             found.append(source)
@@ -60,8 +62,8 @@ package final class PullService: Service {
         defer { _ = working.withLock { $0.remove(source.name) } }
         do {
             try await jobs.node.waitUntilCaughtUp()
-            var state = try await entrance.store.state(ofSource: source.name)
-            let begun = Entrance.now
+            var state = try await authenticator.store.state(ofSource: source.name)
+            let begun = SystemClock.seconds
             do {
                 let job = try await record(source, since: state.since)
                 (state.note, state.hasFailed) = (job.map(note) ?? "nothing new", false)
@@ -71,12 +73,13 @@ package final class PullService: Service {
                 try Task.checkCancellation()
                 state.note = "failed: \(failure)"
                 (state.hasFailed, state.jobWithRefusals) = (true, nil)
-                state.next = Entrance.now + min(source.everySeconds, PullService.retrySeconds)
+                state.next =
+                    SystemClock.seconds + min(source.everySeconds, PullService.retrySeconds)
                 logger.warning(
                     "source",
                     metadata: ["name": "\(source.name)", "error": "\(failure)"])
             }
-            try await entrance.store.keep(state, ofSource: source.name)
+            try await authenticator.store.keep(state, ofSource: source.name)
         } catch {
             if !Task.isCancelled {
                 logger.error(
@@ -100,7 +103,7 @@ package final class PullService: Service {
         } catch let problem as ImportProblem {
             throw ClientFailure.failed(problem.phrase)
         }
-        guard let key = entrance.signingKey(of: source) else {
+        guard let key = authenticator.signingKey(of: source) else {
             throw ClientFailure.refused("its key is no longer available; add it again")
         }
         let id: Int64
@@ -117,7 +120,7 @@ package final class PullService: Service {
 
     private func end(of id: Int64) async throws -> Job {
         while true {
-            guard let job = try await entrance.store.job(id) else { throw CancellationError() }
+            guard let job = try await authenticator.store.job(id) else { throw CancellationError() }
             switch job.state {
             case .preview, .waiting: try await Task.sleep(for: .milliseconds(200))
             case .stopped: throw ClientFailure.refused(job.problem?.description ?? "")
@@ -125,7 +128,7 @@ package final class PullService: Service {
                 let counts = job.counts
                 if counts.recorded + counts.refused == 0 {
                     // Hourly files that said nothing new would hide the others.
-                    try await entrance.store.forget(job: id)
+                    try await authenticator.store.forget(job: id)
                 }
                 return job
             }

@@ -16,7 +16,7 @@ struct PeoplePage: VisitorPage {
         _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
     ) async throws -> PortalAnswer {
         let model = try await PeopleModel.load(
-            visitor, routes.store, routes.client, at: Timestamp(Entrance.now))
+            visitor, routes.store, routes.client, at: SystemClock.now)
         return .page(
             PeopleView(model: model, values: values, problems: problems, notice: notice).page)
     }
@@ -46,7 +46,7 @@ struct PeoplePage: VisitorPage {
             return .redirect(PeopleModel.path)
         case .createToken(let name, let roles, let days):
             let notice = try await routes.once(values) {
-                let granted = try await routes.entrance.makeToken(
+                let granted = try await routes.authenticator.makeToken(
                     name, roles, seconds: days.map { $0 * Timestamp.secondsPerDay }, by: ownSigner)
                 return TokenView(
                     token: granted.secret, account: visitor.own, address: routes.address,
@@ -56,7 +56,7 @@ struct PeoplePage: VisitorPage {
             return try await page(notice: notice)
         case .invite(let name, let roles):
             let notice = try await routes.once(values) {
-                let granted = try await routes.entrance.invite(
+                let granted = try await routes.authenticator.invite(
                     name, roles, by: signer, channel: .web)
                 return InvitationView(
                     name: name, code: granted.secret, address: routes.address,

@@ -12,15 +12,15 @@ package final class Housekeeping: Service {
     private static let expiryPause = Duration.seconds(600)
     static let uploadSeconds: UInt64 = 7 * 86_400
 
-    private let entrance: Entrance
+    private let authenticator: Authenticator
     private let jobs: JobService
     private let logger: Logger
     /// The number of erased profiles when all of them were last dealt with.
     private let erasureCount = Mutex<Int?>(nil)
-    private var store: PortalStore { entrance.store }
+    private var store: PortalStore { authenticator.store }
 
-    package init(_ entrance: Entrance, jobs: JobService, logger: Logger) {
-        self.entrance = entrance
+    package init(_ authenticator: Authenticator, jobs: JobService, logger: Logger) {
+        self.authenticator = authenticator
         self.jobs = jobs
         self.logger = logger
     }
@@ -56,7 +56,7 @@ package final class Housekeeping: Service {
     }
 
     private func expire() async throws {
-        let now = Entrance.now
+        let now = SystemClock.seconds
         let end = now - Housekeeping.uploadSeconds
         try await store.forgetJobs(before: end)
         for id in jobs.files.jobs() where try await !store.keepsFiles(ofJob: id, doneSince: end) {
@@ -68,7 +68,7 @@ package final class Housekeeping: Service {
             try await jobs.node.waitUntilCaughtUp()
             try await KeptProfiles.deliverEarlier(
                 Signer(
-                    client: entrance.client, account: account, keys: [],
+                    client: authenticator.client, account: account, keys: [],
                     path: jobs.files.path(of: account)))
         }
     }

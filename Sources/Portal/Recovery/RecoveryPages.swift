@@ -31,12 +31,12 @@ struct RecoveryPages: Sendable {
             return page(values, problems: problems)
         }
         do {
-            let cookie = try await routes.entrance.recover(
+            let cookie = try await routes.authenticator.recover(
                 account, with: code, as: form.credentials, path: routes.jobs.files.path(of: account)
             )
-            let mark = routes.entrance.mark(of: form.credentials.login)
+            let mark = routes.authenticator.mark(of: form.credentials.login)
             return .redirect("/my/sheet", cookie: cookie, seen: mark)
-        } catch let refusal as Entrance.Refusal {
+        } catch let refusal as Authenticator.Refusal {
             return page(values, problems: CredentialFields.problem(refusal))
         }
     }

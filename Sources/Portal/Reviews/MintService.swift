@@ -11,12 +11,12 @@ import Wire
 package struct MintService: Service {
     private static let pause = Duration.seconds(10)
 
-    private let entrance: Entrance
+    private let authenticator: Authenticator
     private let jobs: JobService
     private let logger: Logger
 
-    package init(_ entrance: Entrance, jobs: JobService, logger: Logger) {
-        self.entrance = entrance
+    package init(_ authenticator: Authenticator, jobs: JobService, logger: Logger) {
+        self.authenticator = authenticator
         self.jobs = jobs
         self.logger = logger
     }
@@ -25,7 +25,7 @@ package struct MintService: Service {
         await cancelWhenGracefulShutdown {
             while !Task.isCancelled {
                 do {
-                    let waiting = try await entrance.store.heldReads()
+                    let waiting = try await authenticator.store.heldReads()
                     if !waiting.isEmpty { try await jobs.node.waitUntilCaughtUp() }
                     for held in waiting { try await issueIfReleased(held) }
                 } catch {
@@ -38,21 +38,21 @@ package struct MintService: Service {
 
     private func issueIfReleased(_ held: HeldReads) async throws {
         // An entry that the node does not know must not block the others.
-        guard let review = try await entrance.client.find(.review(held.entry)),
+        guard let review = try await authenticator.client.find(.review(held.entry)),
             review.status != .held
         else { return }
         if review.awaitsIssue,
-            let key = entrance.signingKey(held.seed, at: HeldReads.place(held.entry))
+            let key = authenticator.signingKey(held.seed, at: HeldReads.place(held.entry))
         {
             do {
-                _ = try await ReadReview(held.entry, entrance.client)
+                _ = try await ReadReview(held.entry, authenticator.client)
                     .mint(jobs.signer(held.account, key), channel: .web)
             } catch ClientFailure.refused(let reason) {
                 // The key was removed, or another user was faster. The review's page shows which.
                 logger.notice("mint", metadata: ["entry": "\(held.entry)", "refused": "\(reason)"])
             }
         }
-        try await entrance.store.forget(held.entry)
+        try await authenticator.store.forget(held.entry)
     }
 }
 
@@ -68,7 +68,7 @@ struct HeldReads: Sendable {
     }
 }
 
-extension Entrance {
+extension Authenticator {
     /// An administrator's key is not stored for that long. Its owner issues on the review's page.
     func wait(for entries: [LogIndex], of account: AccountID, with key: SigningKey) async throws {
         guard !entries.isEmpty, let record = try await client.validKey(key.publicKey),

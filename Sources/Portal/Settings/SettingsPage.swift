@@ -1,3 +1,4 @@
+import Client
 import Localization
 import Markup
 import Primitives
@@ -6,7 +7,7 @@ import Primitives
 struct SettingsPage: Sendable {
     private static let wrongPassword = Phrase("That is not your password.")
 
-    let entrance: Entrance
+    let authenticator: Authenticator
     let visitor: Visitor
     let cookie: String
 
@@ -14,10 +15,11 @@ struct SettingsPage: Sendable {
     func page(_ problems: [String: Phrase] = [:], notice: HTML = .empty, secret: [UInt8]? = nil)
         async throws -> PortalAnswer
     {
-        guard let (current, session, _) = try await entrance.open(cookie) else {
+        guard let (current, session, _) = try await authenticator.open(cookie) else {
             return .redirect("/my/login")
         }
-        let sessions = try await entrance.store.sessions(of: session.person, at: Entrance.now)
+        let sessions = try await authenticator.store.sessions(
+            of: session.person, at: SystemClock.seconds)
         let model = SettingsModel(
             name: visitor.name, login: visitor.login,
             newSecret: visitor.hasSecond ? nil : secret ?? Seal.random(SecondFactor.byteCount),
@@ -39,7 +41,7 @@ struct SettingsPage: Sendable {
         case "end": try await endSessions(only: values.filled("session"))
         case "off":
             guard !visitor.needsSecond else { break }
-            let proof = try await entrance.disableCodes(values.exact("password"), cookie)
+            let proof = try await authenticator.disableCodes(values.exact("password"), cookie)
             if let problem = proof.problem(ifWrong: Self.wrongPassword) {
                 return try await page(["password": problem])
             }
@@ -47,7 +49,8 @@ struct SettingsPage: Sendable {
             let secret = [UInt8](hex: values["secret"]).flatMap {
                 $0.count == SecondFactor.byteCount ? $0 : nil
             }
-            guard let secret, try await entrance.enableCodes(secret, values["code"], cookie) else {
+            guard let secret, try await authenticator.enableCodes(secret, values["code"], cookie)
+            else {
                 return try await page(["code": CredentialFields.wrongCode], secret: secret)
             }
         }
@@ -56,13 +59,14 @@ struct SettingsPage: Sendable {
 
     /// Ends one of the user's sessions, or all others if none is named.
     private func endSessions(only chosen: String?) async throws {
-        guard let (current, session, _) = try await entrance.open(cookie) else { return }
+        guard let (current, session, _) = try await authenticator.open(cookie) else { return }
         guard let chosen else {
-            return try await entrance.store.endSessions(of: session.person, except: current)
+            return try await authenticator.store.endSessions(of: session.person, except: current)
         }
-        let sessions = try await entrance.store.sessions(of: session.person, at: Entrance.now)
+        let sessions = try await authenticator.store.sessions(
+            of: session.person, at: SystemClock.seconds)
         for other in sessions where other.id.hex == chosen {
-            try await entrance.store.end(other.id)
+            try await authenticator.store.end(other.id)
         }
     }
 
@@ -70,7 +74,7 @@ struct SettingsPage: Sendable {
         if let problem = PasswordRule.problem(in: new, of: [visitor.login, visitor.name]) {
             return try await page(["new": problem])
         }
-        let proof = try await entrance.change(old, to: new, cookie)
+        let proof = try await authenticator.change(old, to: new, cookie)
         if let problem = proof.problem(ifWrong: Self.wrongPassword) {
             return try await page(["old": problem])
         }

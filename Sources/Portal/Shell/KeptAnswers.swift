@@ -1,3 +1,4 @@
+import Client
 import Primitives
 import Synchronization
 
@@ -21,7 +22,7 @@ final class KeptAnswers: Sendable {
     /// - Returns: where the page is from now on, for this person alone.
     func keep(_ page: PortalPage, at path: String, for visitor: Visitor) -> String {
         let id = Seal.random(16).hex
-        let now = Entrance.now
+        let now = SystemClock.seconds
         kept.withLock { kept in
             if kept.count >= KeptAnswers.limit { kept = kept.filter { $0.value.until > now } }
             if kept.count >= KeptAnswers.limit { kept = [:] }
@@ -40,7 +41,7 @@ final class KeptAnswers: Sendable {
     /// Nil for one that is not there any more, or another person's.
     func page(_ query: FormValues, for visitor: Visitor) -> PortalPage? {
         guard let id = query.filled(KeptAnswers.name), let found = kept.withLock({ $0[id] }),
-            found.key == visitor.key.publicKey, found.until > Entrance.now
+            found.key == visitor.key.publicKey, found.until > SystemClock.seconds
         else { return nil }
         return found.page
     }

@@ -24,7 +24,7 @@ struct Auditor {
     private(set) var restored: Set<PublicKey> = []
     let verify: Verifier
 
-    private(set) var violations: [Verdict.Violation] = []
+    private(set) var violations: [SimulationResult.Violation] = []
     private var now: UInt64 = 0
 
     /// The authorities of each epoch that began or can begin.
@@ -85,7 +85,7 @@ struct Auditor {
 
     mutating func report(_ rule: String, _ reason: String) {
         guard violations.count < 20 else { return }
-        violations.append(Verdict.Violation(rule: rule, reason: reason, time: now))
+        violations.append(SimulationResult.Violation(rule: rule, reason: reason, time: now))
     }
 
     // MARK: What is known

@@ -12,7 +12,7 @@ enum Input: Sendable {
     /// Passed on by a peer.
     case passedOn([CheckedTransaction], PeerWindow.Share)
     /// A client wants to read a state that has all that is final by now; decided when it has.
-    case inquired(Verdict)
+    case inquired(PendingDecision)
     case connected(PublicKey)
     case disconnected(PublicKey)
     /// Decoded and not checked; the window gets its room back once it is handled.
@@ -35,7 +35,7 @@ enum Input: Sendable {
 /// is bounded by their windows, see ``PeerWindow``.
 final class Inbox: Sendable {
     private struct Pending {
-        let verdict: Verdict
+        let verdict: PendingDecision
         let submissionHash: Digest
         let signers: [PublicKey]
         let size: Int
@@ -69,7 +69,7 @@ final class Inbox: Sendable {
             }
             let signers = transaction.signers.map(\.key)
             pending[transaction.id] = Pending(
-                verdict: Verdict(), submissionHash: transaction.submissionHash,
+                verdict: PendingDecision(), submissionHash: transaction.submissionHash,
                 signers: signers, size: size)
             for key in signers { self.signers[key, default: 0] += 1 }
             bytes += size
@@ -171,7 +171,7 @@ final class Inbox: Sendable {
     ///
     /// - Returns: how long it has waited here; nil when it does not wait.
     @discardableResult
-    func decide(_ id: Digest, _ decision: Verdict.Decision) -> Duration? {
+    func decide(_ id: Digest, _ decision: PendingDecision.Decision) -> Duration? {
         let pending = state.withLock { state -> Pending? in
             guard let pending = state.remove(id) else { return nil }
             state.decided.remember(id, pending.verdict)
@@ -194,7 +194,7 @@ final class Inbox: Sendable {
     func hasSigner(_ key: PublicKey) -> Bool { state.withLock { $0.signers[key] != nil } }
 
     /// The verdict on a transaction that waits or was decided lately.
-    func verdict(of id: Digest) -> Verdict? {
+    func verdict(of id: Digest) -> PendingDecision? {
         state.withLock { $0.pending[id]?.verdict ?? $0.decided[id] }
     }
 
@@ -236,16 +236,16 @@ extension Input {
 /// The latest verdicts by id; the oldest make room for new ones.
 private struct VerdictMemory {
     private let limit: Int
-    private var verdicts: [Digest: Verdict] = [:]
+    private var verdicts: [Digest: PendingDecision] = [:]
     /// A ring, in the order in which they were remembered.
-    private var order: [(id: Digest, verdict: Verdict)] = []
+    private var order: [(id: Digest, verdict: PendingDecision)] = []
     private var oldest = 0
 
     init(limit: Int = 0) { self.limit = limit }
 
-    subscript(id: Digest) -> Verdict? { verdicts[id] }
+    subscript(id: Digest) -> PendingDecision? { verdicts[id] }
 
-    mutating func remember(_ id: Digest, _ verdict: Verdict) {
+    mutating func remember(_ id: Digest, _ verdict: PendingDecision) {
         guard limit > 0 else { return }
         verdicts[id] = verdict
         if order.count < limit {

@@ -13,7 +13,7 @@ struct TokenClient: Sendable {
     let roles: KeyRoles
 }
 
-extension Entrance {
+extension Authenticator {
     private static let tokenPrefix = "drec_"
 
     /// Creates and registers a key, and returns the only copy of the token that decrypts it.
@@ -26,25 +26,25 @@ extension Entrance {
     ) async throws -> Granted {
         let key = try KeyFile.random()
         let secret = Seal.random()
-        let (id, opener) = Entrance.halves(of: secret)
+        let (id, opener) = Authenticator.halves(of: secret)
         let own = PersonKey(
             publicKey: key.publicKey, account: signer.account,
             seed: Seal.encrypt(key.seed, opener, at: Token.place(key.publicKey)))
         try await store.add(
-            Token(id: id, key: own, name: name, ends: seconds.map { Entrance.now + $0 }),
-            at: Entrance.now)
+            Token(id: id, key: own, name: name, ends: seconds.map { SystemClock.seconds + $0 }),
+            at: SystemClock.seconds)
         return Granted(
-            secret: Entrance.tokenPrefix + secret.hex,
+            secret: Authenticator.tokenPrefix + secret.hex,
             transaction: try await grantKept(key, roles, by: signer))
     }
 
     /// Returns nil if the token is unknown or expired, or its key was removed from the ledger.
     func tokenClient(_ token: String) async throws -> TokenClient? {
-        guard token.hasPrefix(Entrance.tokenPrefix),
-            let secret = [UInt8](hex: String(token.dropFirst(Entrance.tokenPrefix.count)))
+        guard token.hasPrefix(Authenticator.tokenPrefix),
+            let secret = [UInt8](hex: String(token.dropFirst(Authenticator.tokenPrefix.count)))
         else { return nil }
-        let (id, opener) = Entrance.halves(of: secret)
-        guard let found = try await store.token(id, at: Entrance.now),
+        let (id, opener) = Authenticator.halves(of: secret)
+        guard let found = try await store.token(id, at: SystemClock.seconds),
             let seed = Seal.decrypt(found.key.seed, opener, at: Token.place(found.key.publicKey)),
             let key = SigningKey(seed: seed),
             let record = try await client.validKey(key.publicKey)

@@ -110,7 +110,7 @@ extension NodeGateway {
 
     /// Waits until the state has all that is final by now.
     package func catchUp() async throws {
-        let verdict = Verdict()
+        let verdict = PendingDecision()
         inbox.put(.inquired(verdict))
         let decision = await verdict.decision(
             withinMilliseconds: NodeGateway.catchUpMilliseconds, inbox.deadlines)

@@ -1,7 +1,8 @@
+import Client
 import Primitives
 
 /// Changes of a user's password and second factor.
-extension Entrance {
+extension Authenticator {
     /// The result of checking a code or a password.
     enum Proof: Sendable, Equatable {
         case right
@@ -15,15 +16,15 @@ extension Entrance {
     func confirm(_ cookie: String, code: String) async throws -> Proof {
         guard let (id, session, box) = try await open(cookie),
             let sealed = session.second,
-            let secret = Seal.decrypt(sealed.secret, box, at: Entrance.second(session.login))
+            let secret = Seal.decrypt(sealed.secret, box, at: Authenticator.second(session.login))
         else { return .wrong }
         // A million codes are soon tried: failures count as wrong passwords do.
         let client = "code"
-        let wait = try await store.attempt(session.login, of: client, at: Entrance.now)
+        let wait = try await store.attempt(session.login, of: client, at: SystemClock.seconds)
         guard wait == 0 else { return .wait(seconds: wait) }
         guard
             let step = SecondFactor.step(
-                of: code, secret, at: Entrance.now, after: sealed.lastStep),
+                of: code, secret, at: SystemClock.seconds, after: sealed.lastStep),
             try await store.letIn(id, of: session.person, step: step)
         else {
             log("code failed", session.login)
@@ -40,9 +41,9 @@ extension Entrance {
     func enableCodes(_ secret: [UInt8], _ code: String, _ cookie: String) async throws -> Bool {
         // Replacing the app would avoid the password that turning it off asks for.
         guard let (_, session, box) = try await open(cookie), session.second == nil,
-            let step = SecondFactor.step(of: code, secret, at: Entrance.now, after: 0)
+            let step = SecondFactor.step(of: code, secret, at: SystemClock.seconds, after: 0)
         else { return false }
-        let sealed = Seal.encrypt(secret, box, at: Entrance.second(session.login))
+        let sealed = Seal.encrypt(secret, box, at: Authenticator.second(session.login))
         try await store.setSecond(sealed, step: step, of: session.person)
         log("codes turned on", session.login)
         return true
@@ -76,7 +77,7 @@ extension Entrance {
     private func check(_ password: String, of login: String, _ box: [UInt8]) async throws -> Proof {
         guard let person = try await store.person(login: login) else { return .wrong }
         let client = "change"
-        let wait = try await store.attempt(login, of: client, at: Entrance.now)
+        let wait = try await store.attempt(login, of: client, at: SystemClock.seconds)
         guard wait == 0 else { return .wait(seconds: wait) }
         guard let opener = try await hasher.key(of: password, person.cost) else {
             return .wait(seconds: 1)

@@ -22,7 +22,7 @@ struct AccountRequest: Equatable, Sendable {
 }
 
 /// Applications, clients' first users, and recovery.
-extension Entrance {
+extension Authenticator {
     /// Prepares a user: the password encrypts a new box key, which encrypts the signing key.
     ///
     /// - Parameter sheet: the account's takeover key, where the user is to print it.
@@ -42,7 +42,7 @@ extension Entrance {
         let person = Newcomer(
             login: login, name: credentials.name, cost: cost,
             box: Seal.encrypt(box, opener, at: Person.place(login)), key: own,
-            sheet: sheet.map { Seal.encrypt($0.seed, box, at: Entrance.sheet(login)) },
+            sheet: sheet.map { Seal.encrypt($0.seed, box, at: Authenticator.sheet(login)) },
             language: .current)
         return (person, box)
     }
@@ -57,8 +57,8 @@ extension Entrance {
             id: 0, applicant: credentials.name, kind: request.kind, legalName: request.legalName,
             country: request.country.description, publicKey: key.publicKey,
             seed: Seal.encrypt(key.seed, nodeKey, at: Application.place(key.publicKey)),
-            takeoverKey: takeover.publicKey, made: Entrance.now, declined: nil)
-        guard let id = try await store.apply(person, application, at: Entrance.now) else {
+            takeoverKey: takeover.publicKey, made: SystemClock.seconds, declined: nil)
+        guard let id = try await store.apply(person, application, at: SystemClock.seconds) else {
             throw Refusal.loginTaken
         }
         return try await begin(id, box)
@@ -170,7 +170,7 @@ extension Entrance {
         let (key, next) = (try KeyFile.random(), try KeyFile.random())
         // Stored before signing, so that a crash in between loses no key.
         let (person, box) = try await newcomer(credentials, account, key, sheet: next)
-        guard let id = try await store.takeOver(person, at: Entrance.now) else {
+        guard let id = try await store.takeOver(person, at: SystemClock.seconds) else {
             throw Refusal.loginTaken
         }
         let action = ProtoTakeOver.with {

@@ -4,7 +4,7 @@ import Primitives
 import Synchronization
 
 /// What becomes of one submission: decided once, by the driver, and heard by everybody who waits.
-final class Verdict: Sendable {
+final class PendingDecision: Sendable {
     /// Nothing but success where a question was asked, not a transaction submitted.
     typealias Decision = Result<SettledTransaction?, any Error>
 

@@ -79,7 +79,7 @@ extension ReplicaLoop {
 
     private func decision(
         _ id: Digest, _ outcome: ReplicaMachine.TransactionOutcome
-    ) -> Verdict.Decision {
+    ) -> PendingDecision.Decision {
         switch outcome {
         case .final(let place):
             return .success(SettledTransaction(id: id, place: place, record: record(at: place)))

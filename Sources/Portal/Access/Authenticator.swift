@@ -49,7 +49,7 @@ struct Visitor: Sendable {
 }
 
 /// Authenticates users: invitations, logins and sessions.
-package struct Entrance: Sendable {
+package struct Authenticator: Sendable {
     package let store: PortalStore
     let client: NodeClient
     /// `portal.key`, which encrypts the keys of background work.
@@ -79,8 +79,6 @@ package struct Entrance: Sendable {
     }
 
     static let invitationSeconds: UInt64 = 7 * 86_400
-
-    static var now: UInt64 { SystemClock.milliseconds() / 1_000 }
 
     /// Derives an independent lookup id and encryption key from a secret.
     static func halves(of secret: [UInt8]) -> (id: [UInt8], key: [UInt8]) {
@@ -117,20 +115,21 @@ package struct Entrance: Sendable {
     /// Stores a key as an invitation, and returns the secret that decrypts it.
     func keep(_ key: SigningKey, of account: AccountID, for name: String) async throws -> String {
         let secret = Seal.random()
-        let (id, opener) = Entrance.halves(of: secret)
+        let (id, opener) = Authenticator.halves(of: secret)
         try await store.add(
             PortalStore.Invitation(
                 id: id,
                 key: PersonKey(
                     publicKey: key.publicKey, account: account,
                     seed: Seal.encrypt(key.seed, opener, at: PersonKey.place(key.publicKey))),
-                name: name, ends: Entrance.now + Entrance.invitationSeconds))
+                name: name, ends: SystemClock.seconds + Authenticator.invitationSeconds))
         return secret.hex
     }
 
     func invitation(_ code: String) async throws -> PortalStore.Invitation? {
         guard let secret = [UInt8](hex: code) else { return nil }
-        return try await store.invitation(Entrance.halves(of: secret).id, at: Entrance.now)
+        return try await store.invitation(
+            Authenticator.halves(of: secret).id, at: SystemClock.seconds)
     }
 
     enum Refusal: Error {
@@ -149,7 +148,7 @@ package struct Entrance: Sendable {
         }
         let own = invitation.key
         let place = PersonKey.place(own.publicKey)
-        guard let seed = Seal.decrypt(own.seed, Entrance.halves(of: secret).key, at: place),
+        guard let seed = Seal.decrypt(own.seed, Authenticator.halves(of: secret).key, at: place),
             let key = SigningKey(seed: seed)
         else { throw Refusal.codeUnknown }
         let first = try await store.firstPerson(own.publicKey)
@@ -158,7 +157,7 @@ package struct Entrance: Sendable {
         }
         let (newcomer, box) = try await newcomer(credentials, own.account, key, sheet: takeover)
         let person = try await store.join(
-            newcomer, invitation: invitation.id, at: Entrance.now)
+            newcomer, invitation: invitation.id, at: SystemClock.seconds)
         guard let person else {
             let holder = try await store.person(login: credentials.login)
             let keys = try await store.keys(of: holder?.id ?? 0)
@@ -187,10 +186,10 @@ package struct Entrance: Sendable {
     ///   separately, so that a stranger cannot lock the user out.
     func logIn(_ login: String, _ password: String, seen: String?) async throws -> Login {
         let isKnown = seen.flatMap { [UInt8](hex: $0) }.flatMap {
-            Seal.decrypt($0, nodeKey, at: Entrance.browser(login))
+            Seal.decrypt($0, nodeKey, at: Authenticator.browser(login))
         }
         let client = isKnown == nil ? "" : seen ?? ""
-        let wait = try await store.attempt(login, of: client, at: Entrance.now)
+        let wait = try await store.attempt(login, of: client, at: SystemClock.seconds)
         guard wait == 0 else { return .wait(seconds: wait) }
         let person = try await store.person(login: login)
         // An unknown name must take equally long.
@@ -218,7 +217,7 @@ package struct Entrance: Sendable {
 
     /// The cookie that marks a browser as having logged in.
     func mark(of login: String) -> String {
-        Seal.encrypt([1], nodeKey, at: Entrance.browser(login)).hex
+        Seal.encrypt([1], nodeKey, at: Authenticator.browser(login)).hex
     }
 
     /// Starts a session. Its cookie both identifies it and decrypts the box key.
@@ -226,10 +225,10 @@ package struct Entrance: Sendable {
         _ person: Int64, _ box: [UInt8], waits: Bool = false
     ) async throws -> String {
         let secret = Seal.random()
-        let (id, key) = Entrance.halves(of: secret)
+        let (id, key) = Authenticator.halves(of: secret)
         try await store.begin(
-            id, of: person, box: Seal.encrypt(box, key, at: Entrance.place(id)), waits: waits,
-            at: Entrance.now)
+            id, of: person, box: Seal.encrypt(box, key, at: Authenticator.place(id)), waits: waits,
+            at: SystemClock.seconds)
         return secret.hex
     }
 
@@ -242,9 +241,9 @@ package struct Entrance: Sendable {
         _ cookie: String
     ) async throws -> (id: [UInt8], session: PortalStore.Session, box: [UInt8])? {
         guard let secret = [UInt8](hex: cookie) else { return nil }
-        let (id, opener) = Entrance.halves(of: secret)
-        guard let session = try await store.session(id, at: Entrance.now),
-            let box = Seal.decrypt(session.box, opener, at: Entrance.place(id))
+        let (id, opener) = Authenticator.halves(of: secret)
+        guard let session = try await store.session(id, at: SystemClock.seconds),
+            let box = Seal.decrypt(session.box, opener, at: Authenticator.place(id))
         else { return nil }
         if !session.waits, session.language != Language.current.code {
             try await store.setLanguage(.current, of: session.person)
@@ -271,7 +270,7 @@ package struct Entrance: Sendable {
             key: key,
             roles: lent.map { roles.intersection($0) } ?? roles,
             sheet: session.sheet.flatMap {
-                Seal.decrypt($0, box, at: Entrance.sheet(session.login))
+                Seal.decrypt($0, box, at: Authenticator.sheet(session.login))
             },
             hasSecond: session.second != nil,
             needsSecond: try await store.requiresCodes(own.account), since: Timestamp(session.since)
@@ -297,12 +296,12 @@ package struct Entrance: Sendable {
             else { return false }
         }
         try await store.act(
-            for: account == visitor.own ? nil : account, Entrance.halves(of: secret).id)
+            for: account == visitor.own ? nil : account, Authenticator.halves(of: secret).id)
         return true
     }
 
     func logOut(_ cookie: String) async throws {
         guard let secret = [UInt8](hex: cookie) else { return }
-        try await store.end(Entrance.halves(of: secret).id)
+        try await store.end(Authenticator.halves(of: secret).id)
     }
 }

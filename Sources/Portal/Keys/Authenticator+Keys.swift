@@ -7,7 +7,7 @@ import SwiftProtobuf
 import Wire
 
 /// Adding keys to accounts, and the keys with which uploads are recorded.
-extension Entrance {
+extension Authenticator {
     private static let uploadRoles: KeyRoles = [.devices, .metering]
 
     /// Adds a key that is stored already, so that nothing is lost if its entry comes late.
@@ -34,11 +34,11 @@ extension Entrance {
     ) async throws {
         var added = [(key: key, roles: roles)]
         // An administrator adds one at the first upload. Others cannot, so they get it now.
-        if Entrance.needsUploadKey(roles), !roles.contains(.admin) {
+        if Authenticator.needsUploadKey(roles), !roles.contains(.admin) {
             added.append((try await storedUploadKey(of: key), roles.intersection(Self.uploadRoles)))
         }
         let keys = try await AccountKeys(of: signer.account, store, client)
-        let expired = keys.expired(at: Entrance.now).prefix(LedgerLimits.keysPerAccount / 2)
+        let expired = keys.expired(at: SystemClock.seconds).prefix(LedgerLimits.keysPerAccount / 2)
         guard keys.all.count - expired.count + added.count <= LedgerLimits.keysPerAccount else {
             throw ClientFailure.refused(
                 Phrase(
@@ -60,7 +60,7 @@ extension Entrance {
     /// people. It is the user's own key if that has no other roles, or if no second one can be had.
     func uploadKey(for key: SigningKey) async throws -> SigningKey {
         guard let record = try await client.validKey(key.publicKey),
-            Entrance.needsUploadKey(record.roles)
+            Authenticator.needsUploadKey(record.roles)
         else { return key }
         let (account, roles) = (record.account, record.roles)
         let least = try await storedUploadKey(of: key)

@@ -1,7 +1,7 @@
 package import Primitives
 
 /// What came of a run.
-package struct Verdict: Sendable {
+package struct SimulationResult: Sendable {
     /// A rule that was broken.
     package struct Violation: Sendable, Equatable, CustomStringConvertible {
         /// `S1` to `S18`, `L1` to `L5`.

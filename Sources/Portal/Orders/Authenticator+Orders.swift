@@ -6,7 +6,7 @@ import Primitives
 import SwiftProtobuf
 import Wire
 
-extension Entrance {
+extension Authenticator {
     /// Stores an order with a new trading key.
     ///
     /// - Returns: whether the ledger has yet to confirm the key.
@@ -18,7 +18,7 @@ extension Entrance {
             publicKey: key.publicKey, account: account,
             seed: Seal.encrypt(key.seed, nodeKey, at: StandingOrder.place(key.publicKey)))
         try await store.add(
-            terms, stored, login: login, next: terms.frequency.time(after: Entrance.now))
+            terms, stored, login: login, next: terms.frequency.time(after: SystemClock.seconds))
         return try await grantKept(key, .trading, by: signer) != nil
     }
 

@@ -3,8 +3,8 @@ import Ledger
 import Primitives
 import Wire
 
-/// An operator's word that an authority may sign again although its votes were lost (D5).
-package struct OperatorWord: Equatable, Sendable {
+/// An operator's confirmation that an authority whose votes were lost may sign again (D5).
+package struct ResumeConfirmation: Equatable, Sendable {
     /// Names of authorities that will not come back and are not waited for.
     package let without: [String]
     /// What only lost machines knew to be final may be decided anew.
@@ -15,7 +15,7 @@ package struct OperatorWord: Equatable, Sendable {
         self.givesUpLostBlocks = givesUpLostBlocks
     }
 
-    /// The word with keys in the place of names.
+    /// The confirmation with keys instead of names.
     ///
     /// - Throws: ``NodeError/unknownAuthority(_:known:)``.
     func resolved(in authorities: AuthoritySet) throws(NodeError) -> ResumptionWord {

@@ -24,7 +24,7 @@ struct ReplicaLoop {
     /// Transactions for the authorities that were not sent yet.
     var outgoing: [Data] = []
     /// Who waits until the state is up to date, by number, and the last number.
-    var inquirers: [UInt64: Verdict] = [:]
+    var inquirers: [UInt64: PendingDecision] = [:]
     var lastInquiry: UInt64 = 0
     /// When operators were last told, by uptime.
     var shownAt: UInt64 = 0

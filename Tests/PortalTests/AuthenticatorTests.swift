@@ -10,7 +10,7 @@ import Wire
 @testable import Portal
 
 @Suite("Sessions and key holders")
-final class EntranceTests {
+final class AuthenticatorTests {
     private typealias Sample = AccessSamples
     private let folder = NSTemporaryDirectory() + "drec-portal-\(UUID().uuidString)"
     private var path: String { folder + "/portal.sqlite" }
@@ -40,22 +40,22 @@ final class EntranceTests {
             }
         }
         let store = try PortalStore(path: path)
-        let entrance = try Entrance(
+        let authenticator = try Authenticator(
             store: store, client: NodeClient(transport: node), folder: folder)
-        let code = try await entrance.keep(Sample.signingKey(1), of: Sample.own, for: "Ann")
+        let code = try await authenticator.keep(Sample.signingKey(1), of: Sample.own, for: "Ann")
         let cookie = try await Language.$current.withValue(.pseudo) {
-            try await entrance.join(
+            try await authenticator.join(
                 code, as: Credentials(login: "ann", name: "Ann", password: "any"))
         }
-        try await entrance.hasher.stop()
+        try await authenticator.hasher.stop()
         #expect(try await store.language(of: "ann") == .pseudo)
-        #expect(try await entrance.visitor(cookie)?.roles == [.metering, .trading])
+        #expect(try await authenticator.visitor(cookie)?.roles == [.metering, .trading])
         #expect(node.takeCount() == 2)
         #expect(try await store.language(of: "ann") == .english)
 
-        let session = try #require(try await entrance.open(cookie))
+        let session = try #require(try await authenticator.open(cookie))
         try await store.act(for: Sample.other, session.id)
-        let acting = try #require(try await entrance.visitor(cookie))
+        let acting = try #require(try await authenticator.visitor(cookie))
         #expect(acting.accountName == "Lake Farm" && acting.roles == .metering)
         #expect(node.takeCount() == 3)
     }
