@@ -65,7 +65,10 @@ package protocol LedgerGateway: Sendable {
     func transactionBytes(at index: LogIndex) async throws -> [UInt8]?
 
     func key(_ key: PublicKey) async throws -> KeyRecord?
-    func device(externalID hash: Digest) async throws -> DeviceRecord?
+    /// The device of each hash of an external id.
+    func devices(externalIDs hashes: [Digest]) async throws -> [DeviceRecord?]
+    /// Each period's readings, newest first, for as many periods as fit into `limit` readings.
+    func reads(touching periods: [DevicePeriod], limit: Int) async throws -> [[ReadRecord]]
     /// The latest months first.
     func months(
         of device: DeviceID, before: CivilMonth?, limit: Int

@@ -11,8 +11,8 @@ extension SampleGateway {
         key == records.key.key ? records.key : nil
     }
 
-    func device(externalID hash: Digest) async throws -> DeviceRecord? {
-        hash == SampleRecords.digest(0x33) ? records.devices.first : nil
+    func devices(externalIDs hashes: [Digest]) async throws -> [DeviceRecord?] {
+        hashes.map { $0 == SampleRecords.digest(0x33) ? records.devices.first : nil }
     }
 
     func issuance(of device: DeviceID, from first: CivilMonth) async throws -> IssuanceRecord {

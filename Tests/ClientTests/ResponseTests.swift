@@ -72,7 +72,8 @@ struct ResponseTests {
             AnyResource(list: .verifications()),
             AnyResource(list: .attestors),
             AnyResource(list: .offers()),
-            AnyResource(list: .certificates(registry: "x", block: "x", numbers: 1...2)),
+            AnyResource(
+                list: .certificates(registry: "x", block: "x", numbers: 1...2, awaiting: account)),
             AnyResource(list: .programmes),
             AnyResource(list: .reservations()),
             AnyResource(list: .reservedDevices(of: entry, owner: account)),
@@ -110,7 +111,8 @@ struct ResponseTests {
         let document = try OpenAPIDocument()
         let member = [
             AnyResource(Resource<V1.Operation>(MemberResource.operation.path)),
-            AnyResource(MemberResource.dryRun),
+            AnyResource(MemberResource.dryRun), AnyResource(MemberResource.resolvedDevices),
+            AnyResource(MemberResource.resolvedReads),
         ]
         for resource in try resources() + member {
             let operation = try document.operation(AnyResource.route(resource.path))

@@ -28,6 +28,18 @@ package protocol ListedGateway: LedgerGateway {
 extension ListedGateway {
     package var toldCount: ListCount? { nil }
 
+    package func reads(
+        touching periods: [DevicePeriod], limit: Int
+    ) async throws -> [[ReadRecord]] {
+        var result: [[ReadRecord]] = []
+        for period in periods {
+            let all = try await reads(of: period.device, before: nil, limit: limit)
+            result.append(
+                all.filter { $0.window.start <= period.end && $0.window.end >= period.start })
+        }
+        return result
+    }
+
     /// One of the first device, half met.
     package var listedReservations: [ReservationRecord] {
         var value = ProtoReservationValue()

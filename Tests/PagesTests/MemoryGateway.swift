@@ -97,8 +97,8 @@ struct MemoryGateway: ListedGateway {
     func transactionBytes(at index: LogIndex) async throws -> [UInt8]? { nil }
 
     func key(_ key: PublicKey) async throws -> KeyRecord? { keys.first { $0.key == key } }
-    func device(externalID hash: Digest) async throws -> DeviceRecord? {
-        devices.first { $0.value.externalIDHash == Data(hash.bytes) }
+    func devices(externalIDs hashes: [Digest]) async throws -> [DeviceRecord?] {
+        hashes.map { hash in devices.first { $0.value.externalIDHash == Data(hash.bytes) } }
     }
     func months(
         of device: DeviceID, before: CivilMonth?, limit: Int

@@ -30,8 +30,7 @@ struct OperationAnswer: Described {
     }
 
     private static let trouble = Kind<NodeTrouble>.object {
-        // An open set of words: later versions have more.
-        Field("kind", Kind<String>(.choice([])) { .code($0) }) { $0.kind.rawValue }
+        Field("kind", .text, "A word for programs; later versions have more.") { $0.kind.rawValue }
         Field("reason", .text, "What is wrong.") { $0.reason }
         Field("advice", .text, "What to do.") { $0.advice }
     }

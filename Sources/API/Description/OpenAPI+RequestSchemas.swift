@@ -17,9 +17,27 @@ extension OpenAPI {
                 "account": .account, "reads": .open("ReadColumns in Protobuf's JSON."),
                 "replaces": .list(.open("ReplacedReads in Protobuf's JSON: withdrawn first.")),
             ], optional: ["replaces"]),
+        "ExternalIds": .object(["externalIdHashes": .list(.hash)]),
+        "ResolvedDevices": .object([
+            "resolved": .small, "index": requestIndices, "device": .list(.number),
+            "owner": .list(.number), "country": .list(.country), "capacityWatts": .list(.number),
+            "longitudeHundredths": .list(.small), "commissioned": seconds, "registered": seconds,
+            "effective": seconds, "meterClaimedUntil": seconds,
+        ]),
+        "DevicePeriods": .object(["device": .list(.natural), "start": seconds, "end": seconds]),
+        "ResolvedReads": .object([
+            "resolved": .described(.small, "The periods that fitted; request the others again."),
+            "index": requestIndices, "start": seconds, "end": seconds, "wattHours": .list(.number),
+            "kind": .described(.list(.small), "ReadKind of transaction.proto."),
+            "entry": .list(.number), "row": .list(.small),
+        ]),
         "Submissions": .object(["transactions": .list(.ref("SignedTransaction"))]),
         "SignedTransaction": .open("SignedTransaction in Protobuf's JSON."),
         "Profile": .open("Fields with salts, as the registry keeps them."),
         "EraseOrder": .object(["publicKey": .hash, "signature": .hex]),
     ]
+
+    private static let requestIndices = Shape.described(
+        .list(.small), "For each row the position of its item in the request, from 0.")
+    private static let seconds = Shape.described(.list(.natural), "Seconds since 1970.")
 }

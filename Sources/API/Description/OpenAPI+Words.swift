@@ -36,6 +36,7 @@ extension OpenAPI {
         "registry": "Anchored for this registry. Capitals, blanks and punctuation do not count.",
         "block": "Anchored in this block, compared like `registry`: `-` finds those without one.",
         "numbers": "Anchored with at least one of these numbers of a registry.",
+        "awaiting": "Only those that this registrar has yet to answer or to retire.",
         "after": "The size of an earlier log, which the current log is proved to extend.",
         "depth": "How far back the proof goes. By default, as far as fits 1 MB.",
         "withCountry": "Whether to prove the country even if only that needs format 6.",

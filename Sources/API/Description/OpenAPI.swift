@@ -236,6 +236,7 @@ enum OpenAPI {
         "ids": .text("Ids of the list's items."),
         "registry": .text("A name."), "block": .text("A name."),
         "numbers": .form("^(0|[1-9][0-9]{0,19})\\.\\.(0|[1-9][0-9]{0,19})$", example: "501..504"),
+        "awaiting": .account,
         "buyer": .account, "after": .natural, "q": .text("An id of any kind, or a name."),
         "month": .form("^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$", example: "2021-11"),
     ]

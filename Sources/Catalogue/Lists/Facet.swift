@@ -55,6 +55,8 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case certificateBlock = -12
     case certificateFirstNumber = -13
     case certificateLastNumber = -14
+    /// The registrar who has yet to answer or retire.
+    case certificateAwaiting = -15
 
     /// Facets that a query may name although its list has no filter for them.
     package static let lookups: [Facet] = [.deviceMeter, .deviceLikeness, .projectFacility]

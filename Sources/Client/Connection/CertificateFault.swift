@@ -16,7 +16,7 @@ enum CertificateFault {
     }
 
     /// How long the second look may take.
-    private static let patience = TimeAmount.seconds(10)
+    private static let timeout = TimeAmount.seconds(10)
 
     /// Nil where the error is not about a certificate.
     static func reason(of error: any Error, at address: URL) async -> String? {
@@ -68,7 +68,7 @@ enum CertificateFault {
         var seen: Seen?
         do {
             _ = try await client.execute(
-                HTTPClientRequest(url: address.absoluteString), timeout: patience)
+                HTTPClientRequest(url: address.absoluteString), timeout: timeout)
         } catch {
             seen = error as? Seen
         }

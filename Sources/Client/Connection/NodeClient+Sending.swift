@@ -10,7 +10,7 @@ extension NodeClient {
         let request = NodeRequest(
             method: method, url: try checked(url), headers: headers.compactMapValues(\.self),
             body: body)
-        RequestCounter.current?.increment()
+        RequestCounter.current?.add(1)
         var waited: UInt64 = 0
         while true {
             let answer = try await perform(request, by: transport.send)

@@ -11,15 +11,15 @@ package struct NodeClient: Sendable {
     /// Receives progress messages for the terminal.
     let note: @Sendable (String) -> Void
 
-    /// - Parameter patience: the longest wait for a response to start or to continue.
+    /// - Parameter timeout: the longest wait for a response to start or to continue.
     package init(
-        publicURL: String, memberURL: String, patience: TimeAmount = .seconds(60),
+        publicURL: String, memberURL: String, timeout: TimeAmount = .seconds(60),
         note: @escaping @Sendable (String) -> Void = { _ in }
     ) {
         self.publicURL = publicURL
         self.memberURL = memberURL
         self.note = note
-        transport = HTTPTransport(timeout: patience)
+        transport = HTTPTransport(timeout: timeout)
     }
 
     /// A client of a node in this process. Its requests name the hosts `public` and `member`.

@@ -10,5 +10,5 @@ package final class RequestCounter: Sendable {
 
     package var count: Int { requests.load(ordering: .relaxed) }
 
-    func increment() { requests.add(1, ordering: .relaxed) }
+    package func add(_ count: Int) { requests.add(count, ordering: .relaxed) }
 }

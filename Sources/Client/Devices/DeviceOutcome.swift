@@ -23,6 +23,10 @@ package struct DeviceOutcome: Sendable {
 }
 
 extension ClientDirectory {
+    package mutating func prepare(for rows: [DeviceRow]) async throws {
+        try await prepare(for: rows.filter { ($0.client ?? "").isEmpty }.map(\.externalID))
+    }
+
     /// The owner of a row's device. A new device in a table without clients is the aggregator's.
     ///
     /// - Throws: ``Intake/ImportProblem``.

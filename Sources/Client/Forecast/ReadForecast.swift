@@ -21,7 +21,7 @@ package struct ReadForecast {
 
     /// The checked rows of one registered device, in time order.
     package struct Series {
-        package let device: V1.Device
+        package let device: ResolvedDevice
         package var rows: [(record: Intake.ReadRecord, outcome: Outcome)]
     }
 

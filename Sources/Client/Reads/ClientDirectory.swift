@@ -13,35 +13,70 @@ package struct ClientDirectory {
         package let name: String
         /// Whether it has delegated the role that the file needs.
         let isPermitted: Bool
+        /// Whether the aggregator's fleet includes its devices.
+        let isInFleet: Bool
+        /// Nil for the aggregator, whose devices are not counted here.
+        let devices: UInt64?
     }
 
-    /// The devices of a client with more than this many are looked up one by one.
-    private static let listedDevices = 5_000
+    /// Listing a device costs about as much as resolving this many hashes.
+    private static let listingCost: UInt64 = 10
 
     /// The aggregator comes first.
     package let members: [Member]
     private let client: NodeClient
     /// Members by id and by name, in lower case.
     private var named: [String: [Member]] = [:]
-    private var listed: [AccountID: (hashes: Set<Digest>, isComplete: Bool)] = [:]
+    /// The members that may have devices.
+    private let owners: [AccountID]
+    /// Hashes of registered devices: all of them, or those of the ``resolved`` ids.
+    private var registered: Set<Digest> = []
+    private var resolved: Set<ExternalID> = []
+    private var hasAllDevices = false
 
     package init(of aggregator: AccountID, role: KeyRoles, _ client: NodeClient) async throws {
         self.client = client
         let own = Member(
-            id: aggregator, name: try await client.get(.account(aggregator)).name, isPermitted: true
-        )
+            id: aggregator, name: try await client.get(.account(aggregator)).name,
+            isPermitted: true, isInFleet: true, devices: nil)
         members =
             [own]
             + (try await client.clients(TotalsQuery(aggregator))).map {
                 Member(
                     id: $0.account.id, name: $0.account.name,
-                    isPermitted: $0.roles.isSuperset(of: role))
+                    isPermitted: $0.roles.isSuperset(of: role), isInFleet: !$0.roles.isEmpty,
+                    devices: $0.totals.devices.counts.values.reduce(0, +))
             }
+        owners = members.filter { $0.devices != 0 }.map(\.id)
         for member in members {
             for key in Set([member.id.description, member.name].map(Self.key)) {
                 named[key, default: []].append(member)
             }
         }
+    }
+
+    /// Finds the owners of many ids together, so that ``owner(of:)`` needs no request for them.
+    ///
+    /// An id without a client has a hash for each client. If that makes too many, all devices are
+    /// listed instead, once.
+    package mutating func prepare(for ids: [ExternalID]) async throws {
+        let new = hasAllDevices ? [] : Set(ids.filter(\.client.isEmpty)).subtracting(resolved)
+        guard !new.isEmpty else { return }
+        let cost = UInt64((resolved.count + new.count) * (owners.count - 1))
+        let listing = Self.listingCost * members.compactMap(\.devices).reduce(0, +)
+        if cost <= max(listing, UInt64(DevicePeriod.requestLimit)),
+            let found = try await client.resolve(
+                new.flatMap { id in owners.map { DeviceNaming.hash(of: id, owner: $0) } })
+        {
+            registered.formUnion(found.keys)
+            resolved.formUnion(new)
+            return
+        }
+        try await listDevices(of: TotalsQuery(members[0].id, withClients: true))
+        for member in members where !member.isInFleet && member.devices != 0 {
+            try await listDevices(of: TotalsQuery(member.id))
+        }
+        hasAllDevices = true
     }
 
     /// The client that the row names, or else the only one with a device of this id.
@@ -90,29 +125,21 @@ package struct ClientDirectory {
 
     /// Clients that lack the role count too, or their rows would go to another client's device.
     private mutating func members(with id: ExternalID) async throws -> [Member] {
-        var found: [Member] = []
-        for member in members {
-            let hash = DeviceNaming.hash(of: id, owner: member.id)
-            let (hashes, isComplete) = try await devices(of: member.id)
-            if hashes.contains(hash) {
-                found.append(member)
-            } else if !isComplete, try await DeviceNaming.device(hash, client) != nil {
-                found.append(member)
-            }
+        try await prepare(for: [id])
+        return members.filter {
+            $0.devices != 0 && registered.contains(DeviceNaming.hash(of: id, owner: $0.id))
         }
-        return found
     }
 
-    private mutating func devices(of owner: AccountID) async throws -> (Set<Digest>, Bool) {
-        if let known = listed[owner] { return known }
-        var hashes: Set<Digest> = []
-        try await client.forEach(.devices(owner: owner)) { device in
-            if let hash = device.externalIdHash { hashes.insert(hash) }
-            return hashes.count < Self.listedDevices
+    private mutating func listDevices(of scope: TotalsQuery) async throws {
+        var query = FleetQuery(scope)
+        query.count = FleetQuery.counts.upperBound
+        while true {
+            let page = try await client.get(.fleet(query))
+            registered.formUnion(page.items.map(\.externalIdHash))
+            query.offset += query.count
+            if query.offset >= page.total { return }
         }
-        let result = (hashes, hashes.count < Self.listedDevices)
-        listed[owner] = result
-        return result
     }
 
     private static func key(_ name: String) -> String {

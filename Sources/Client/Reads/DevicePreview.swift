@@ -6,14 +6,16 @@ import Primitives
 package struct DevicePreview {
     package let id: ExternalID
     package let series: SeriesSurvey
-    package let device: V1.Device?
+    package let device: ResolvedDevice?
     private let kind: ValueKind
     /// Whether times without an offset are read as UTC.
     private let isUTC: Bool
     /// Another device with the very same values.
     private let double: ExternalID?
 
-    package init(_ id: ExternalID, _ series: SeriesSurvey, in file: ReadFile, device: V1.Device?) {
+    package init(
+        _ id: ExternalID, _ series: SeriesSurvey, in file: ReadFile, device: ResolvedDevice?
+    ) {
         (self.id, self.series, self.device) = (id, series, device)
         (kind, isUTC, double) = (file.kind, file.isUTC, file.doubles[id])
     }

@@ -25,10 +25,10 @@ struct PaymentEnergy {
 
     func derive(_ file: inout PaymentFile, _ recorded: inout RecordedReads) async throws {
         let now = SystemClock.now
-        for (id, payments) in Dictionary(grouping: file.payments, by: \.device) {
-            guard let device = try await recorded.device(id),
-                let first = payments.first, let last = payments.last
-            else {
+        let byDevice = Dictionary(grouping: file.payments, by: \.device)
+        let paid = try await paidDevices(byDevice, &recorded)
+        for (id, payments) in byDevice {
+            guard let (device, reads) = paid[id], let first = payments.first else {
                 // The importer refuses them as it does any row of an unknown device.
                 for payment in payments { file.derive(.zero, from: payment) }
                 continue
@@ -37,8 +37,6 @@ struct PaymentEnergy {
             if device.effective > first.start {
                 revisions = try await recorded.client.all(.revisions(of: device.id))
             }
-            let reads = try await RecordedNear.reads(
-                of: device.id, between: first.start, and: last.end, recorded.client)
             let known = Dictionary(reads.map { ($0.row.start, $0.row) }) { one, _ in one }
             for payment in payments {
                 // The ledger judges a window by the revision at its start (L2).
@@ -60,6 +58,25 @@ struct PaymentEnergy {
                     file.derive(payment.end > now ? nil : energy(payment, details), from: payment)
                 }
             }
+        }
+    }
+
+    /// The registered devices, each with its readings in the time that was paid for.
+    private func paidDevices(
+        _ payments: [ExternalID: [PaymentFile.Payment]], _ recorded: inout RecordedReads
+    ) async throws -> [ExternalID: (V1.Device, [RecordedReads.Read])] {
+        var periods: [ExternalID: DevicePeriod] = [:]
+        try await recorded.resolve(payments.keys)
+        for (id, payments) in payments {
+            guard let device = try await recorded.device(id)?.id, let first = payments.first,
+                let last = payments.last
+            else { continue }
+            periods[id] = DevicePeriod(device, from: first.start, to: max(first.start, last.end))
+        }
+        let devices = try await recorded.client.devices(periods.values.map(\.device))
+        let reads = try await recorded.reads(touching: Array(periods.values))
+        return periods.compactMapValues { period in
+            devices[period.device].map { ($0, reads[period.device] ?? []) }
         }
     }
 

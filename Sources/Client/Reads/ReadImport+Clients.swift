@@ -1,13 +1,14 @@
-import Intake
+package import Intake
 import Ledger
 import Localization
-import Primitives
+package import Primitives
 
 /// Divides a file among the accounts that own its devices. Most files have one.
 extension ReadImport {
     /// The readable rows of registered devices; the others are reported.
     mutating func ofKnownDevices(_ items: [ReadRows.Item]) async throws -> [Intake.ReadRecord] {
         var records: [Intake.ReadRecord] = []
+        try await recorded.resolve(items.compactMap { try? $0.get().externalID })
         for item in items {
             switch item {
             case .failure(let problem): report.refuse(nil, RefusedRow(problem))
@@ -25,6 +26,9 @@ extension ReadImport {
         }
         return records
     }
+
+    /// The account of a submitted row; the importing one if no single client fits.
+    package func owner(of id: ExternalID) -> AccountID { recorded.knownOwner(id) }
 
     /// Each owner's rows in the file's order, as many at a time as a transaction takes.
     func byOwner(_ records: [Intake.ReadRecord]) -> [(AccountID, [Intake.ReadRecord])] {
@@ -54,8 +58,7 @@ extension ReadImport {
 
     /// Reports a row that the node's dry run would wrongly accept.
     private mutating func admits(_ record: Intake.ReadRecord) async throws -> Bool {
-        if let device = try await recorded.device(record.externalID),
-            let until = try await meters.claimedUntil(device, signer.client),
+        if let until = try await recorded.device(record.externalID)?.meterClaimedUntil,
             record.start ?? record.end < until
         {
             let detail = Phrase("Another device had its meter until {time}.", ["time": until])

@@ -47,12 +47,13 @@ extension ReadImport {
     ) async throws -> ([Replacement], used: Set<Intake.ReadRecord.Place>) {
         var found: [Replacement] = []
         var used: Set<Intake.ReadRecord.Place> = []
+        let around = try await recorded.around(records)
         for records in ReadImport.byDevice(records) {
             guard let name = records.first?.externalID, let device = try await recorded.device(name)
             else { continue }
             let counters = records.filter { $0.kind == .aggregate }
             var reads: [RecordedReads.Read] = []
-            for read in try await recorded.around(records, of: device.id) {
+            for read in around[device.id] ?? [] {
                 // A counter also bounds the next window, whatever its energy.
                 guard !ofEmptyOnly || read.row.energy == .zero || !counters.isEmpty else {
                     continue

@@ -13,11 +13,16 @@ extension ReadImport {
         _ records: [Intake.ReadRecord]
     ) async throws -> [Intake.ReadRecord] {
         var misplaced: Set<Intake.ReadRecord.Place> = []
+        var starts: [(counter: Intake.ReadRecord, device: DeviceID)] = []
         for rows in ReadImport.byDevice(records.filter { $0.kind == .aggregate }) {
             guard let first = rows.min(by: { $0.end < $1.end }),
                 let device = try await mayHaveNewMeter(first)
             else { continue }
-            let near = try await recorded.around([first], of: device).map(\.row)
+            starts.append((first, device))
+        }
+        let around = try await recorded.around(starts.map(\.counter))
+        for (first, device) in starts {
+            let near = (around[device] ?? []).map(\.row)
             // A counter that only closes a gap before other readings starts nothing.
             guard let next = near.first(where: { $0.end > first.end }),
                 next.kind == .aggregate || near.contains(where: { $0.start < first.end })
@@ -50,27 +55,27 @@ extension ReadImport {
     /// them was left out. It is not recorded, since a new meter may also read higher.
     /// The same happens where a corrected counter's reading was withdrawn, and the counter stayed.
     mutating func noteUncountedEnergy(in records: [Intake.ReadRecord]) async throws {
+        var devices: [[Intake.ReadRecord]] = []
         for rows in ReadImport.byDevice(records.filter { $0.kind == .aggregate }) {
             guard rows.count > 1 else { continue }
             let mayBeNew = try await mayHaveNewMeter(rows[0]) != nil
             guard mayBeNew || restarted.contains(rows[0].externalID) else { continue }
-            let counters = rows.sorted { $0.end < $1.end }
-            let windows = try await recorded.windows(at: counters)
-            let rises = zip(counters, counters.dropFirst()).filter { last, next in
-                next.nanoWattHours.wattHours > last.nanoWattHours.wattHours
-                    && windows[next.place]?.row.end != next.end
-            }
-            guard !rises.isEmpty else { continue }
-            let matches = try await recorded.find(rises.map(\.1))
-            for (last, next) in rises where matches[next.place]?.isSame == true {
-                let (from, to) = (last.nanoWattHours.wattHours, next.nanoWattHours.wattHours)
-                signer.client.note(
-                    "line \(next.line), \(next.externalID): this counter only starts a new count, "
-                        + "as after a handover or a withdrawal. The "
-                        + "\((to.rawValue - from.rawValue).thousandth) kWh since \(last.end) are "
-                        + "not recorded. If both counters are of one meter, submit that energy as "
-                        + "a row with a start and an end.")
-            }
+            devices.append(rows.sorted { $0.end < $1.end })
+        }
+        let windows = try await recorded.windows(at: devices.flatMap(\.self))
+        let rises = devices.flatMap { zip($0, $0.dropFirst()) }.filter { last, next in
+            next.nanoWattHours.wattHours > last.nanoWattHours.wattHours
+                && windows[next.place]?.row.end != next.end
+        }
+        let matches = try await recorded.find(rises.map(\.1))
+        for (last, next) in rises where matches[next.place]?.isSame == true {
+            let (from, to) = (last.nanoWattHours.wattHours, next.nanoWattHours.wattHours)
+            signer.client.note(
+                "line \(next.line), \(next.externalID): this counter only starts a new count, "
+                    + "as after a handover or a withdrawal. The "
+                    + "\((to.rawValue - from.rawValue).thousandth) kWh since \(last.end) are "
+                    + "not recorded. If both counters are of one meter, submit that energy as "
+                    + "a row with a start and an end.")
         }
     }
 }

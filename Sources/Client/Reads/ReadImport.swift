@@ -48,7 +48,6 @@ package struct ReadImport {
     var recorded: RecordedReads
     /// Shows what a replacement withdraws, and throws if the user does not want that.
     package var confirm: ((String) throws -> Void)?
-    var meters = ForgottenMeters()
     var report: ReadReport
     /// Readings above the expected generation.
     var exceptional: [Intake.ReadRecord] = []

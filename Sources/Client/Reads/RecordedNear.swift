@@ -8,12 +8,38 @@ import Wire
 struct RecordedNear {
     private(set) var starting: [Timestamp: RecordedReads.Read] = [:]
     private(set) var ending: [Timestamp: RecordedReads.Read] = [:]
+    private let starts: Set<Timestamp>
+    /// Of the rows that state no start.
+    private let ends: Set<Timestamp>
 
-    /// Asks the node, latest first: neighbours together, and nothing of what lies between rows that
-    /// are far apart.
-    init(_ records: [Intake.ReadRecord], of device: DeviceID, _ client: NodeClient) async throws {
-        let starts = Set(records.compactMap(\.start))
-        let ends = Set(records.filter { $0.start == nil }.map(\.end))
+    private init(_ records: [Intake.ReadRecord]) {
+        starts = Set(records.compactMap(\.start))
+        ends = Set(records.filter { $0.start == nil }.map(\.end))
+    }
+
+    static func find(
+        _ records: [DeviceID: [Intake.ReadRecord]], _ client: NodeClient
+    ) async throws -> [DeviceID: RecordedNear] {
+        var result = records.mapValues(RecordedNear.init)
+        let times = result.sorted { $0.key < $1.key }.flatMap { device, near in
+            near.starts.union(near.ends).sorted().map { DevicePeriod(device, from: $0, to: $0) }
+        }
+        if let reads = try await client.resolve(times) {
+            for read in reads.joined() { result[read.row.device]?.add(read) }
+        } else {
+            for device in records.keys { try await result[device]?.readPages(of: device, client) }
+        }
+        return result
+    }
+
+    private mutating func add(_ read: RecordedReads.Read) {
+        let (start, end) = (read.row.start, read.row.end)
+        if starts.contains(start) || ends.contains(start) { starting[start] = read }
+        if ends.contains(end) { ending[end] = read }
+    }
+
+    /// For a node of 0.6.0: reads the device's list, and skips the time between distant rows.
+    private mutating func readPages(of device: DeviceID, _ client: NodeClient) async throws {
         // A window that ends at a moment starts before it: where one is wanted, look further.
         var wanted = (starts.map { ($0, false) } + ends.map { ($0, true) })
             .sorted { $0.0 > $1.0 }[...]
@@ -23,16 +49,10 @@ struct RecordedNear {
             let limit = min(V1.pageLimit, max(10, wanted.count + 1))
             let answer = try await client.page(
                 .readings(of: device, before: Timestamp(before)), limit: limit)
-            var oldest: Timestamp?
-            for read in answer.items.map(RecordedReads.Read.init) {
-                let (start, end) = (read.row.start, read.row.end)
-                if starts.contains(start) || ends.contains(start) { starting[start] = read }
-                if ends.contains(end) { ending[end] = read }
-                oldest = start
-            }
-            guard answer.next != nil, let oldest, oldest.rawValue < before else {
-                return
-            }
+            for reading in answer.items { add(RecordedReads.Read(reading)) }
+            guard answer.next != nil, let oldest = answer.items.last?.start,
+                oldest.rawValue < before
+            else { return }
             reach = oldest.rawValue
             wanted = wanted.drop { moment, isEnd in isEnd ? oldest < moment : oldest <= moment }
         }
@@ -53,24 +73,10 @@ struct RecordedNear {
     ) async throws -> RecordedReads.Read? {
         try await client.first(.readings(of: device)).map(RecordedReads.Read.init)
     }
-
-    /// The reads that have a part between two moments, latest first.
-    static func reads(
-        of device: DeviceID, between start: Timestamp, and end: Timestamp, _ client: NodeClient
-    ) async throws -> [RecordedReads.Read] {
-        var found: [RecordedReads.Read] = []
-        try await client.forEach(.readings(of: device, before: end)) { reading in
-            // Windows never overlap, so all that follow end earlier still.
-            guard reading.end > start else { return false }
-            found.append(RecordedReads.Read(reading))
-            return true
-        }
-        return found
-    }
 }
 
 extension RecordedReads.Read {
-    fileprivate init(_ reading: V1.Reading) {
+    init(_ reading: V1.Reading) {
         self.init(row: ReadRow(reading), entry: reading.entry, place: UInt64(clamping: reading.row))
     }
 }

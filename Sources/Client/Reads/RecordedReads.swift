@@ -35,7 +35,8 @@ package struct RecordedReads {
 
     let client: NodeClient
     let owner: AccountID
-    private var devices: [ExternalID: V1.Device?] = [:]
+    private var devices: [ExternalID: ResolvedDevice?] = [:]
+    private var meters = ForgottenMeters()
     private var entries: [LogIndex: [ReadRow]] = [:]
     /// The batch's counters of devices that it corrects: see ``corrected(_:_:among:)``.
     private var fileCounters: [DeviceID: [Timestamp: UInt64]] = [:]
@@ -43,6 +44,8 @@ package struct RecordedReads {
     var payments: [ExternalID: Set<Timestamp>]?
     /// Whose the rows are where a file names no device at all.
     package var unnamed: ExternalID?
+    /// False for a preview, which needs only the public port and so makes a request per device.
+    package var usesMemberPort = true
     /// The way in which the file arrived.
     package var source = ProtoChannel.csv
     var channel: ProtoChannel { payments == nil ? source : .paymentEvent }
@@ -64,12 +67,33 @@ package struct RecordedReads {
         fileCounters = [:]
     }
 
-    /// The device that the owner calls so, nil where there is none.
-    package mutating func device(_ id: ExternalID) async throws -> V1.Device? {
+    /// Looks many devices up together, so that ``device(_:)`` needs no request for them.
+    package mutating func resolve(_ ids: some Sequence<ExternalID>) async throws {
+        guard usesMemberPort else { return }
+        let new = Array(Set(ids.lazy.filter { [devices] in devices[$0] == nil }))
+        try await clients?.prepare(for: new)
+        var hashes: [(id: ExternalID, hash: Digest)] = []
+        for id in new {
+            guard let owner = try await owner(of: id) else {
+                devices[id] = .some(nil)
+                continue
+            }
+            hashes.append((id, DeviceNaming.hash(of: id, owner: owner)))
+        }
+        guard let found = try await client.resolve(hashes.map(\.hash)) else { return }
+        for (id, hash) in hashes { devices[id] = .some(found[hash]) }
+    }
+
+    /// The device with this external id, or nil. It needs only the node's public port.
+    package mutating func device(_ id: ExternalID) async throws -> ResolvedDevice? {
         if let known = devices[id] { return known }
-        var device: V1.Device?
-        if let owner = try await owner(of: id) {
-            device = try await DeviceNaming.device(DeviceNaming.hash(of: id, owner: owner), client)
+        var device: ResolvedDevice?
+        if let owner = try await owner(of: id),
+            let found = try await DeviceNaming.device(
+                DeviceNaming.hash(of: id, owner: owner), client)
+        {
+            device = ResolvedDevice(
+                found, meterClaimedUntil: try await meters.claimedUntil(found, client))
         }
         devices[id] = .some(device)
         return device
@@ -115,15 +139,12 @@ package struct RecordedReads {
     package mutating func find(_ records: [Intake.ReadRecord]) async throws -> [Intake.ReadRecord
         .Place: Match]
     {
-        var wanted: [DeviceID: [Intake.ReadRecord]] = [:]
-        for record in records {
-            guard let device = try await device(record.externalID)?.id else { continue }
-            wanted[device, default: []].append(record)
-        }
+        let wanted = byDevice(records)
+        let nearby = try await RecordedNear.find(wanted, client)
         var matches: [Intake.ReadRecord.Place: Match] = [:]
-        for (device, records) in wanted.sorted(by: { $0.key < $1.key }) {
-            let near = try await RecordedNear(records, of: device, client)
-            var counters: [Intake.ReadRecord] = []
+        var counters: [Intake.ReadRecord] = []
+        for (device, near) in nearby.sorted(by: { $0.key < $1.key }) {
+            let records = wanted[device] ?? []
             let values = fileCounters[device] ?? RecordedReads.values(ofCounters: records)
             for record in records {
                 if record.kind == .aggregate {
@@ -137,10 +158,18 @@ package struct RecordedReads {
                         read: read)
                 }
             }
-            let last = try await lastCounter(counters, of: device)
-            matches.merge(last) { $1 }
+        }
+        for (owner, records) in Dictionary(grouping: counters, by: { knownOwner($0.externalID) }) {
+            matches.merge(try await lastCounters(byDevice(records), of: owner)) { $1 }
         }
         return matches
+    }
+
+    /// Omits the records of devices that are unknown or were not looked up.
+    private func byDevice(_ records: [Intake.ReadRecord]) -> [DeviceID: [Intake.ReadRecord]] {
+        records.reduce(into: [:]) { result, record in
+            if let device = known(record.externalID) { result[device, default: []].append(record) }
+        }
     }
 
     /// The recorded window that each counter ends, or else begins. After a correction that is all
@@ -149,24 +178,31 @@ package struct RecordedReads {
         at counters: [Intake.ReadRecord]
     ) async throws -> [Intake.ReadRecord.Place: Read] {
         var found: [Intake.ReadRecord.Place: Read] = [:]
-        for records in ReadImport.byDevice(counters) {
-            guard let device = records.first.flatMap({ known($0.externalID) }) else { continue }
-            let near = try await RecordedNear(records, of: device, client)
-            for record in records {
+        let wanted = byDevice(counters)
+        for (device, near) in try await RecordedNear.find(wanted, client) {
+            for record in wanted[device] ?? [] {
                 found[record.place] = near.ending[record.end] ?? near.starting[record.end]
             }
         }
         return found
     }
 
-    /// The reads from the first to the last of a device's records, and those that touch them.
-    func around(_ records: [Intake.ReadRecord], of device: DeviceID) async throws -> [Read] {
-        guard let start = records.map({ $0.start ?? $0.end }).min(),
-            let end = records.map(\.end).max()
-        else { return [] }
-        return try await RecordedNear.reads(
-            of: device, between: Timestamp(max(1, start.rawValue) - 1),
-            and: min(.maximum, Timestamp(end.rawValue + 1)), client)
+    /// For each device the readings from its first to its last record, and those that touch them.
+    func around(_ records: [Intake.ReadRecord]) async throws -> [DeviceID: [Read]] {
+        try await reads(
+            touching: byDevice(records).compactMap { device, records in
+                let times = records.flatMap { [$0.start ?? $0.end, $0.end] }.sorted()
+                return times.last.map { DevicePeriod(device, from: times[0], to: $0) }
+            })
+    }
+
+    /// - Parameter periods: at most one for each device.
+    func reads(touching periods: [DevicePeriod]) async throws -> [DeviceID: [Read]] {
+        var found = usesMemberPort ? try await client.resolve(periods) ?? [] : []
+        for period in periods.dropFirst(found.count) {
+            found.append(try await client.readings(touching: period))
+        }
+        return Dictionary(zip(periods.map(\.device), found)) { first, _ in first }
     }
 
     /// The counters that made some reads, by their moments.
@@ -223,28 +259,36 @@ package struct RecordedReads {
         return nil
     }
 
-    /// Matches for the device's last counter, of which no window tells: a dry run of counters that
-    /// must be refused names its moment and its value.
-    private func lastCounter(
-        _ records: [Intake.ReadRecord], of device: DeviceID
+    /// Matches for each device's last counter, which may have no window. A dry run of two counters
+    /// that must be refused reveals its time and its value.
+    private func lastCounters(
+        _ records: [DeviceID: [Intake.ReadRecord]], of owner: AccountID
     ) async throws -> [Intake.ReadRecord.Place: Match] {
-        guard let end = records.map(\.end).max(), end < .maximum else { return [:] }
-        let rows = [end, Timestamp(end.rawValue + 1)].map { moment in
-            ReadRow(
-                device: device, start: Timestamp(0), end: moment, energy: .zero, kind: .aggregate)
+        let probes = records.sorted { $0.key < $1.key }.flatMap { device, records -> [ReadRow] in
+            guard let end = records.map(\.end).max(), end < .maximum else { return [] }
+            return [end, Timestamp(end.rawValue + 1)].map {
+                ReadRow(
+                    device: device, start: Timestamp(0), end: $0, energy: .zero, kind: .aggregate)
+            }
         }
-        let refusals = try await client.refusedRows(
-            rows, account: knownOwner(records[0].externalID))
-        guard let first = refusals.first(where: { $0.row == 0 }), first.limit == end.rawValue,
-            first.refusalCode == .counterNotLater
-        else { return [:] }
-        // Only a counter of zero has none below it.
-        let lower = refusals.first { $0.row == 1 && $0.refusalCode == .counterLower }
-        let energy = WattHours(lower?.limit ?? 0)
         var matches: [Intake.ReadRecord.Place: Match] = [:]
-        for record in records where record.end == end {
-            matches[record.place] = Match(
-                isSame: record.mayCount(as: energy), energy: energy, read: nil)
+        for offset in stride(from: 0, to: probes.count, by: LedgerLimits.readsPerTransaction) {
+            let rows = Array(probes[offset...].prefix(LedgerLimits.readsPerTransaction))
+            let refusals = Dictionary(
+                try await client.refusedRows(rows, account: owner).map { ($0.row, $0) }
+            ) { first, _ in first }
+            for index in stride(from: 0, to: rows.count, by: 2) {
+                let (probe, first, second) = (rows[index], refusals[index], refusals[index + 1])
+                guard first?.refusalCode == .counterNotLater, first?.limit == probe.end.rawValue
+                else { continue }
+                // Only a counter of zero has none below it.
+                let energy = WattHours(
+                    second?.refusalCode == .counterLower ? second?.limit ?? 0 : 0)
+                for record in records[probe.device] ?? [] where record.end == probe.end {
+                    matches[record.place] = Match(
+                        isSame: record.mayCount(as: energy), energy: energy, read: nil)
+                }
+            }
         }
         return matches
     }

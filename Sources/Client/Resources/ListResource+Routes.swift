@@ -167,11 +167,11 @@ extension ListResource<V1.Certificate> {
     /// Nodes of 0.6.0 support only `series`.
     package static func certificates(
         series: SeriesID? = nil, registry: String? = nil, block: String? = nil,
-        numbers: ClosedRange<UInt64>? = nil
+        numbers: ClosedRange<UInt64>? = nil, awaiting registrar: AccountID? = nil
     ) -> Self {
         Self(
             CertificateRecord.list, [.certificateSeries: series],
-            ["registry": registry, "block": block, "numbers": numbers])
+            ["registry": registry, "block": block, "numbers": numbers, "awaiting": registrar])
     }
 }
 

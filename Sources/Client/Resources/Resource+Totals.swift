@@ -9,7 +9,7 @@ extension Resource<AccountTotals> {
     }
 }
 
-extension Resource<V1.Page<V1.ClientAccount>> {
+extension Resource<V1.ClientPage> {
     package static func clients(of query: TotalsQuery, after cursor: String? = nil) -> Self {
         Self(
             AccountRecord.list.path(query.account, "clients"),

@@ -60,6 +60,7 @@ package struct VerifiedReads {
     ) async throws -> ReadComparison {
         let devices = Set(recorded.map(\.device))
         var called: [ExternalID: DeviceID] = [:]
+        try await seen.resolve(file.series.keys)
         for name in file.series.keys {
             if let known = try await seen.device(name)?.id {
                 called[name] = known

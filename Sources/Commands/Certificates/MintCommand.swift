@@ -46,6 +46,7 @@ struct MintCommand: AsyncParsableCommand {
                 try await reading.open(file, &recorded), batchSize: 5_000)
             while let batch = try reads.nextBatch() {
                 recorded.forgetDevices()
+                try await recorded.resolve(batch.compactMap { try? $0.get().externalID })
                 var records: [Intake.ReadRecord] = []
                 for case .success(let record) in batch where record.start != nil {
                     if let placed = try await recorded.placed(record) { records.append(placed) }

@@ -9,7 +9,7 @@ struct NetworkSurvey: Sendable {
     let network: Digest
     let nodes: [LocalNode]
     /// How long a node may take to answer; one that is stopped never does.
-    var patience = TimeAmount.seconds(5)
+    var timeout = TimeAmount.seconds(5)
 
     /// One node's response.
     private struct Finding: Sendable {
@@ -28,7 +28,7 @@ struct NetworkSurvey: Sendable {
     func tell(json: Bool) async throws {
         let clients = try nodes.map { node in
             NodeClient(
-                publicURL: try node.addresses().publicURL, memberURL: "", patience: patience)
+                publicURL: try node.addresses().publicURL, memberURL: "", timeout: timeout)
         }
         var findings = await all(clients) { index in
             await status(of: nodes[index].name, clients[index])

@@ -27,6 +27,12 @@ struct EACCommand: AsyncParsableCommand {
             discussion: "Example: drec eac list")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>
+        @Option(help: "Only those that this registrar has yet to answer or retire.")
+        var awaiting: AccountID?
+
+        func list(of query: inout ListQuery<Item>) -> ListResource<V1.Certificate> {
+            .certificates(awaiting: awaiting)
+        }
 
         func line(_ item: V1.Certificate) -> String {
             let issue = item.issued.map { "issued as number \(item.number ?? 0) on \($0.isoDate)" }

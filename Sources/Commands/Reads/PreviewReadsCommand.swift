@@ -33,6 +33,7 @@ struct PreviewReadsCommand: AsyncParsableCommand {
             throw ValidationError("--account is missing: whose devices these are, such as A2")
         }
         var recorded = RecordedReads(client: member.client, owner: account)
+        recorded.usesMemberPort = false
         let reads = try await reading.open(file, &recorded)
         let summary = ReadSummary(reads)
         if let save {

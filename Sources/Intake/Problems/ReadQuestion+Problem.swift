@@ -166,7 +166,7 @@ extension ReadQuestion {
             Phrase(
                 """
                 Many times occur twice with different values, first in lines {earlier} and \
-                {line}. The file seems to mix several meters: save each one apart.
+                {line}. The file seems to mix several meters: save each meter in its own file.
                 """,
                 ["earlier": earlier, "line": line]), remedy: .choose([]))
     }

@@ -169,11 +169,19 @@ extension NodeGateway {
         }
     }
 
-    package func device(externalID hash: Digest) async throws -> DeviceRecord? {
+    package func devices(externalIDs hashes: [Digest]) async throws -> [DeviceRecord?] {
         try await readNow { access, time in
-            try access.message(ProtoReferenceValue.self, for: .externalID(hash))
-                .flatMap { try access.deviceRecord(DeviceID($0.number), at: time) }
+            try hashes.map { hash in
+                try access.message(ProtoReferenceValue.self, for: .externalID(hash))
+                    .flatMap { try access.deviceRecord(DeviceID($0.number), at: time) }
+            }
         }
+    }
+
+    package func reads(
+        touching periods: [DevicePeriod], limit: Int
+    ) async throws -> [[ReadRecord]] {
+        try await read { try $0.reads(touching: periods, limit: limit) }
     }
 
     package func months(

@@ -169,8 +169,9 @@ final class FileReader: Sendable {
                 input: .array(Array(try JSONEncoder().encode(task))),
                 output: .bytes(limit: FileReader.outputLimit), error: .discarded)
             let answer = Data(result.standardOutput)
-            if let outcome = try? JSONDecoder().decode(FileTask.Outcome.self, from: answer) {
-                return outcome
+            if let reply = try? JSONDecoder().decode(FileTask.Reply.self, from: answer) {
+                RequestCounter.current?.add(reply.requests)
+                return reply.outcome
             }
             status = result.terminationStatus
         } catch let error as SubprocessError {

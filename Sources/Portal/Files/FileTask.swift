@@ -23,7 +23,13 @@ package struct FileTask: Codable, Sendable {
         case record(job: Int64)
     }
 
-    /// The child's answer.
+    /// The child's output.
+    struct Reply: Codable {
+        let outcome: Outcome
+        /// Its requests to the node, which count as the page's.
+        let requests: Int
+    }
+
     enum Outcome: Codable, Sendable {
         case readings(ReadingsFindings)
         case devices(DeviceFindings)
@@ -63,8 +69,9 @@ package struct FileTask: Codable, Sendable {
     /// - Returns: the bytes for the child's output.
     package func perform() async throws -> Data {
         let outcome: Outcome
+        let counter = RequestCounter()
         do {
-            outcome = try await result()
+            outcome = try await RequestCounter.$current.withValue(counter) { try await result() }
         } catch let failure as ClientFailure {
             outcome = failure.isRefusal ? .refused(failure.reason) : .failed(failure.reason)
         } catch let error where FullDisk.isCause(of: error) {
@@ -78,7 +85,7 @@ package struct FileTask: Codable, Sendable {
             outcome = .problem(
                 ImportProblem(Phrase(verbatim: "\(error)".replacing(folder, with: ""))))
         }
-        return try JSONEncoder().encode(outcome)
+        return try JSONEncoder().encode(Reply(outcome: outcome, requests: counter.count))
     }
 
     var path: String {

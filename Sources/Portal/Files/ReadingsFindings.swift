@@ -104,6 +104,7 @@ extension ReadingsFindings {
     private mutating func findDevices(_ forecast: ReadForecast) async throws -> [Device] {
         var all: [Device] = []
         var recorded = forecast.recorded
+        try await recorded.clients?.prepare(for: Array(forecast.file.series.keys))
         for (id, survey) in forecast.file.series.sorted(by: { $0.key < $1.key }) {
             let checked = forecast.series[id]
             let preview = DevicePreview(id, survey, in: forecast.file, device: checked?.device)

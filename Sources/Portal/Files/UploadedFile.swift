@@ -42,6 +42,7 @@ struct OwnedDeviceRows {
         owner: AccountID, rows: [DeviceRow]
     )]? {
         guard let batch = try file.nextBatch() else { return nil }
+        try await clients?.prepare(for: batch.compactMap { try? $0.get() })
         var owned: [AccountID: [DeviceRow]] = [:]
         for item in batch {
             switch item {

@@ -65,6 +65,10 @@ package struct StoredRecords: RecordReader {
         if let position {
             from = max(from, .certificate(position.series, first: position.serial.rawValue))
         }
+        var programmes: Set<UInt64>?
+        if case .number(let registrar) = query[.certificateAwaiting] {
+            programmes = try access.programmes(of: AccountID(registrar))
+        }
         var found: [CertificateRecord] = []
         for keys in try access.numberedRuns(query) ?? [from...max(from, to)] {
             var next = max(from, keys.lowerBound)
@@ -73,7 +77,8 @@ package struct StoredRecords: RecordReader {
                 let run = try access.certificate(from: next, upTo: end)
             {
                 if position.map({ $0 < run.position }) ?? true,
-                    query.numbers.map(run.hasSome) ?? true
+                    query.numbers.map(run.hasSome) ?? true,
+                    try programmes.map({ try access.openWork(on: run, in: $0) != nil }) ?? true
                 {
                     found.append(try standing.assessed(run))
                 }

@@ -101,22 +101,36 @@ extension ChainAccess {
 
     /// Takes one pass over the runs of registry certificates.
     private func registryWork(of registrar: AccountID) throws -> [OpenWork: UInt64] {
-        let own = try programmes().filter { $0.value.registrars.contains(registrar.rawValue) }
-        let (numbers, end) = (Set(own.map(\.number)), StateKey(.certificate, .max, .max, .max))
+        let (numbers, end) = (
+            try programmes(of: registrar), StateKey(.certificate, .max, .max, .max)
+        )
         var work: [OpenWork: UInt64] = [:]
         var next = StateKey(.certificate)
         while !numbers.isEmpty, let run = try certificate(from: next, upTo: end) {
             next = .certificate(run.series, first: run.value.last + 1)
-            guard numbers.contains(run.value.programme), run.retired == nil else { continue }
-            if run.value.issued == 0 {
-                work[.registryRequests, default: 0] += 1
-            } else if let range = DRECRange(run.range) {
-                let spent = try lots(meeting: range).filter(\.status.isSpent)
-                    .reduce(0) { $0 + ($1.range.intersection(range)?.count ?? 0) }
-                work[.certificatesToRetire, default: 0] += spent / WattHours.drecsPerEAC
+            if let (kind, count) = try openWork(on: run, in: numbers) {
+                work[kind, default: 0] += count
             }
         }
         return work
+    }
+
+    func programmes(of registrar: AccountID) throws -> Set<UInt64> {
+        Set(
+            try programmes().filter { $0.value.registrars.contains(registrar.rawValue) }.map(
+                \.number))
+    }
+
+    /// The work that a run leaves for a registrar of these programmes; nil if there is none.
+    func openWork(
+        on run: CertificateRecord, in programmes: Set<UInt64>
+    ) throws -> (kind: OpenWork, count: UInt64)? {
+        guard programmes.contains(run.value.programme), run.retired == nil else { return nil }
+        guard run.value.issued != 0 else { return (.registryRequests, 1) }
+        guard let range = DRECRange(run.range) else { return nil }
+        let spent = try lots(meeting: range).filter(\.status.isSpent)
+            .reduce(0) { $0 + ($1.range.intersection(range)?.count ?? 0) }
+        return spent == 0 ? nil : (.certificatesToRetire, spent / WattHours.drecsPerEAC)
     }
 
     // MARK: Indexes

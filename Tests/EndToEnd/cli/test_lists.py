@@ -35,7 +35,7 @@ BAD = {
     "action": ("steal", "", "unspecified"), "reason": ("tired", ""),
     "month": ("2021", "2021-1", "2021-13", "2021-00", "1969-12", "x"), "beneficiary": ("", "x" * 201),
     "limit": ("x", "-1", "1.5", "0"), "external-id": ("a/b", ""),
-    "buyer": ("x",), "seller": ("D1",), "attestor": ("",),
+    "buyer": ("x",), "seller": ("D1",), "attestor": ("",), "awaiting": ("x", "D1"),
 }
 
 

@@ -1,5 +1,6 @@
 """A node with a portal, and a browser as far as forms and cookies go."""
 
+import html
 import http.client
 import json
 import os
@@ -7,7 +8,8 @@ import re
 import urllib.parse
 
 from harness import processes
-from harness.processes import PATIENCE
+from harness.page_text import words
+from harness.processes import PATIENCE, poll
 from harness.running_network import RunningNetwork
 from harness.settings import ROOT
 
@@ -50,6 +52,22 @@ class PortalNetwork(RunningNetwork):
         client = Client(self.port)
         self.assertEqual(client.join(self.invite(login, who), login)[:2], (303, "/my"))
         return client
+
+    def confirm(self, person, page):
+        """Presses the main button, and returns the text of the finished job."""
+        job, form = re.search(
+            r'(?s)<form class="fields" action="(/my/jobs/\d+)" method="post">(.*?)</form>', page
+        ).groups()
+        person.ask(
+            "POST",
+            job,
+            [(name, html.unescape(value)) for name, value in re.findall(r'name="([^"]+)" value="([^"]*)"', form)],
+        )
+        return self.finished(person, job)
+
+    def finished(self, person, job):
+        poll("the job ends", lambda: "processing continues" not in person.ask("GET", job)[2])
+        return words(person.ask("GET", job)[2])
 
     def attested_project(self, account):
         """An attested project of the account with the device ROOF, and its attestors."""

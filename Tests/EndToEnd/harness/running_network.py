@@ -92,10 +92,10 @@ class RunningNetwork(unittest.TestCase):
     def json(self, *arguments, code=0):
         return json.loads(self.drec(*arguments, "--json", code=code).stdout)
 
-    def rows(self, *arguments, code=0):
+    def rows(self, *arguments, code=0, environment=None):
         """The JSON objects that a verb tells, one a line, by their status."""
         rows = collections.defaultdict(list)
-        for line in self.drec(*arguments, "--json", code=code).stdout.splitlines():
+        for line in self.drec(*arguments, "--json", code=code, environment=environment).stdout.splitlines():
             row = json.loads(line)
             rows[row["status"]].append(row)
         return rows

@@ -30,7 +30,8 @@ def queries():
 
 class WatchFileTests(unittest.TestCase):
     def test_each_metric_is_one_that_a_node_serves(self):
-        known = set(re.findall(r'^\s+"(drec_\w+)":', read("Sources", "Node", "MetricCatalogue.swift"), re.M))
+        catalogue = read("Sources", "Node", "Monitoring", "MetricCatalogue.swift")
+        known = set(re.findall(r'^\s+"(drec_\w+)":', catalogue, re.M))
         self.assertGreater(len(known), 30)
         for text in (read("Network", "Watch", "alerts.yml"), *queries()):
             for name in re.findall(r"\bdrec_\w+", text):

@@ -50,14 +50,14 @@ enum RecordedAddresses {
         "withCountry": "true", "registry": "pjm gats", "block": "NJ 2023", "numbers": "502..600",
         "withClients": "true", "silentDays": "7", "activity": "silent", "device": "D2",
         "externalIdHashes": String(repeating: "0", count: 64), "sort": "energy",
-        "descending": "true", "offset": "3", "count": "1",
+        "descending": "true", "offset": "3", "count": "1", "awaiting": "A7",
     ]
 
     /// Not about the ledger, or asked in another way.
     static let leftOut: Set<String> = [
         "/livez", "/readyz", "/metrics", "/v1/operation", "/v1/profiles/{id}", "/log/checkpoint",
         "/v1/events", "/v1/search", "/v1/transactions/{id}", "/v1/transactions/{id}/bytes",
-        "/v1/keys/{id}", "/openapi.json",
+        "/v1/keys/{id}", "/v1/keys", "/v1/read-summaries", "/openapi.json",
     ]
 
     /// What is found by an id that is a hash or a key.

@@ -56,12 +56,15 @@ extension PublicRoutes {
         let list = CertificateRecord.list
         table.list(
             list.path, "Certificates requested from official registries.",
-            of: CertificateRecord.fields, taking: ["registry", "block", "numbers"],
+            of: CertificateRecord.fields, taking: ["registry", "block", "numbers", "awaiting"],
             filters: list.filters, isHistory: list.isHistory
         ) { asked in
             var query = try asked.query(CertificateRecord.self)
             query[.certificateRegistry] = try asked.value("registry", "a name") { .text($0) }
             query[.certificateBlock] = try asked.value("block", "a name") { .text($0) }
+            query[.certificateAwaiting] = try asked.value("awaiting", .account).map {
+                .number($0.rawValue)
+            }
             query.numbers = try asked.value("numbers", "two numbers, such as 501..504") { text in
                 let ends = text.split(separator: "..", omittingEmptySubsequences: false)
                 guard ends.count == 2, let one = UInt64(decimal: String(ends[0])),

@@ -74,7 +74,7 @@ extension PublicRoutes {
         if let key = PublicKey(hex: hex), try await gateway.key(key) != nil {
             return ("key", hex, "/v1/keys/\(hex)")
         }
-        if let device = try await gateway.device(externalID: digest) {
+        if case let device?? = try await gateway.devices(externalIDs: [digest]).first {
             return ("device", "\(device.id)", "/v1/devices/\(device.id)")
         }
         return try await gateway.reading(claim: digest).map { reading in

@@ -61,9 +61,9 @@ extension PublicRoutes {
         _ query: ListQuery<DeviceRecord>, externalID hash: Digest
     ) -> ListSource<DeviceRecord> {
         ListSource(fetch: { position, _ in
-            let found = try await gateway.device(externalID: hash)
+            let found = try await gateway.devices(externalIDs: [hash])
             return ListPage(
-                items: [found].compactMap { $0 }.filter {
+                items: found.compactMap { $0 }.filter {
                     query.takes($0) && $0.position > position ?? 0
                 }, next: nil)
         })

@@ -26,7 +26,8 @@ struct MemberRoutes: Sendable {
     /// Whether a path is one that the public port does not have, as the router reads it: slashes
     /// more or less make no difference.
     static func own(_ path: String) -> Bool {
-        path.split(separator: "/").dropFirst().first.map { ownNames.contains($0) } ?? false
+        let names = path.split(separator: "/").dropFirst()
+        return names.first.map(ownNames.contains) == true || names.dropFirst() == ["resolve"]
     }
 
     func add(to table: inout RouteTable) {
@@ -40,6 +41,7 @@ struct MemberRoutes: Sendable {
             return Answer(CanonicalJSON(answer), .none).response(to: request)
         }
         addSubmissions(to: &table)
+        addResolving(to: &table)
         addProfiles(to: &table)
     }
 
@@ -169,7 +171,7 @@ struct MemberRoutes: Sendable {
     }
 
     /// The whole body, which must be JSON.
-    private static func json(of request: Request, limit: Int = jsonLimit) async throws -> [UInt8] {
+    static func json(of request: Request, limit: Int = jsonLimit) async throws -> [UInt8] {
         guard mediaType(of: request) == "application/json" else {
             throw Problem.unsupportedMediaType("application/json")
         }

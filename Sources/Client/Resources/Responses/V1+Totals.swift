@@ -12,6 +12,12 @@ extension V1 {
         package let totals: AccountTotals
     }
 
+    package struct ClientPage: Response {
+        package let items: [ClientAccount]
+        /// The cursor of the next page; nil at the end of the list.
+        package let next: String?
+    }
+
     /// A page of devices, and the number of matches on all pages.
     package struct Fleet: Response {
         package let total: Int

@@ -1,0 +1,107 @@
+import Catalogue
+import Gateway
+import Hummingbird
+import Ledger
+import Primitives
+import Wire
+
+/// Look-ups for a whole batch of an import. Responses are columns of plain numbers, since objects
+/// with formatted times cost more than the import itself.
+extension MemberRoutes {
+    private static let deviceColumns: [String: @Sendable (DeviceRecord) -> CanonicalJSON] = [
+        "device": { .unsigned($0.id.rawValue) },
+        "owner": { .unsigned($0.value.owner) },
+        "country": { .string($0.value.details.country) },
+        "capacityWatts": { .unsigned($0.value.details.capacityWatts) },
+        "longitudeHundredths": { .integer(Int64($0.value.details.longitudeE2)) },
+        "commissioned": { .unsigned($0.value.details.commissioned) },
+        "registered": { .unsigned($0.value.registered) },
+        "effective": { .unsigned($0.effective.rawValue) },
+        "meterClaimedUntil": { .unsigned($0.meterClaimedUntil) },
+    ]
+
+    private static let readColumns: [String: @Sendable (ReadRecord) -> CanonicalJSON] = [
+        "start": { .unsigned($0.window.start.rawValue) },
+        "end": { .unsigned($0.window.end.rawValue) },
+        "wattHours": { .unsigned($0.window.energy.rawValue) },
+        "kind": { .integer(Int64($0.window.kind.rawValue)) },
+        "entry": { .unsigned($0.entry.rawValue) },
+        "row": { .integer(Int64($0.row)) },
+    ]
+
+    func addResolving(to table: inout RouteTable) {
+        table.add(
+            .post, "/v1/devices/resolve",
+            OpenAPI.Operation(
+                summary: "The devices of up to 5,000 external ids.",
+                answer: .json(.ref("ResolvedDevices")),
+                takes: ["application/json": .ref("ExternalIds")])
+        ) { request, _ in
+            let body = try await JSONMembers(
+                parsing: MemberRoutes.json(of: request), names: ["externalIdHashes"])
+            let hashes = try body.column("externalIdHashes", of: "hashes") {
+                $0.string.flatMap { Digest(hex: $0) }
+            }
+            let found = try await gateway.devices(externalIDs: hashes).map { $0.map { [$0] } ?? [] }
+            return Answer(Self.columns(Self.deviceColumns, of: found), .none).response(to: request)
+        }
+        table.add(
+            .post, "/v1/reads/resolve",
+            OpenAPI.Operation(
+                summary: "The readings that overlap or touch up to 5,000 periods of devices.",
+                answer: .json(.ref("ResolvedReads")),
+                takes: ["application/json": .ref("DevicePeriods")])
+        ) { request, _ in
+            let found = try await gateway.reads(
+                touching: Self.periods(in: MemberRoutes.json(of: request)),
+                limit: DevicePeriod.readingLimit)
+            return Answer(Self.columns(Self.readColumns, of: found), .none).response(to: request)
+        }
+    }
+
+    private static func periods(in bytes: [UInt8]) throws -> [DevicePeriod] {
+        let body = try JSONMembers(parsing: bytes, names: ["device", "start", "end"])
+        func times(_ name: String) throws -> [Timestamp] {
+            try body.column(name, of: "times in seconds since 1970") { json in
+                json.unsigned.flatMap { $0 <= Timestamp.maximum.rawValue ? Timestamp($0) : nil }
+            }
+        }
+        let devices = try body.column("device", of: "numbers of devices") { $0.unsigned }
+        let (starts, ends) = (try times("start"), try times("end"))
+        guard starts.count == devices.count, ends.count == devices.count else {
+            throw Problem.badBody("#", "The columns differ in length.")
+        }
+        return try devices.indices.map { index in
+            guard starts[index] <= ends[index] else {
+                throw Problem.badBody("#/end/\(index)", "It lies before its start.")
+            }
+            return DevicePeriod(DeviceID(devices[index]), from: starts[index], to: ends[index])
+        }
+    }
+
+    /// - Parameter results: the records of each item of the request, from the first one on.
+    private static func columns<Record>(
+        _ columns: [String: @Sendable (Record) -> CanonicalJSON], of results: [[Record]]
+    ) -> CanonicalJSON {
+        let records = results.flatMap(\.self)
+        let indices = results.enumerated().flatMap { index, found in
+            repeatElement(CanonicalJSON.integer(Int64(index)), count: found.count)
+        }
+        return CanonicalJSON.object(columns.mapValues { .array(records.map($0)) })
+            .with(["index": .array(indices), "resolved": .integer(Int64(results.count))])
+    }
+}
+
+extension JSONMembers {
+    fileprivate func column<Value>(
+        _ name: String, of values: String, _ read: (CanonicalJSON) -> Value?
+    ) throws -> [Value] {
+        try value(name, "a list of at most \(DevicePeriod.requestLimit) \(values)") { json in
+            guard let items = json.array, items.count <= DevicePeriod.requestLimit else {
+                return nil
+            }
+            let column = items.compactMap(read)
+            return column.count == items.count ? column : nil
+        }
+    }
+}

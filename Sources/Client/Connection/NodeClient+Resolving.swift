@@ -1,0 +1,97 @@
+import Catalogue
+import Ledger
+import Localization
+import Primitives
+import Wire
+
+/// Look-ups of 5,000 items per request, on the member port. Each returns nil for a node of 0.6.0.
+extension NodeClient {
+    /// The devices that have these hashes of external ids. Unknown hashes are omitted.
+    func resolve(_ hashes: [Digest]) async throws -> [Digest: ResolvedDevice]? {
+        var devices: [Digest: ResolvedDevice] = [:]
+        for offset in stride(from: 0, to: hashes.count, by: DevicePeriod.requestLimit) {
+            let batch = hashes[offset...].prefix(DevicePeriod.requestLimit)
+            let body: CanonicalJSON = ["externalIdHashes": .array(batch.map { .string($0.hex) })]
+            guard let found = try await post(body, to: MemberResource.resolvedDevices) else {
+                return nil
+            }
+            try Self.check(found.index, below: batch.count, columns: found.columnLengths)
+            for (row, index) in found.index.enumerated() {
+                let claimed = found.meterClaimedUntil[row]
+                devices[batch[offset + index]] = ResolvedDevice(
+                    id: DeviceID(found.device[row]), owner: AccountID(found.owner[row]),
+                    country: found.country[row], capacityWatts: found.capacityWatts[row],
+                    longitudeHundredths: found.longitudeHundredths[row],
+                    commissioned: Timestamp(found.commissioned[row]),
+                    registered: Timestamp(found.registered[row]),
+                    effective: Timestamp(found.effective[row]),
+                    meterClaimedUntil: claimed == 0 ? nil : Timestamp(claimed))
+            }
+        }
+        return devices
+    }
+
+    /// For each period the readings that overlap or touch it, latest first.
+    func resolve(_ periods: [DevicePeriod]) async throws -> [[RecordedReads.Read]]? {
+        var result: [[RecordedReads.Read]] = []
+        while result.count < periods.count {
+            let batch = Array(periods[result.count...].prefix(DevicePeriod.requestLimit))
+            guard let found = try await readings(ofFirst: batch) else { return nil }
+            // A single period with more readings than a response takes is read page by page.
+            result += found.isEmpty ? [try await readings(touching: batch[0])] : found
+        }
+        return result
+    }
+
+    /// The same of one period, from the public port of any node.
+    func readings(touching period: DevicePeriod) async throws -> [RecordedReads.Read] {
+        var found: [RecordedReads.Read] = []
+        let before = min(.maximum, Timestamp(period.end.rawValue + 1))
+        try await forEach(.readings(of: period.device, before: before)) { reading in
+            // Readings never overlap, so all that follow end earlier still.
+            guard reading.end >= period.start else { return false }
+            found.append(RecordedReads.Read(reading))
+            return true
+        }
+        return found
+    }
+
+    private func readings(ofFirst periods: [DevicePeriod]) async throws -> [[RecordedReads.Read]]? {
+        func times(_ time: (DevicePeriod) -> Timestamp) -> CanonicalJSON {
+            .array(periods.map { .unsigned(min(time($0), .maximum).rawValue) })
+        }
+        let body: CanonicalJSON = [
+            "device": .array(periods.map { .unsigned($0.device.rawValue) }),
+            "start": times(\.start), "end": times(\.end),
+        ]
+        guard let found = try await post(body, to: MemberResource.resolvedReads) else { return nil }
+        try Self.check([found.resolved], below: periods.count + 1, columns: [])
+        try Self.check(found.index, below: found.resolved, columns: found.columnLengths)
+        var result = [[RecordedReads.Read]](repeating: [], count: found.resolved)
+        for (row, index) in found.index.enumerated() {
+            let reading = ReadRow(
+                device: periods[index].device, start: Timestamp(found.start[row]),
+                end: Timestamp(found.end[row]), energy: WattHours(found.wattHours[row]),
+                kind: ProtoReadKind(rawValue: found.kind[row]) ?? .unspecified)
+            result[index].append(
+                .init(row: reading, entry: LogIndex(found.entry[row]), place: found.row[row]))
+        }
+        return result
+    }
+
+    private func post<Value: Decodable>(
+        _ body: CanonicalJSON, to resource: Resource<Value>
+    ) async throws -> Value? {
+        let answer = try await send(
+            .post, memberURL + resource.path, body: body.canonicalBytes, type: "application/json")
+        if [404, 405].contains(answer.status) { return nil }
+        guard answer.status == 200 else { throw failure(answer, resource.path) }
+        return try resource.decode(answer.bytes)
+    }
+
+    /// A faulty node must not make the client read beyond an array.
+    private static func check(_ indices: [Int], below count: Int, columns: [Int]) throws {
+        guard indices.allSatisfy((0..<count).contains), columns.allSatisfy({ $0 == indices.count })
+        else { throw ClientFailure.failed(Phrase("The node's response is incomplete.")) }
+    }
+}

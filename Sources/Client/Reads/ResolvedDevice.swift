@@ -1,0 +1,26 @@
+package import Primitives
+
+/// The part of a device's current revision that an import of readings needs.
+package struct ResolvedDevice: Equatable, Sendable {
+    package let id: DeviceID
+    package let owner: AccountID
+    let country: CountryCode
+    let capacityWatts: UInt64
+    let longitudeHundredths: Int
+    let commissioned: Timestamp
+    let registered: Timestamp
+    /// The start of the revision.
+    let effective: Timestamp
+    /// The time until which another device had its meter, if older rules forgot that.
+    let meterClaimedUntil: Timestamp?
+}
+
+extension ResolvedDevice {
+    init(_ device: V1.Device, meterClaimedUntil: Timestamp?) {
+        self.init(
+            id: device.id, owner: device.owner, country: device.country,
+            capacityWatts: device.capacityWatts, longitudeHundredths: device.longitudeHundredths,
+            commissioned: device.commissioned, registered: device.registered,
+            effective: device.effective, meterClaimedUntil: meterClaimedUntil)
+    }
+}

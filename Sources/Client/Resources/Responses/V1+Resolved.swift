@@ -1,0 +1,39 @@
+import Primitives
+
+extension V1 {
+    /// Devices in columns. `index` is the position of a device's hash in the request.
+    struct ResolvedDevices: Response {
+        let index: [Int]
+        let device: [UInt64]
+        let owner: [UInt64]
+        let country: [CountryCode]
+        let capacityWatts: [UInt64]
+        let longitudeHundredths: [Int]
+        let commissioned: [UInt64]
+        let registered: [UInt64]
+        let effective: [UInt64]
+        let meterClaimedUntil: [UInt64]
+
+        var columnLengths: [Int] {
+            [device, owner, capacityWatts, commissioned, registered, effective, meterClaimedUntil]
+                .map(\.count) + [country.count, longitudeHundredths.count]
+        }
+    }
+
+    /// Readings in columns. `index` is the position of a reading's period in the request.
+    struct ResolvedReads: Response {
+        /// The number of periods, from the first one on, whose readings fitted into the response.
+        let resolved: Int
+        let index: [Int]
+        let start: [UInt64]
+        let end: [UInt64]
+        let wattHours: [UInt64]
+        let kind: [Int]
+        let entry: [UInt64]
+        let row: [UInt64]
+
+        var columnLengths: [Int] {
+            [start, end, wattHours, entry, row].map(\.count) + [kind.count]
+        }
+    }
+}

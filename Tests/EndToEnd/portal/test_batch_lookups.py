@@ -1,0 +1,125 @@
+"""Imports and their reviews look devices and readings up by the batch."""
+
+import datetime
+import http.client
+import json
+
+from harness.page_text import words
+from harness.portal_client import PortalNetwork
+from harness.processes import PATIENCE
+from harness.proxy import Proxy
+
+DEVICES = "externalId,latitude,longitude,countryCode,capacity,commissioningDate\n"
+OWN = "device,start,end,wh\n"
+COUNTERS = "deviceExternalId,type,unit,value,startDate,endDate\n"
+MARCH = int(datetime.datetime(2024, 3, 1, tzinfo=datetime.UTC).timestamp())
+DAY = 86_400
+
+
+def daily(names, day, energy=2_000):
+    return "".join(f"{name},2024-03-{day:02},2024-03-{day + 1:02},{energy}\n" for name in names)
+
+
+def counters(names, day):
+    return "".join(f"{name},aggregate,kWh,{2 * day},,2024-04-{day:02}\n" for name in names)
+
+
+class BatchLookupTests(PortalNetwork):
+    def fleet(self, count):
+        account, owner = self.register("developer")
+        names = [f"home-{number}" for number in range(count)]
+        # Another year for each owner, or the devices would look like those of the previous test.
+        rows = "".join(f"{name},-1.28,36.8,KEN,2,{2005 + int(account[1:])}-01-01\n" for name in names)
+        registered = self.rows("device", "import", self.write("devices.csv", DEVICES + rows), *owner)["registered"]
+        return account, owner, names, [row["device"] for row in registered]
+
+    def post(self, path, body):
+        connection = http.client.HTTPConnection("127.0.0.1", self.network.member, timeout=PATIENCE)
+        self.addCleanup(connection.close)
+        connection.request("POST", path, json.dumps(body), {"Content-Type": "application/json"})
+        response = connection.getresponse()
+        return response.status, json.load(response)
+
+    def imports(self, count, lacks=()):
+        """The results and the numbers of requests of new, repeated and corrected files."""
+        _, owner, names, _ = self.fleet(count)
+        steps = [
+            (OWN + daily(names, 1), []), (OWN + daily(names, 1) + daily(names, 2), []),
+            (OWN + daily(names, 2, 1_000), ["--replace", "--dry-run"]), (COUNTERS + counters(names, 1), []),
+            (COUNTERS + counters(names, 1) + counters(names, 2), []),
+        ]
+        results, requests = [], []
+        with Proxy(self.network.public) as public, Proxy(self.network.member, lacks=lacks) as member:
+            for text, options in steps:
+                before = len(public.asked) + len(member.asked)
+                rows = self.rows("reads", "submit", self.write("reads.csv", text), *options, *owner,
+                                 environment={"DREC_PUBLIC": public.url, "DREC_MEMBER": member.url})
+                results.append(tuple(len(rows.get(key, [])) / count for key in ("accepted", "known", "refused")))
+                requests.append(len(public.asked) + len(member.asked) - before)
+        return results, requests
+
+    def test_an_import_makes_as_many_requests_for_201_devices_as_for_two(self):
+        results, requests = self.imports(2)
+        self.assertEqual([results[index] for index in (0, 1, 3, 4)], [(1, 0, 0), (1, 1, 0), (1, 0, 0), (1, 1, 0)])
+        self.assertEqual(self.imports(201), (results, requests))
+
+    def test_a_node_without_the_routes_gives_the_same_results(self):
+        older = self.imports(3, lacks=("/v1/devices/resolve", "/v1/reads/resolve"))
+        newer = self.imports(3)
+        self.assertEqual(older[0], newer[0])
+        self.assertGreater(sum(older[1]), sum(newer[1]))
+
+    def test_a_review_makes_at_most_ten_requests(self):
+        _, owner, names, _ = self.fleet(201)
+        ann = self.member("ann", owner)
+        page = ann.ask("GET", ann.upload(OWN + daily(names, 1))[1])[2]
+        self.assertIn("Issue 402 D-RECs", words(page))
+        self.assertIn(int(ann.headers["Server-Timing"].removeprefix("node-requests;desc=")), range(5, 11))
+
+    def test_a_shared_file_finds_its_clients_and_marks_the_one_with_refused_rows(self):
+        aggregator, keys = self.register("aggregator")
+        clients = []
+        for name in ("east", "west"):
+            account, owner = self.register("developer")
+            self.drec("account", "delegation", "set", aggregator, "--roles", "metering", *owner)
+            self.device(owner, name)
+            clients.append(account)
+        bea = self.member("bea", keys)
+        # So many unknown ids make the portal list the clients' devices instead of trying each id with each client.
+        unknown = [f"other-{number}" for number in range(2_501)]
+        for day, others in ((1, []), (2, unknown)):
+            job = bea.upload(OWN + daily(["east"], day) + daily(["west"], day, 9_000_000) + daily(others, day))[1]
+            page = bea.ask("GET", job)[2]
+            self.assertIn(f"Accepted 1 Refused {1 + len(others)}", words(page))
+        job = bea.upload(OWN + daily(["east"], 1) + daily(["west"], 1, 9_000_000))[1]
+        self.confirm(bea, bea.ask("GET", job)[2])
+        listed = words(bea.ask("GET", "/my/clients?status=refused")[2])
+        self.assertIn(f"{clients[1]} 1 row refused", listed)
+        self.assertNotIn(f"· {clients[0]} ", listed)
+
+    def test_periods_beyond_one_response_are_left_for_the_next_request(self):
+        _, owner, names, [device] = self.fleet(1)
+        self.drec("reads", "submit", self.write("five.csv", OWN + "".join(daily(names, day) for day in range(1, 6))),
+                  *owner)
+        number = int(device[1:])
+        status, found = self.post("/v1/reads/resolve", {
+            "device": [number, number, 999_999], "start": [MARCH + DAY, MARCH - 1, 0],
+            "end": [MARCH + DAY, MARCH - 1, MARCH]})
+        self.assertEqual((status, found["resolved"], found["index"], found["start"]),
+                         (200, 3, [0, 0], [MARCH + DAY, MARCH]))
+        week = {"device": [number] * 4_001, "start": [MARCH] * 4_001, "end": [MARCH + 7 * DAY] * 4_001}
+        found = self.post("/v1/reads/resolve", week)[1]
+        self.assertEqual((found["resolved"], len(found["index"])), (4_000, 20_000))
+
+    def test_invalid_requests_name_their_member(self):
+        for path, body, pointer in (
+            ("devices", {"externalIdHashes": ["0" * 64] * 5_001}, "#/externalIdHashes"),
+            ("devices", {"externalIdHashes": ["roof"]}, "#/externalIdHashes"),
+            ("reads", {"device": [1], "start": [2], "end": [1]}, "#/end/0"),
+            ("reads", {"device": [1], "start": [-1], "end": [1]}, "#/start"),
+            ("reads", {"device": [1], "start": [], "end": [1]}, "#"),
+        ):
+            status, problem = self.post(f"/v1/{path}/resolve", body)
+            self.assertEqual((status, problem["errors"][0]["pointer"]), (400, pointer))
+        self.assertEqual(self.post("/v1/devices/resolve", {"externalIdHashes": ["0" * 64] * 5_000})[1]["resolved"],
+                         5_000)
