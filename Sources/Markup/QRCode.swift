@@ -23,8 +23,10 @@ package struct QRCode {
         self.text = text
     }
 
+    package var svg: HTML { svg(label: tr("QR code of {url}", ["url": text])) }
+
     /// Dark on light in every colour scheme, with the quiet zone of four modules that readers need.
-    package var svg: HTML {
+    package func svg(label: HTML) -> HTML {
         let side = size + 8
         var path = HTML.empty
         for row in 0..<size {
@@ -38,7 +40,6 @@ package struct QRCode {
                 column += 1
             }
         }
-        let label = tr("QR code of {url}", ["url": text])
         return """
             <svg class="code" viewBox="0 0 \(side) \(side)" role="img" \
             aria-label="\(label)"><path class="paper" d="M0 0h\(side)v\(side)h-\(side)z"/>\

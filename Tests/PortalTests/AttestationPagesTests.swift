@@ -47,7 +47,7 @@ struct AttestationPagesTests {
             try #require((1...20).contains(model.submissions.count))
             #expect(node.takeCount() == 5)
             seen += model.submissions.map(\.record.entry.rawValue)
-            url = model.links.next
+            url = model.list.links.next
         }
         #expect(seen == Array(stride(from: 241, through: 1, by: -2)))
     }
@@ -55,7 +55,7 @@ struct AttestationPagesTests {
     @Test func `the list names the facility, its owner and its attestors`() throws {
         let model = AttestationListModel(
             account: AccountID(9), selection: .pending, submissions: try [1, 2].map(submission),
-            hasFrozen: true)
+            hasFrozen: true, list: PagedList(export: "/all"))
         try expectPage(has: [
             "F-1 Hill <School> 1 Jun 2026 to 30 Jun 2026 12,000 Nobody yet", "12,000 شمس Solar",
             "are frozen", "Export CSV",

@@ -26,8 +26,9 @@ struct NetworkPageTests {
                 monthFactorsPPM: [], source: "Atlas", status: $0)
         }
         let model = NetworkModel(
-            accounts: [account], accountLinks: PageLinks(next: "/more"), sponsors: Sample.names,
-            yields: yields)
+            accounts: PagedList(items: [account], links: PageLinks(next: "/more")),
+            sponsors: Sample.names,
+            yields: PagedList(items: yields))
         try expectPage(has: [
             "New Audit A9 Auditor Kenya شمس Solar Approve Next",
             "Kenya 1,650 Atlas 1 Jun 2026 In force Kenya", "Pending Cancel",

@@ -35,7 +35,7 @@ struct OverviewTests {
             model, shows: "9 clients · 150 devices", "Issued for 2026 4,275 kWh Generation at 95%",
             "Devices reporting 135 of 150 (90%)", "15 belong to Farm 2.",
             "Farm 1 · 86 rows of june.csv were refused", "1 more item concerns your clients",
-            "9 clients 150 4,275 95% 2,700", "1–8 of 9")
+            "9 clients 150 4,275 95% 2,700", "1–8 of 9 Show all", "Available, with clients")
         #expect(OverviewView(model: model).page.markup.contains(#"name="to" value="/my/jobs/7""#))
     }
 

@@ -38,12 +38,13 @@ struct ReviewPagesTests {
     @Test func `the list names devices and owners, and tells withdrawn from rejected`() throws {
         let model = ReviewListModel(
             isReviewer: true,
-            reviews: [
-                review(.held), review(.released), review(.freed, by: Sample.own),
-                review(.freed, by: Sample.other),
-            ],
+            reviews: PagedList(
+                items: [
+                    review(.held), review(.released), review(.freed, by: Sample.own),
+                    review(.freed, by: Sample.other),
+                ], links: PageLinks(next: "/more"), export: "/all"),
             summaries: [LogIndex(77): Sample.summary], names: Sample.names,
-            deviceNames: [DeviceID(5): "Roof"], links: PageLinks(next: "/more"))
+            deviceNames: [DeviceID(5): "Roof"])
         try expectPage(has: [
             "Roof #77 Hill <School> 1 Jun 2026 to 30 Jun 2026 1,201 12,000.5 2 Jul 2026 Pending",
             "2026 Ready to issue", "2026 Withdrawn", "2026 Rejected", "Export CSV", "Next",

@@ -72,6 +72,23 @@ import Testing
         #expect(try await store.jobCount(query) == 3)
     }
 
+    @Test("A later upload does not hide a stopped one")
+    func stopped() async throws {
+        let store = try PortalStore(path: path)
+        var ids: [Int64] = []
+        for state in [Job.State.done, .stopped, .done] {
+            ids.append(
+                try await store.upload(
+                    "a", .reads, size: 1, for: account, key, ReadChoices(), at: 1))
+            try await store.end(ids[ids.count - 1], state, at: 2)
+        }
+        #expect(
+            try await store.latestFiles(of: [account: .metering], since: 0)[account]?.id == ids[1])
+        try await store.forget(job: ids[1])
+        #expect(
+            try await store.latestFiles(of: [account: .metering], since: 0)[account]?.id == ids[2])
+    }
+
     @Test("A client's erasure reaches its aggregator's file, and no other")
     func erasure() async throws {
         let store = try PortalStore(path: path)

@@ -72,8 +72,10 @@ extension HTML {
     /// - Parameters:
     ///   - kept: hidden fields, such as the sort order.
     ///   - export: the URL of the filtered list as CSV.
+    ///   - exportsMore: whether that list has rows which the page leaves out.
     package static func filterBar(
-        _ path: String, _ fields: [FormField], kept: HTML = .empty, export: String? = nil
+        _ path: String, _ fields: [FormField], kept: HTML = .empty, export: String? = nil,
+        exportsMore: Bool = false
     ) -> HTML {
         let controls = fields.map { field -> HTML in
             let name: HTML = "name=\"\(field.name)\" aria-label=\"\(field.label)\""
@@ -87,10 +89,11 @@ extension HTML {
             }
         }
         let submit: HTML = "<button class=\"button\">\(tr("Filter"))</button>"
+        let label = exportsMore ? tr("Export unfiltered CSV") : tr("Export CSV")
         return """
             <form class="row toolbar" action="\(path)" method="get">\(kept)\(controls)
             \(fields.isEmpty ? .empty : submit)
-            \(export.map { linkButton($0, tr("Export CSV"), icon: .download) } ?? .empty)</form>
+            \(export.map { linkButton($0, label, icon: .download) } ?? .empty)</form>
 
             """
     }
@@ -109,10 +112,13 @@ extension HTML {
     /// - Parameter shown: the offsets of this page's rows and the number of all rows, if known.
     package static func pager(
         shown: (rows: Range<Int>, total: Int)? = nil, first: String? = nil,
-        previous: String? = nil, next: String?
+        previous: String? = nil, all: String? = nil, next: String?
     ) -> HTML {
-        let links = [(first, tr("First page")), (previous, tr("Previous")), (next, tr("Next"))]
-            .compactMap { url, label in url.map { linkButton($0, label) } }
+        let links = [
+            (first, tr("First page")), (previous, tr("Previous")), (next, tr("Next")),
+            (all, tr("Show all")),
+        ]
+        .compactMap { url, label in url.map { linkButton($0, label) } }
         guard !links.isEmpty else { return .empty }
         let position = shown.map { rows, total in
             tr(

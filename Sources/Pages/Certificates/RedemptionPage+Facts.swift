@@ -40,7 +40,7 @@ extension RedemptionPage {
             (tr("Period of generation"), generated ?? .empty),
             (tr("Notes"), HTML.lines(HTML.notes(parts))),
             (tr("Country of consumption"), HTML(Words.country(value.location))),
-            (tr("Period of use"), HTML(record.days)),
+            (tr("Period of consumption"), HTML(record.days)),
             (tr("Purpose"), HTML(user: value.purpose)),
             (tr("Redeemed by"), redeemer),
             (tr("Redeemed on"), HTML.time(seconds: value.time)),
@@ -48,7 +48,7 @@ extension RedemptionPage {
                 tr("Issuing network"),
                 "\(user: gateway.network.name), \(HTML.link(entry: record.entry))"
             ),
-            (tr("Its genesis file"), HTML.code(gateway.network.hash.hex)),
+            (tr("Hash of its genesis file"), HTML.code(gateway.network.hash.hex)),
             (
                 tr("Proof"),
                 HTML.proof(

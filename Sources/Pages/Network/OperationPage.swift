@@ -188,7 +188,7 @@ struct OperationPage: Sendable {
 
     private func node(_ status: NodeStatus, _ operation: OperationStatus) -> HTML {
         HTML.facts([
-            (tr("Runs for"), OperationPage.duration(operation.uptimeMilliseconds)),
+            (tr("Uptime"), OperationPage.duration(operation.uptimeMilliseconds)),
             (tr("Observers connected"), HTML(String(operation.observerCount))),
             (
                 tr("Other clocks"),

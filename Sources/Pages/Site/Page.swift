@@ -53,11 +53,11 @@ struct Page: Sendable {
         let source = tr("Shown by one member’s node: compare it with another’s.")
         return HTML.document(
             title: title.localized, head: "\(sharing(own))\(alternate)", home: "/", menu: menu,
-            tools: "\(isWide ? .empty : Search.form(isLarge: false))\(entrance(site))",
+            tools: "\(isWide ? .empty : Search.form(isLarge: false))\(loginLink(site))",
             heading: isWide ? nil : heading ?? HTML(title), body: body,
             footer: """
                 <p>\(user: network) · \(about) \(source)</p>
-                \(elsewhere(site, own))\(details(data + equals(own)))
+                \(help(site))\(elsewhere(site, own))\(details(data + equals(own)))
                 """)
     }
 
@@ -90,13 +90,21 @@ struct Page: Sendable {
         return "<p class=\"screen\">\(line)</p>\n"
     }
 
-    private func entrance(_ site: PublicSite) -> HTML {
+    private func loginLink(_ site: PublicSite) -> HTML {
         if site.isInPortal { return "<a class=\"screen\" href=\"/my\">\(tr("Your account"))</a>" }
         return site.portal.map { "<a class=\"screen\" href=\"\($0)/my\">\(tr("Log in"))</a>" }
             ?? .empty
     }
 
-    // MARK: What all pages have
+    /// The portal has these pages, so a node without one has no links.
+    private func help(_ site: PublicSite) -> HTML {
+        guard let portal = site.isInPortal ? "" : site.portal else { return .empty }
+        let links = [("", tr("Help")), ("#contact", tr("Contact")), ("#privacy", tr("Privacy"))]
+            .map { HTML.link("\(portal)/my/help\($0)", $1) }
+        return "<p class=\"screen\">\(links.joined(by: " · "))</p>\n"
+    }
+
+    // MARK: Parts of every page
 
     /// Where the page belongs is marked.
     private var menu: [HTML] {

@@ -160,7 +160,7 @@ struct Search: Sendable {
         if let key = PublicKey(bytes: digest.bytes), let record = try await gateway.key(key) {
             return "/accounts/\(AccountID(record.value.account))"
         }
-        if let device = try await gateway.device(externalID: digest) {
+        if case let device?? = try await gateway.devices(externalIDs: [digest]).first {
             return "/devices/\(device.id)"
         }
         if await gateway.isPending(digest) { return "/transactions/\(digest)" }

@@ -77,9 +77,12 @@ struct EntrySentence {
             let issues =
                 entry.events.all(V1.EnergyIssued.self).flatMap(\.issues)
                 + entry.events.all(V1.EnergyPlaced.self).flatMap(\.issues)
-            return Phrase(
-                "Issued certificates for {amount} kWh",
-                ["amount": kilowattHours(issues.reduce(0) { $0 + $1.wattHours })])
+            let amount = kilowattHours(issues.reduce(0) { $0 + $1.wattHours })
+            return isOwn
+                ? Phrase("Issued certificates for {amount} kWh", ["amount": amount])
+                : Phrase(
+                    "{name} issued certificates for {amount} kWh",
+                    ["name": name(entry.account), "amount": amount])
         case .reserve(let request) where request.targetKilowattHours == 0:
             return Phrase("Asked to reserve all energy of some devices")
         case .reserve(let request):

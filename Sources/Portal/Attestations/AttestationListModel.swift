@@ -2,7 +2,7 @@ import Catalogue
 import Client
 import Primitives
 
-/// A page of the submissions that concern an account, newest first.
+/// A page of the submissions that concern an account.
 struct AttestationListModel {
     /// The values of the parameter `show`.
     enum Selection: String {
@@ -40,37 +40,27 @@ struct AttestationListModel {
     var submissions: [Submission]
     /// Whether frozen submissions may need the account's attestation too.
     var hasFrozen = false
-    var links = PageLinks()
+    var list = PagedList<V1.Verification>()
 
-    /// Several of these pages share one large page of the node, so that filtering rarely empties
-    /// them.
     static func load(
         _ query: FormValues, for account: AccountID, isAttestor: Bool, _ client: NodeClient,
         _ summaries: ReadSummaries
     ) async throws -> AttestationListModel {
         let selection = isAttestor ? Selection(rawValue: query["show"]) ?? .pending : .own
         let owner = try await OwnerFilter.load(query, client)
-        let (cursor, before) = (query.filled("cursor"), UInt64(decimal: query["before"]))
-        let page = try await client.page(
-            selection.list(for: account, owner: owner.account), after: cursor)
-        let matches = page.items.filter {
-            $0.entry.rawValue < before ?? .max && selection.includes($0, for: account)
-        }
-        let shown = Array(matches.prefix(pageSize))
+        let location = ListLocation(
+            path: AttestationsPage.place, values: query, filters: ["show", OwnerFilter.name],
+            pageSize: pageSize, sortingRequests: 2)
+        let source = selection.list(for: account, owner: owner.account)
+        let isIncluded = { selection.includes($0, for: account) }
+        var list =
+            location.sorting().order == nil
+            ? try await newest(of: source, location, client, where: isIncluded)
+            : try await location.page(of: source, client, where: isIncluded)
+        list.exportsMore = [.pending, .frozen].contains(selection)
         var model = AttestationListModel(
             account: account, selection: selection, owner: owner,
-            submissions: try await Submission.load(shown, client, summaries))
-        let filters = ["show", OwnerFilter.name].map { (name: $0, value: query.filled($0)) }
-        if cursor != nil || before != nil {
-            model.links.first = PageURL.make(AttestationsPage.place, filters)
-        }
-        if matches.count > pageSize || page.next != nil {
-            let position = [
-                ("cursor", matches.count > pageSize ? cursor : page.next),
-                ("before", shown.last?.entry.urlText),
-            ]
-            model.links.next = PageURL.make(AttestationsPage.place, filters + position)
-        }
+            submissions: try await Submission.load(list.items, client, summaries), list: list)
         if selection == .pending {
             let frozen = try await client.page(
                 Selection.frozen.list(for: account, owner: owner.account))
@@ -79,5 +69,29 @@ struct AttestationListModel {
                 || frozen.items.contains { Selection.frozen.includes($0, for: account) }
         }
         return model
+    }
+
+    /// Several of these pages share one large page of the node, so that filtering rarely empties
+    /// them. Positions are entries, which stay valid while the user attests.
+    private static func newest(
+        of source: ListResource<V1.Verification>, _ location: ListLocation, _ client: NodeClient,
+        where isIncluded: (V1.Verification) -> Bool
+    ) async throws -> PagedList<V1.Verification> {
+        let (query, sorting) = (location.values, location.sorting())
+        let (cursor, before) = (query.filled("cursor"), UInt64(decimal: query["before"]))
+        let page = try await client.page(source, after: cursor)
+        let matches = page.items.filter { $0.entry.rawValue < before ?? .max && isIncluded($0) }
+        var list = PagedList(
+            items: Array(matches.prefix(pageSize)), export: source.spreadsheet.path,
+            sorting: sorting)
+        if cursor != nil || before != nil { list.links.first = sorting.url(nil) }
+        if matches.count > pageSize || page.next != nil {
+            let position = [
+                ("cursor", matches.count > pageSize ? cursor : page.next),
+                ("before", list.items.last?.entry.urlText),
+            ]
+            list.links.next = PageURL.make(location.path, sorting.filters + position)
+        }
+        return list
     }
 }

@@ -9,14 +9,14 @@ struct AttestationListView {
 
     var page: PortalPage {
         let title = HTML(name(model.selection))
-        let table = HTML.table(
+        let table = model.list.table(
             title,
             [
-                .text(tr("Facility")), .text(tr("Owner")), .text(tr("Period")), .number("kWh"),
+                .text(tr("Facility")), .text(tr("Owner")), .text(tr("Period")),
+                model.list.column(.number("kWh"), by: .amount),
                 .text(tr("Attested by")), .text(tr("Status")),
             ],
-            model.submissions.map(row), showsCaption: false,
-            empty: model.links.next == nil ? nil : tr("None on this page. The list continues."))
+            model.submissions.map(row), empty: nil)
         let frozen = tr(
             """
             Some certificates are frozen until their readings are attested again. <a>Show these \
@@ -34,8 +34,7 @@ struct AttestationListView {
                 """
             ),
             body: notices
-                + .card(title, note: tr("Newest first"), actions: filters, table + model.links.html)
-        )
+                + .card(title, note: model.list.newestFirst, actions: filters, table))
     }
 
     private var filters: HTML {
@@ -44,10 +43,8 @@ struct AttestationListView {
         }
         let show = HTML.FormField(
             "show", tr("Status"), .choice(choices), value: model.selection.rawValue)
-        return .filterBar(
-            AttestationsPage.place, model.selection == .own ? [] : [model.owner.field, show],
-            export: model.selection.list(for: model.account, owner: model.owner.account).spreadsheet
-                .path)
+        return model.list.filterBar(
+            AttestationsPage.place, model.selection == .own ? [] : [model.owner.field, show])
     }
 
     private func name(_ selection: AttestationListModel.Selection) -> Phrase {

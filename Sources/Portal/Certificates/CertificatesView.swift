@@ -118,14 +118,17 @@ struct CertificatesView {
                 "offTaker", tr("Off-taker"),
                 .choice(of: ProtoOffTaker.self, or: Phrase("All off-takers").localized)),
         ]
+        let columns = [
+            model.lots.column(.text(tr("Origin")), by: .origin),
+            model.lots.column(.number("kWh"), by: .amount), .text(tr("Certificates")),
+        ]
         let list = HTML.card(
             tr("Your lots"),
-            actions: .filterBar(
-                CertificatesPage.path + "#lots", form.values.filling(filters, [:]),
-                export: model.lots.export),
+            actions: model.lots.filterBar(
+                CertificatesPage.path + "#lots", form.values.filling(filters, [:])),
             id: "lots",
             model.lots.table(
-                tr("Your lots"), [.text(tr("Origin")), .number("kWh"), .text(tr("Certificates"))],
+                tr("Your lots"), columns,
                 model.lots.items.map(row), empty: tr("No lot matches these filters.")))
         let balance = HTML.amounts(
             model.available.map { ("\($0.vintage)", "\(grouped: $0[.available]) kWh") },

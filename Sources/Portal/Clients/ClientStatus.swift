@@ -20,7 +20,11 @@ enum ClientStatus: String, CaseIterable {
         case .suspended: return .status(label, .bad, icon: .cross)
         case .disconnected: return .status(label, .bad, icon: .plug)
         case .pending: return .status(label, .waiting, icon: .clock)
-        case .refused, .attention: return .status(label, .waiting, icon: .warning)
+        case .attention: return .status(label, .waiting, icon: .warning)
+        case .refused:
+            let text = tr(
+                "{count} row refused", plural: "{count} rows refused", count: client.refusedRows)
+            return .status(text, .waiting, icon: .warning)
         case .silent:
             let count = client.totals.devices[.silent]
             return .status(
@@ -50,7 +54,7 @@ enum ClientStatus: String, CaseIterable {
         case .suspended: client.status == .suspended
         case .pending: client.status == .pending
         case .disconnected: client.sources.contains(where: \.hasFailed)
-        case .refused: client.latestFile?.refused ?? 0 > 0
+        case .refused: client.refusedRows > 0
         case .silent: client.totals.devices[.silent] > 0
         case .attention: client.roles != nil && !Attention.items(of: client).isEmpty
         case .independent: client.roles == nil

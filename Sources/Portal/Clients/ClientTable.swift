@@ -14,11 +14,14 @@ struct ClientTable {
 
     private let all: [FleetAccount]
     private let listing: SortedListing<Sort>
+    private let isExcerpt: Bool
 
-    init(_ clients: [FleetAccount], _ query: FormValues = FormValues(), pageSize: Int = 25) {
+    /// - Parameter excerpt: the number of rows on another page than the clients' own.
+    init(_ clients: [FleetAccount], _ query: FormValues = FormValues(), excerpt: Int? = nil) {
+        isExcerpt = excerpt != nil
         all = clients
         listing = SortedListing(
-            "/my/clients", query, filters: ["q", "in", "status", "year"], pageSize: pageSize,
+            "/my/clients", query, filters: ["q", "in", "status", "year"], pageSize: excerpt ?? 25,
             order: (.issued, true))
     }
 
@@ -69,9 +72,12 @@ struct ClientTable {
             matches.dropFirst(listing.offset).prefix(listing.pageSize).map(row),
             total: matches.count > 1 ? [count, .empty] + figures(matches.map(\.totals)) : nil,
             showsCaption: false, empty: tr("No clients match. <a>Show all</a>", link: listing.path))
+        let pager =
+            isExcerpt
+            ? listing.excerptPager(total: matches.count) : listing.pager(total: matches.count)
         return .card(
             tr("Clients"), note: tr("Issued and expected in {year}", ["year": String(year)]),
-            actions: filters, table + listing.pager(total: matches.count))
+            actions: filters, table + pager)
     }
 
     private var filters: HTML {

@@ -115,7 +115,7 @@ struct ClientsPage: VisitorPage {
             await notify(application, Phrase("Your account is ready"))
             let text = tr(
                 "{name} can now start working, as {account}.",
-                ["name": HTML(user: application.applicant), "account": account.description])
+                ["name": HTML(user: application.name), "account": account.description])
             return try await page(notice: .done(text))
         }
         guard values["answer"] == "decline", let reason = values.filled("reason") else {

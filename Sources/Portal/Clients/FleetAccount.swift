@@ -23,6 +23,8 @@ struct FleetAccount: Sendable {
     var roles: KeyRoles?
     var totals: AccountTotals
     var latestFile: FileSummary?
+    /// Its refused rows in the latest file, whether that was its own or served several clients.
+    var refusedRows = 0
     var sources: [SourceProblem] = []
     /// The key of its first user, until that user has joined.
     var invitation: PublicKey?
@@ -80,13 +82,19 @@ struct FleetLoader: VisitorPage {
 
     /// Adds the latest file and the failing connections of the accounts that the user may act for.
     func withUploads(_ accounts: [FleetAccount], at now: Timestamp) async throws -> [FleetAccount] {
-        let files = try await routes.store.latestFiles(
-            of: accounts.rolesByAccount, since: now.rawValue - Self.recentSeconds)
+        let (roles, start) = (accounts.rolesByAccount, now.rawValue - Self.recentSeconds)
+        let files = try await routes.store.latestFiles(of: roles, since: start)
+        // The list of clients does not include the account that sent their shared files.
+        let shared = try await routes.store.sharedFiles(
+            of: [visitor.account: visitor.roles], since: start)
         // An unreadable file is in the operator's log, and no reason to fail a page.
         let sources = (try? PartnerSourceFile(folder: routes.jobs.folder).load()) ?? []
         var accounts = accounts
         for (index, account) in accounts.enumerated() where account.roles != nil {
             accounts[index].latestFile = files[account.id]
+            let own = files[account.id].map { (job: $0.id, refused: $0.refused) }
+            accounts[index].refusedRows =
+                [own, shared[account.id]].compactMap(\.self).max { $0.job < $1.job }?.refused ?? 0
             for source in sources where source.account == account.id {
                 let state = try await routes.store.state(ofSource: source.name)
                 accounts[index].sources.append(

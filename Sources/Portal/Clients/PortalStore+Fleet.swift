@@ -27,15 +27,33 @@ extension PortalStore {
 
     // MARK: Files
 
+    /// Each account's latest file, or its latest stopped one: a later upload does not resume that.
     func latestFiles(
         of roles: [AccountID: KeyRoles], since start: UInt64
     ) async throws -> [AccountID: FileSummary] {
+        let stopped = Job.State.stopped.rawValue
         let latest = try await files(
             """
-            id IN (SELECT max(id) FROM job WHERE \(Self.visible(to: roles)) AND made >= \(start)
-                GROUP BY account)
+            id IN (
+                SELECT coalesce(max(id) FILTER (WHERE state = \(stopped)), max(id))
+                FROM job WHERE \(Self.visible(to: roles)) AND made >= \(start) GROUP BY account)
             """)
         return Dictionary(latest.map { ($0.account, $0) }) { $1 }
+    }
+
+    /// For each client, its refused rows in the latest file that served several clients.
+    func sharedFiles(
+        of roles: [AccountID: KeyRoles], since start: UInt64
+    ) async throws -> [AccountID: (job: Int64, refused: Int)] {
+        // SQLite takes `refused` from the row that has the maximum.
+        let latest = try await read(
+            """
+            SELECT account, max(job) AS job, refused FROM job_client
+            WHERE job IN (SELECT id FROM job WHERE \(Self.visible(to: roles)) AND made >= \(start))
+            GROUP BY account
+            """
+        ) { ($0.account("account"), (job: $0["job"] as Int64, refused: $0["refused"] as Int)) }
+        return Dictionary(latest) { $1 }
     }
 
     /// The newest files whose names contain a text, and the number of all.

@@ -95,7 +95,7 @@ struct DeviceClosingView {
         let done = tr(
             "{count} device was closed.", plural: "{count} devices were closed.", count: closed)
         return PortalPage(
-            Phrase("Is that right?"), menu: "/my/devices", hasProblems: problem != nil,
+            Phrase("Check and confirm"), menu: "/my/devices", hasProblems: problem != nil,
             body: """
                 \(closed > 0 ? HTML.done(done) : .empty)<section><p class="lead">\(warning)</p>
                 \(table)\(HTML.form(path, button, isGrave: true, "\(fields)"))

@@ -70,7 +70,10 @@ struct DevicesPage: VisitorPage {
             return try await page(values)
         }
         if case .refused(let problem) = outcome.status {
-            let field = problem.remedy?.isConfirmation == true ? "accept" : ""
+            let isDate = problem.number == Int(RefusalCode.commissionedInFuture.rawValue)
+            let field =
+                problem.remedy?.isConfirmation == true
+                ? "accept" : isDate ? "commissioningDate" : ""
             return try await page(values, problems: [field: problem.localized])
         }
         try await rememberName(of: row)

@@ -3,7 +3,7 @@ import Markup
 
 /// Asks for confirmation before an action that cannot be undone, by sending the same form again.
 enum ConfirmationPage {
-    static let title = Phrase("Is that right?")
+    static let title = Phrase("Check and confirm")
 
     static func isConfirmed(_ values: FormValues) -> Bool { values["sure"] == "yes" }
 

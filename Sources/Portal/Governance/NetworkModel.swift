@@ -9,29 +9,22 @@ struct NetworkModel {
 
     /// The status of the listed accounts: pending or suspended.
     var status = ProtoAccountStatus.pending
-    var accounts: [V1.Account]
-    var accountLinks = PageLinks()
+    var accounts: PagedList<V1.Account>
     let sponsors: AccountNames
-    /// The filter of the yields.
-    var country: CountryCode?
-    var yields: [V1.Yield]
-    var yieldLinks = PageLinks()
+    var yields: PagedList<V1.Yield>
 
     static func load(_ query: FormValues, country: CountryCode?, _ client: NodeClient) async throws
         -> NetworkModel
     {
         let status: ProtoAccountStatus =
             query["status"] == ProtoAccountStatus.suspended.urlText ? .suspended : .pending
-        let accounts = try await client.page(
-            .accounts(status: status), after: query.filled("cursor"), limit: pageSize)
-        let yields = try await client.page(
-            .yields(country: country), after: query.filled("yields"), limit: pageSize)
+        let location = ListLocation(
+            path: path, values: query, filters: ["status", "in"], pageSize: pageSize)
+        let accounts = try await location.page(of: .accounts(status: status), client)
         return NetworkModel(
-            status: status, accounts: accounts.items,
-            accountLinks: PageLinks(path, query, keeping: ["status"], next: accounts.next),
+            status: status, accounts: accounts,
             sponsors: try await client.names(of: accounts.items.compactMap(\.sponsor)),
-            country: country, yields: yields.items,
-            yieldLinks: PageLinks(
-                path, query, keeping: ["in"], parameter: "yields", next: yields.next))
+            yields: try await location.page(of: .yields(country: country), client, cursor: "yields")
+        )
     }
 }

@@ -24,7 +24,7 @@ struct NetworkView {
 
     private var accounts: HTML {
         let isPending = model.status == .pending
-        let rows = model.accounts.map { account -> [HTML] in
+        let rows = model.accounts.items.map { account -> [HTML] in
             [
                 .cell(
                     .link("/accounts/\(account.id)", HTML(user: account.name)),
@@ -40,44 +40,43 @@ struct NetworkView {
             "status", tr("Status"),
             .choice([ProtoAccountStatus.pending, .suspended].map { ($0.urlText, $0.label) }),
             value: model.status.urlText)
-        let title = isPending ? tr("Accounts awaiting your approval") : tr("Suspended accounts")
-        let columns = [
-            tr("Account"), tr("Type of account"), tr("Country"), tr("Sponsor"), tr("Action"),
-        ].map(HTML.Column.text)
+        let title =
+            isPending ? tr("Registered accounts awaiting your approval") : tr("Suspended accounts")
+        let columns =
+            [model.accounts.column(.text(tr("Account")), by: .name)]
+            + [tr("Type of account"), tr("Country"), tr("Sponsor"), tr("Action")].map { .text($0) }
         return .card(
             title, note: tr("They can do nothing until you approve them."),
-            actions: .filterBar(
-                NetworkModel.path, [filter],
-                export: ListResource.accounts(status: model.status).spreadsheet.path),
-            .table(title, columns, rows, showsCaption: false) + model.accountLinks.html)
+            actions: model.accounts.filterBar(NetworkModel.path, [filter]),
+            model.accounts.table(title, columns, rows, empty: nil))
     }
 
     private var yields: HTML {
-        let rows = model.yields.map { item -> [HTML] in
+        let rows = model.yields.items.map { item -> [HTML] in
             [
                 HTML(value: item.country.phraseValue),
                 "\(grouped: item.kilowattHoursPerKilowattPeak)", HTML(user: item.source),
-                .date(item.effective), status(item),
+                item.effective.rawValue == 0 ? tr("The network’s start") : .date(item.effective),
+                status(item),
             ]
         }
         let filter = HTML.FormField(
             "in", tr("Country"),
             value: values["in"])
-        let table = HTML.table(
+        let list = model.yields
+        let table = list.table(
             tr("Yields"),
             [
-                .text(tr("Country")), .number(tr("kWh per kWp per year")), .text(tr("Source")),
-                .text(tr("Valid from")), .text(tr("Status")),
+                .text(tr("Country")), list.column(.number(tr("kWh per kWp per year")), by: .amount),
+                .text(tr("Source")),
+                list.column(.text(tr("Valid from")), by: .date), .text(tr("Status")),
             ],
-            rows, showsCaption: false,
+            rows,
             empty: tr("No yield is set, so the network’s default applies."))
         let problem = problems["in"].map { HTML.notice(HTML($0), .bad) } ?? .empty
         return .card(
             tr("Yields"),
-            actions: .filterBar(
-                NetworkModel.path, [filter],
-                export: ListResource.yields(country: model.country).spreadsheet.path),
-            problem + table + model.yieldLinks.html)
+            actions: list.filterBar(NetworkModel.path, [filter]), problem + table)
     }
 
     private func status(_ item: V1.Yield) -> HTML {

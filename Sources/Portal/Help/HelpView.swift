@@ -90,9 +90,8 @@ struct HelpView {
                 they agree.
                 """,
                 link: "/my/attestations"),
-            tr(
-                "Under <a>Registry</a>, a registry answers requests for its certificates.",
-                link: "/my/registry"))
+            // No link, since the page refuses all other accounts.
+            tr("Under Registry, a registry answers requests for its certificates."))
     }
 
     private var administrators: HTML {
@@ -107,9 +106,7 @@ struct HelpView {
                 sheet</a>.
                 """,
                 link: "/my/recover"),
-            tr(
-                "The initiative approves and suspends accounts under <a>Network</a>.",
-                link: "/my/network"))
+            tr("The initiative approves and suspends accounts under Network."))
     }
 
     private var contactCard: HTML {

@@ -50,11 +50,17 @@ struct JobImport {
         let shares = min(recorded.clients?.members.count ?? 1, 10)
         var rows = try ReadRows(file, batchSize: JobImport.rowsAtOnce * shares)
         var refused = Refusals()
+        // The devices of this batch's refused rows.
+        var unassigned: [ExternalID] = []
         var importer = try await ReadImport(
             signer, recorded: recorded,
             plan: ReadImport.Plan(replaces: job.replaces, isQuiet: true, corrects: job.evidence),
             carries: { files.path(of: $0) + ".carry" },
-            notify: { if case .refused(let row, _) = $0 { refused.add(row) } })
+            notify: { event in
+                guard case .refused(let row, let record) = event else { return }
+                refused.add(row)
+                if let record { unassigned.append(record.externalID) }
+            })
         var awaited: Set<LogIndex> = []
         var isLast = false
         while !isLast {
@@ -71,8 +77,11 @@ struct JobImport {
                     for: held.subtracting(awaited).sorted(), of: owner, with: signer.keys[0])
                 awaited.formUnion(held)
             }
+            for id in unassigned { refused.byOwner[importer.owner(of: id), default: 0] += 1 }
+            unassigned = []
             try await authenticator.store.note(
-                clients: Array(importer.entriesUnderReview.keys), ofJob: job.id)
+                clients: Array(importer.entriesUnderReview.keys), refused: refused.byOwner,
+                ofJob: job.id)
             try await authenticator.store.report(
                 job.id, done: Int64(clamping: rows.position), Job.Counts(importer.totals))
         }
@@ -86,7 +95,8 @@ struct JobImport {
         var outcomes: [DeviceOutcome] = []
         var importers: [AccountID: DeviceImport] = [:]
         while let batch = try await table.next(refuse: { refused.add($0) }) {
-            try await authenticator.store.note(clients: batch.map(\.owner), ofJob: job.id)
+            try await authenticator.store.note(
+                clients: batch.map(\.owner), refused: refused.byOwner, ofJob: job.id)
             for (owner, rows) in batch {
                 try Task.checkCancellation()
                 if importers[owner] == nil {
@@ -103,6 +113,7 @@ struct JobImport {
                 outcomes = []
                 try await importers[owner]?.register(rows.map { .success($0) })
                 for row in outcomes.compactMap(\.refusal) { refused.add(row) }
+                refused.byOwner[owner, default: 0] += outcomes.count { $0.refusal != nil }
                 counts.known += outcomes.count { $0.status == .known }
                 counts.recorded += outcomes.count { $0.entry != nil }
                 let present = outcomes.filter { $0.device != nil }.compactMap(\.row)
@@ -110,6 +121,7 @@ struct JobImport {
                     present.map { ($0.externalID, $0.writtenName) }, of: owner)
             }
             counts.refused = refused.summary.count
+            try await authenticator.store.note(clients: [], refused: refused.byOwner, ofJob: job.id)
             try await authenticator.store.report(
                 job.id, done: Int64(clamping: table.file.position), counts)
         }
@@ -122,6 +134,7 @@ private struct Refusals {
     var summary = RefusalSummary()
     /// By line. Text takes far less memory than the rows of a file that is refused completely.
     var reasons: [Int: String] = [:]
+    var byOwner: [AccountID: Int] = [:]
 
     mutating func add(_ row: RefusedRow) {
         summary.add(row)

@@ -18,7 +18,7 @@ extension PortalStore {
         """
         CREATE TABLE job_client (
             job INTEGER NOT NULL REFERENCES job ON DELETE CASCADE, account INTEGER NOT NULL,
-            PRIMARY KEY (job, account)) STRICT, WITHOUT ROWID
+            refused INTEGER NOT NULL, PRIMARY KEY (job, account)) STRICT, WITHOUT ROWID
         """,
         """
         CREATE TABLE column_mapping (
@@ -147,13 +147,17 @@ extension PortalStore {
     }
 
     /// Notes whose devices a file mentions, so that their erasures reach it.
-    func note(clients: [AccountID], ofJob id: Int64) async throws {
+    ///
+    /// - Parameter refused: the number of refused rows so far, by client.
+    func note(clients: [AccountID], refused: [AccountID: Int] = [:], ofJob id: Int64) async throws {
         try await queue.write { db in
-            for client in clients {
+            for client in Set(clients).union(refused.keys) {
                 try db.execute(
                     literal: """
-                        INSERT OR IGNORE INTO job_client
-                        SELECT id, \(client) FROM job WHERE id = \(id) AND account != \(client)
+                        INSERT INTO job_client
+                        SELECT id, \(client), \(refused[client] ?? 0) FROM job
+                        WHERE id = \(id) AND account != \(client)
+                        ON CONFLICT DO UPDATE SET refused = coalesce(\(refused[client]), refused)
                         """)
             }
         }

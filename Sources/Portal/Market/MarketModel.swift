@@ -20,7 +20,8 @@ struct MarketModel: Sendable {
     init(_ trading: Trading, _ values: FormValues) async throws {
         let (client, account, now) = (trading.client, trading.account, trading.now)
         let location = ListLocation(
-            path: MarketPage.path, values: values, filters: ["vintage", "status"])
+            path: MarketPage.path, values: values, filters: ["vintage", "status"],
+            sortingRequests: 2)
         self.now = now
         balance = try await client.get(.balance(of: account)).amount
         offers = try await location.page(
@@ -32,7 +33,11 @@ struct MarketModel: Sendable {
             of: .verifications(
                 account: account, status: VerificationStatus(rawValue: values["status"])),
             client, cursor: "readingsAfter")
-        let lots = try await client.page(.lots(owner: account)).items
+        // A user who sorts is not filling in the form, and the page has no request to spare.
+        let isSorted = [offers.sorting, ownOffers.sorting, verifications.sorting].contains {
+            $0?.order != nil
+        }
+        let lots = isSorted ? [] : try await client.page(.lots(owner: account)).items
         let shown = offers.items + ownOffers.items
         sellers = try await client.names(of: shown.map(\.seller))
         let projects = try await client.projects(

@@ -30,9 +30,10 @@ struct MarketView {
             [.init("vintage", tr("Year generated"), .input("number"))], [:])
         let rows = model.offers.items.filter { !$0.isBlocked }.map(row)
         return .card(
-            tr("For sale"), note: tr("Newest first"),
-            actions: .filterBar(MarketPage.path, filters, export: model.offers.export),
-            model.offers.table(tr("For sale"), columns, rows, empty: tr("No offers found.")))
+            tr("For sale"), note: model.offers.newestFirst,
+            actions: model.offers.filterBar(MarketPage.path, filters),
+            model.offers.table(
+                tr("For sale"), columns(model.offers), rows, empty: tr("No offers found.")))
     }
 
     private var blocked: HTML {
@@ -40,7 +41,7 @@ struct MarketView {
         guard !rows.isEmpty else { return .empty }
         return .card(
             tr("Not for sale now"),
-            .table(tr("Not for sale now"), columns, rows, showsCaption: false))
+            .table(tr("Not for sale now"), columns(PagedList()), rows, showsCaption: false))
     }
 
     private var own: HTML {
@@ -48,13 +49,15 @@ struct MarketView {
         guard !offers.isEmpty else { return .empty }
         return .card(
             tr("Your offers"), actions: offers.exportButton,
-            offers.table(tr("Your offers"), columns, offers.items.map(row), empty: .empty))
+            offers.table(tr("Your offers"), columns(offers), offers.items.map(row), empty: .empty))
     }
 
-    private var columns: [HTML.Column] {
+    private func columns(_ list: PagedList<V1.Offer>) -> [HTML.Column] {
         [
-            .text(tr("Seller")), .text(tr("Origin")), .number(tr("Amount")), .number(tr("Price")),
-            .text(tr("Until")),
+            .text(tr("Seller")), list.column(.text(tr("Origin")), by: .origin),
+            list.column(.number(tr("Amount", context: "certificates")), by: .amount),
+            list.column(.number(tr("Price")), by: .price),
+            list.column(.text(tr("Until")), by: .date),
         ]
     }
 
@@ -79,12 +82,13 @@ struct MarketView {
         let filters = form.values.filling([.init("status", tr("Status"), .choice(statuses))], [:])
         let title = tr("Your readings for attestation")
         return .card(
-            title, actions: .filterBar(MarketPage.path, filters, export: list.export),
+            title, actions: list.filterBar(MarketPage.path, filters),
             id: "readings",
             list.table(
                 title,
                 [
-                    .text(tr("Submitted")), .number("kWh"), .number(tr("Attestations")),
+                    list.column(.text(tr("Submitted")), by: .date),
+                    list.column(.number("kWh"), by: .amount), .number(tr("Attestations")),
                     .text(tr("Status")),
                 ],
                 list.items.map(row), empty: tr("None.")))

@@ -98,8 +98,7 @@ struct OverviewPage: VisitorPage {
     private func endedReservations(
         at now: Timestamp
     ) async throws -> [(entry: LogIndex, state: Phrase)] {
-        let recent = try await routes.client.page(
-            .reservations(buyer: visitor.account), limit: Self.recentItems)
+        let recent = try await routes.client.page(.reservations(buyer: visitor.account))
         return recent.items.compactMap { reservation in
             let value = ProtoReservationValue(reservation)
             let isEarly = now.rawValue <= value.terms.end + value.terms.lateSeconds

@@ -21,7 +21,7 @@ struct OverviewView {
         let sections: [HTML] = [
             .stats(figures), AttentionList(model: model).card, firstSteps,
             totals.vintages.isEmpty ? main : .split(main, aside: balance.card),
-            ClientTable(model.clients, year, pageSize: Self.clientRows).card,
+            ClientTable(model.clients, year, excerpt: Self.clientRows).card,
             hasChart ? balance.byVintage : .empty,
             model.files.map { JobListView(model: $0).card } ?? .empty,
             model.activity.map { ActivityView(model: $0).card } ?? .empty,
@@ -76,7 +76,8 @@ struct OverviewView {
         guard model.duties.isEmpty else { return networkFigures + model.duties.compactMap(figure) }
         let offered = totals.held(.offered)
         let available = energy(
-            tr("Available"), totals.held(.available),
+            model.clients.isEmpty ? tr("Available") : tr("Available, with clients"),
+            totals.held(.available),
             note: offered == 0
                 ? tr("To redeem or transfer")
                 : tr("{amount} kWh more listed for sale", ["amount": offered]))
@@ -126,7 +127,9 @@ struct OverviewView {
             case .pendingAccounts: tr("Accounts to approve")
             default: nil
             }
-        return label.map { .stat($0, "\(grouped: totals.work[duty] ?? 0)") }
+        // Applicants wait for the same person, although the ledger does not know them yet.
+        let applications = duty == .pendingAccounts ? UInt64(model.applications) : 0
+        return label.map { .stat($0, "\(grouped: (totals.work[duty] ?? 0) + applications)") }
     }
 
     private func energy(_ label: HTML, _ kilowattHours: UInt64, note: HTML = .empty) -> HTML {

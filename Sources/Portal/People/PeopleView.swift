@@ -35,8 +35,8 @@ struct PeopleView {
         }
         let capacity = tr(
             """
-            The account uses {count} of its {limit} keys. Each row has one, or two if it uploads \
-            files and may also do more.
+            The account uses {count} of its {limit} keys. Each person or token has one key, or two \
+            if they upload files and also have other rights.
             """,
             ["count": model.keyCount, "limit": LedgerLimits.keysPerAccount])
         let title = tr("People and tokens")

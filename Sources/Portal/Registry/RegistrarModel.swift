@@ -18,15 +18,11 @@ struct RegistrarModel: Sendable {
         programmes = try await RegistrarModel.programmes(of: trading)
         guard !programmes.isEmpty else { return nil }
         let chosen = UInt64(decimal: values["programme"])
-        let numbers = programmes.map(\.number).filter { chosen == nil || $0 == chosen }
         let location = ListLocation(
-            path: RegistrarPage.path, values: values, filters: ["programme"])
+            path: RegistrarPage.path, values: values, filters: ["programme"], sortingRequests: 3)
         pending = try await location.page(
-            of: .certificates(), client, requests: 4,
-            where: {
-                numbers.contains($0.programme)
-                    && ($0.issued == nil || !$0.awaitingRetirement.isEmpty)
-            })
+            of: .certificates(awaiting: trading.account), client, requests: 3,
+            where: chosen.map { number in { $0.programme == number } })
         work = try await client.totals(TotalsQuery(trading.account)).work
         projects = try await client.projects(pending.items.map(\.range.series.project))
         owners = try await client.names(of: projects.values.map(\.owner))

@@ -32,12 +32,13 @@ struct RegistrarView {
         let filters = form.values.filling(
             [.init("programme", tr("Programme"), .choice(choices))], [:])
         let columns: [HTML.Column] = [
-            .text(tr("Facility")), .text(tr("Certificates")), .number("MWh"),
+            .text(tr("Facility")), model.pending.column(.text(tr("Certificates")), by: .origin),
+            model.pending.column(.number("MWh"), by: .amount),
             .text(tr("Registry’s numbers")), .text(tr("Action")),
         ]
         let list = HTML.card(
             tr("Needs attention"),
-            actions: .filterBar(RegistrarPage.path, filters, export: model.pending.export),
+            actions: model.pending.filterBar(RegistrarPage.path, filters),
             model.pending.table(
                 tr("Needs attention"), columns, model.pending.items.flatMap(rows),
                 empty: tr("Nothing is pending.")))

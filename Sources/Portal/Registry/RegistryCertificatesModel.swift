@@ -32,9 +32,10 @@ struct RegistryCertificatesModel {
         let (client, account) = (trading.client, trading.account)
         let location = ListLocation(
             path: RegistryCertificatesPage.path, values: values, filters: ["vintage"])
-        lots = try await location.page(
-            of: .lots(of: account, .official, vintage: location.year("vintage")),
-            client)
+        // Rows join neighbouring lots, which needs the node's order.
+        lots = try await location.unsortedPage(
+            of: .lots(of: account, .official, vintage: location.year("vintage")), client,
+            cursor: "cursor")
         // One request finds the numbers of a single series, or all numbers of a small network.
         let series = Set(lots.items.map(\.range.series))
         let runs =
@@ -43,7 +44,7 @@ struct RegistryCertificatesModel {
             : try await client.page(.certificates(series: series.count == 1 ? series.first : nil))
                 .items
         rows = Self.rows(of: lots.items.flatMap(\.parts), runs)
-        facilities = try await location.page(
+        facilities = try await location.unsortedPage(
             of: .projects(owner: account, kind: .attested), client, cursor: "facilitiesAfter")
         candidates = facilities.items.flatMap(\.series)
             .filter { $0.activeKilowattHours >= WattHours.drecsPerEAC }.map(\.id)

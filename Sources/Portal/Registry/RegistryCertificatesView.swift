@@ -69,7 +69,7 @@ struct RegistryCertificatesView {
             "None found. Buy them on <a>the market</a>, or request them for attested readings.",
             link: MarketPage.path)
         return .card(
-            title, actions: .filterBar(path, filters, export: model.lots.export),
+            title, actions: model.lots.filterBar(path, filters),
             model.lots.table(title, columns, model.rows.map(cells), empty: empty))
     }
 

@@ -38,7 +38,7 @@ struct ReservationForm: Sendable {
         guard let programme = programmes.first(where: { String($0.number) == values["programme"] })
         else {
             throw InvalidRequest([
-                .programme: Phrase("You cannot order requests for this programme.")
+                .programme: Phrase("Choose one of the listed programmes.")
             ])
         }
         return Issuance(frequency: frequency, programme: programme)

@@ -21,12 +21,12 @@ struct ReservationModel: Sendable {
     init?(_ entry: LogIndex, _ trading: Trading, _ values: FormValues) async throws {
         let (client, account) = (trading.client, trading.account)
         guard let reservation = try await client.find(.reservation(entry)) else { return nil }
-        let location = ListLocation(path: reservation.path, values: values)
+        let location = ListLocation(path: reservation.path, values: values, sortingRequests: 2)
         self.reservation = reservation
         now = trading.now
         isBuyer = reservation.buyer == account
         months = try await client.all(.reservedMonths(of: entry))
-        answers = try await location.page(
+        answers = try await location.unsortedPage(
             of: .transactions(account: account, action: .answerReservation), client,
             cursor: "answersAfter", requests: 2,
             where: { $0.reservationAnswer?.reservation == entry }, until: { $0.entry < entry })

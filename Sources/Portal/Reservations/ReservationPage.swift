@@ -8,6 +8,8 @@ import Workflows
 
 /// Handles an owner's answer to a reservation, and its buyer's changes.
 struct ReservationPage: VisitorPage {
+    private static let namedDevices = 20
+
     let routes: PortalRoutes
     let visitor: Visitor
 
@@ -36,7 +38,11 @@ struct ReservationPage: VisitorPage {
                 let checked = try await answers.checked(entry, devices, declined: false)
                 let reservation = try await routes.client.get(.reservation(entry))
                 let buyer = try await routes.client.get(.account(reservation.buyer))
-                return ReservationView.confirmation(giving: checked, to: reservation, of: buyer)
+                let first = Array(checked.devices.prefix(Self.namedDevices))
+                let names = try await routes.names(of: first, ownedBy: visitor.account)
+                return ReservationView.confirmation(
+                    giving: checked, named: first.map { names[$0] ?? $0.description },
+                    to: reservation, of: buyer)
             }
             let done = try await sign(values["do"], entry, devices)
             return try await page(id, FormState(notice: .done(done)))
@@ -53,7 +59,7 @@ struct ReservationPage: VisitorPage {
         switch change {
         case "add":
             try await signed(ReservationChange(of: entry, adding: devices).action)
-            return tr("The owners of these devices are asked.")
+            return tr("The owners of these devices have been asked to accept.")
         case "release":
             try await signed(ReservationChange(of: entry, releasing: devices).action)
             return tr("The devices are released.")

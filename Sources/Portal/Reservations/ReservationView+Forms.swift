@@ -60,10 +60,16 @@ extension ReservationView {
     }
 
     /// Asks an owner to confirm. The form names the devices, since the buyer could add more.
+    ///
+    /// - Parameter names: the owner's names of the first devices.
     static func confirmation(
-        giving devices: DeviceRanges, to reservation: V1.Reservation, of buyer: V1.Account
+        giving devices: DeviceRanges, named names: [String], to reservation: V1.Reservation,
+        of buyer: V1.Account
     ) -> PortalAnswer {
         let (period, target) = (reservation.period, reservation.targetKilowattHours)
+        let rest = Int(clamping: devices.count) - names.count
+        let more = Phrase("{count} other", plural: "{count} others", count: rest)
+        let named = names.map { HTML(user: $0) } + (rest > 0 ? [HTML(more)] : [])
         let sentences: [HTML] = [
             tr(
                 "The energy of <b>{count} device</b> from {start} to {end} goes to {buyer}.",
@@ -74,6 +80,7 @@ extension ReservationView {
                     "start": period.firstDay, "end": period.lastDay,
                     "buyer": HTML.party(buyer.id, buyer.legalName),
                 ]),
+            tr("Devices: {names}.", ["names": named.joined(by: ", ")]),
             target == 0
                 ? tr("The buyer gets all of it.")
                 : tr("The buyer gets at most {amount} kWh.", ["amount": target]),

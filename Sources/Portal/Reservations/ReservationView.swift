@@ -136,7 +136,7 @@ struct ReservationView {
         }
         let columns: [HTML.Column] = [
             .text(tr("Device")), .text(tr("Status")), .text(tr("Device type")),
-            .text(tr("Country")), .number(tr("Capacity")),
+            .text(tr("Country")), model.devices.column(.number(tr("Capacity")), by: .amount),
         ]
         let title = tr("Requested devices")
         return .card(
@@ -147,8 +147,9 @@ struct ReservationView {
     private func status(of device: V1.ReservedDevice, isDeclined: Bool) -> HTML {
         if device.given { return .status(tr("Committed", context: "device"), .good, icon: .check) }
         if device.promised { return .status(tr("Promised to another buyer or project"), .neutral) }
+        // An answer on another page may have declined it.
         return isDeclined
             ? .status(tr("Declined", context: "device"), .neutral)
-            : .status(tr("Not committed"), .waiting)
+            : .status(tr("Not committed"), model.answers.isComplete ? .waiting : .neutral)
     }
 }

@@ -14,8 +14,8 @@ struct ReservationsModel: Sendable {
         let location = ListLocation(
             path: ReservationsPage.path, values: values, filters: ["status"])
         let status = ReservationStatus(rawValue: values["status"])
-        func matches(_ item: V1.Reservation) -> Bool {
-            status == nil || ReservationStatus(item, at: now) == status
+        let matches = status.map { status in
+            { (item: V1.Reservation) in ReservationStatus(item, at: now) == status }
         }
         self.now = now
         made = try await location.page(

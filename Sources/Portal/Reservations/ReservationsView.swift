@@ -33,12 +33,13 @@ struct ReservationsView {
             + ReservationStatus.allCases.map { ($0.rawValue, $0.phrase.localized) }
         let filters = form.values.filling([.init("status", tr("Status"), .choice(statuses))], [:])
         let columns: [HTML.Column] = [
-            .text(tr("Buyer")), .text(tr("Status")), .number(tr("Target")),
-            .number(tr("Delivered")),
-            .number(tr("Devices committed")), .text(tr("Period")),
+            .text(tr("Buyer")), .text(tr("Status")),
+            list.column(.number(tr("Target")), by: .target),
+            list.column(.number(tr("Delivered")), by: .amount), .number(tr("Devices committed")),
+            list.column(.text(tr("Period")), by: .date),
         ]
         return .card(
-            title, actions: .filterBar(ReservationsPage.path, filters, export: list.export),
+            title, actions: list.filterBar(ReservationsPage.path, filters),
             list.table(title, columns, list.items.map(row), empty: tr("No reservations found.")))
     }
 

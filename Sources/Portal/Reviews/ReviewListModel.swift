@@ -3,7 +3,7 @@ import Client
 import Primitives
 import Wire
 
-/// A page of reviews, newest first: all accounts' for a reviewer, otherwise the account's own.
+/// A page of reviews: all accounts' for a reviewer, otherwise the account's own.
 struct ReviewListModel {
     static let path = "/my/reviews"
     private static let pageSize = 20
@@ -11,12 +11,11 @@ struct ReviewListModel {
     var isReviewer: Bool
     var owner = OwnerFilter()
     var status: ProtoReviewStatus?
-    var reviews: [V1.Review]
+    var reviews: PagedList<V1.Review>
     var summaries: [LogIndex: V1.ReadSummary]
     let names: AccountNames
     /// Only of the account's own devices, since names are private.
     var deviceNames: [DeviceID: String] = [:]
-    var links = PageLinks()
 
     static func load(_ query: FormValues, _ visitor: Visitor, _ routes: PortalRoutes) async throws
         -> ReviewListModel
@@ -28,19 +27,20 @@ struct ReviewListModel {
         let status =
             visitor.isReviewer && query["status"].isEmpty
             ? .held : ProtoReviewStatus(word: query["status"])
-        let page = try await client.page(
-            .reviews(account: owner.account, status: status), after: query.filled("cursor"),
-            limit: pageSize)
+        let location = ListLocation(
+            path: path, values: query, filters: ["status", OwnerFilter.name], pageSize: pageSize,
+            sortingRequests: 3)
+        let page = try await location.page(
+            of: .reviews(account: owner.account, status: status), client)
         let summaries = try await routes.summaries.of(page.items.map(\.entry))
         let own = page.items.filter { $0.account == visitor.account }.compactMap {
             summaries[$0.entry]?.firstDevice
         }
         return ReviewListModel(
-            isReviewer: visitor.isReviewer, owner: owner, status: status, reviews: page.items,
+            isReviewer: visitor.isReviewer, owner: owner, status: status, reviews: page,
             summaries: summaries,
             names: try await client.names(of: page.items.map(\.account)),
-            deviceNames: try await routes.names(of: own, ownedBy: visitor.account),
-            links: PageLinks(path, query, keeping: ["status", OwnerFilter.name], next: page.next))
+            deviceNames: try await routes.names(of: own, ownedBy: visitor.account))
     }
 }
 

@@ -14,20 +14,20 @@ struct ReviewListView {
         let status = HTML.FormField(
             "status", tr("Status"), .choice([("all", Phrase("Any status").localized)] + statuses),
             value: model.status?.urlText ?? "all")
-        let list = ListResource.reviews(account: model.owner.account, status: model.status)
+        let list = model.reviews
         let title = model.isReviewer ? tr("Readings to review") : tr("Your readings")
-        let table = HTML.table(
+        let table = list.table(
             title,
             [
                 .text(tr("Device")), .text(tr("Owner")), .text(tr("Period")),
-                .number(tr("Readings")), .number("kWh"), .text(tr("Submitted")),
+                list.column(.number(tr("Readings")), by: .amount), .number("kWh"),
+                list.column(.text(tr("Submitted")), by: .date),
                 .text(tr("Status")),
             ],
-            model.reviews.map(row), showsCaption: false,
+            list.items.map(row),
             empty: model.status == .held ? tr("Nothing is pending.") : nil)
-        let filters = HTML.filterBar(
-            ReviewListModel.path, model.isReviewer ? [model.owner.field, status] : [status],
-            export: list.spreadsheet.path)
+        let filters = list.filterBar(
+            ReviewListModel.path, model.isReviewer ? [model.owner.field, status] : [status])
         return PortalPage(
             Phrase("Reviews"), menu: ReviewListModel.path,
             subtitle: tr(
@@ -37,8 +37,7 @@ struct ReviewListView {
                 """
             ),
             body: model.owner.notice
-                + .card(title, note: tr("Newest first"), actions: filters, table + model.links.html)
-        )
+                + .card(title, note: list.newestFirst, actions: filters, table))
     }
 
     private func row(_ review: V1.Review) -> [HTML] {

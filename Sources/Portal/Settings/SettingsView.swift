@@ -63,7 +63,9 @@ struct SettingsView {
                     app, and enter the code that it shows.
                     """
                 )),
-            QRCode(SecondFactor.link(secret, login: model.login))?.svg ?? .empty,
+            // The usual label would have a screen reader say the secret aloud.
+            QRCode(SecondFactor.link(secret, login: model.login))?
+                .svg(label: tr("QR code for your authenticator app")) ?? .empty,
             .paragraph(
                 tr(
                     "Or type this into the app: {secret}",

@@ -57,6 +57,13 @@ struct SortedListing<Sort: RawRepresentable<String> & Equatable & Sendable>: Sen
             next: end < total ? url(path, page: page + 1) : nil)
     }
 
+    /// For the first rows on another page, whose page size differs from the list's own.
+    func excerptPager(total: Int) -> HTML {
+        .pager(
+            shown: (0..<min(total, pageSize), total), all: total > pageSize ? url(path) : nil,
+            next: nil)
+    }
+
     private func url(_ path: String, page: Int? = nil) -> String {
         let position: [(String, String?)] = [
             ("sort", sort.rawValue), ("order", order.rawValue), ("page", page.map(String.init)),

@@ -18,7 +18,8 @@ struct StatementsView {
             ),
             actions: .linkButton(CertificatesPage.path, tr("Redeem certificates"), isPrimary: true),
             body: form.notice
-                + .card(tr("Statements"), note: tr("Newest first"), actions: filters, list))
+                + .card(
+                    tr("Statements"), note: model.redemptions.newestFirst, actions: filters, list))
     }
 
     private var filters: HTML {
@@ -31,16 +32,18 @@ struct StatementsView {
                 "vintage", tr("Year generated"),
                 .choice([("", Phrase("All years").localized)] + years)),
         ]
-        return .filterBar(
-            StatementsPage.path, form.values.filling(fields, [:]), export: model.redemptions.export)
+        return model.redemptions.filterBar(StatementsPage.path, form.values.filling(fields, [:]))
     }
 
     private var list: HTML {
-        let table = model.redemptions.table(
+        let list = model.redemptions
+        let table = list.table(
             tr("Statements"),
             [
-                .text(tr("Beneficiary")), .number("kWh"), .text(tr("Purpose")),
-                .text(tr("Period of consumption")), .text(tr("On one sheet")),
+                list.column(.text(tr("Beneficiary")), by: .name),
+                list.column(.number("kWh"), by: .amount), .text(tr("Purpose")),
+                list.column(.text(tr("Period of consumption")), by: .date),
+                .text(tr("On one sheet")),
             ],
             model.redemptions.items.map(row),
             empty: tr("No statements found. Each redemption gets one."))

@@ -98,7 +98,7 @@ extension ReadChoice {
     var label: Phrase {
         switch self {
         case .device: Phrase("Device")
-        case .timestamp: Phrase("Meaning of a single time")
+        case .timestamp: Phrase("What the time column marks")
         case .interval: Phrase("Length of a row in seconds")
         case .timeZone: Phrase("Time zone")
         case .kind: Phrase("Values")

@@ -45,22 +45,6 @@ class UploadCase(PortalNetwork):
     def link(self, page, label):
         return html.unescape(re.search(rf'href="([^"]+)">{label}<', page).group(1))
 
-    def confirm(self, person, page):
-        """Presses the main button, and returns the text of the finished job."""
-        job, form = re.search(
-            r'(?s)<form class="fields" action="(/my/jobs/\d+)" method="post">(.*?)</form>', page
-        ).groups()
-        person.ask(
-            "POST",
-            job,
-            [(name, html.unescape(value)) for name, value in re.findall(r'name="([^"]+)" value="([^"]*)"', form)],
-        )
-        return self.finished(person, job)
-
-    def finished(self, person, job):
-        poll("the job ends", lambda: "processing continues" not in person.ask("GET", job)[2])
-        return words(person.ask("GET", job)[2])
-
 
 class UploadTests(UploadCase):
     def developer_with_roof(self, login):

@@ -58,7 +58,8 @@ import Workflows
         let node = TradingNode(
             lists: [
                 "eacs": requests + [
-                    spent, spent.with(["retirement": "R-1"]), spent.with(["programme": 1]),
+                    spent, spent.with(["retirement": "R-1", "awaiting": ""]),
+                    spent.with(["programme": 1, "awaiting": "A9"]),
                 ]
             ],
             records: ["accounts/A4/totals": Samples.totals([:], work: ["registryRequests": 50])])

@@ -85,10 +85,12 @@ import Workflows
         let buyer = try await node.trading.resolve(.account(AccountID(2)))
         try expectPage(has: [
             "1 device from 1 Jan 2026 to 31 Dec 2026", "at most 5,000 kWh", "no price",
+            "Devices: Barn.",
         ]) {
             try AccessSamples.page(
                 ReservationView.confirmation(
-                    giving: DeviceRanges([DeviceID(4)]), to: model.reservation, of: buyer))
+                    giving: DeviceRanges([DeviceID(4)]), named: ["Barn"], to: model.reservation,
+                    of: buyer))
         }
     }
 
