@@ -78,8 +78,8 @@ class Reader:
             sys.exit(f'Network/run printed no link "{role}".')
         self.page.goto(link[1])
         self.see(f"Welcome to {account}")
-        self.fill(self.main, {"Name to log in with": quoted(login), "Password": "sunshine on the roof"})
-        self.click("Begin")
+        self.fill(self.main, {"Email address or user name": quoted(login), "Password": "sunshine on the roof"})
+        self.click("Save and begin")
 
     def open(self, label: str) -> None:
         self.page.get_by_role("navigation").get_by_role("link", name=quoted(label), exact=True).click()
@@ -122,7 +122,7 @@ class Reader:
         )
 
     def expect_holding(self, year: str, country: str, kilowatt_hours: str) -> None:
-        row = self.section("Your lots").get_by_role("row").last
+        row = self.section("Your lots").get_by_role("row").filter(has_text=f"{country}, {year}")
         expect(row.locator("th, td")).to_contain_text(
             [re.compile(f"^{text}$") for text in (f"{country}, {year}", kilowatt_hours)]
         )

@@ -64,7 +64,7 @@ def test_every_role_reaches_translated_pages_in_few_requests(folder):
     demo = processes.start([DEMO], env=demo_environment(folder), stdout=subprocess.PIPE, text=True)
     output = "".join(itertools.takewhile(lambda line: "Serving until" not in line, demo.stdout))
     links = re.findall(r"http\S+/my/join\S+", output)
-    assert len(links) == 6, output
+    assert len(links) == 7, output
     try:
         found = []
         for number, link in enumerate(links):
