@@ -62,20 +62,15 @@ extension ReadImport {
             guard mayBeNew || restarted.contains(rows[0].externalID) else { continue }
             devices.append(rows.sorted { $0.end < $1.end })
         }
-        let windows = try await recorded.windows(at: devices.flatMap(\.self))
-        let rises = devices.flatMap { zip($0, $0.dropFirst()) }.filter { last, next in
-            next.nanoWattHours.wattHours > last.nanoWattHours.wattHours
-                && windows[next.place]?.row.end != next.end
+        let counters = devices.flatMap(\.self)
+        let around = try await recorded.around(counters)
+        let gaps = devices.flatMap { rows in
+            let readings = recorded.known(rows[0].externalID).flatMap { around[$0] } ?? []
+            return UncountedEnergy.between(rows, recorded: readings.map(\.row))
         }
-        let matches = try await recorded.find(rises.map(\.1))
-        for (last, next) in rises where matches[next.place]?.isSame == true {
-            let (from, to) = (last.nanoWattHours.wattHours, next.nanoWattHours.wattHours)
-            signer.client.note(
-                "line \(next.line), \(next.externalID): this counter only starts a new count, "
-                    + "as after a handover or a withdrawal. The "
-                    + "\((to.rawValue - from.rawValue).thousandth) kWh since \(last.end) are "
-                    + "not recorded. If both counters are of one meter, submit that energy as "
-                    + "a row with a start and an end.")
+        let matches = try await recorded.find(gaps.map(\.counter))
+        for gap in gaps where matches[gap.counter.place]?.isSame == true {
+            signer.client.note(gap.note)
         }
     }
 }
