@@ -99,6 +99,21 @@ struct EvidencePlaceTests {
             ])
     }
 
+    @Test("A correction moves the hours that rules 6 cut from December back to their own year")
+    func cutDecember() throws {
+        let rows = [Self.row("2023-12-01T05:00:00Z", "2024-01-01T05:00:00Z", 3_720_000)]
+        var ledger = try network(rules: 6)
+        let december = try ledger.issued(rows)
+        try ledger.switchRules()
+        let correction = try ledger.issue(try ledger.correct(december, by: rows))
+        #expect(correction.placements.allSatisfy { $0.series.vintage == 2023 })
+        #expect(try ledger.holes() == ["2024 0..<25000"])
+        let january = [Self.row("2024-01-01T05:00:00Z", "2024-02-01T05:00:00Z", 900_000)]
+        try ledger.issue(try ledger.attested(january))
+        try ledger.seal()
+        #expect(try ledger.holes() == [])
+    }
+
     @Test("Late energy never takes a place of a later year")
     func laterYear() throws {
         var ledger = try network()

@@ -220,11 +220,10 @@ extension World {
         require(
             lost.isEmpty, .noHarm, "an import dropped readings that it did not replace", "\(lost)")
         // An owner who is told that energy was left out can send it again.
-        let unmentioned = sheet.rows.filter { row in
-            !recorded.contains(row)
-                && !outcome.text.contains(
-                    "\(row.window.lowerBound.ISO8601Format()) are not recorded")
+        let mentioned = sheet.rows.filter {
+            outcome.text.contains("\($0.window.lowerBound.ISO8601Format()) are not recorded")
         }
+        let unmentioned = sheet.rows.filter { !recorded.contains($0) && !mentioned.contains($0) }
         require(
             !outcome.isAccepted || unmentioned.isEmpty, .noHarm,
             "an accepted import did not record its rows")
@@ -240,6 +239,10 @@ extension World {
                 meter.reported[time] = sheet.counters[time] ?? meter.reported[time]
             }
         }
+        // The counter after energy that was left out is the one that later files count from.
+        for end in mentioned.map(\.window.upperBound) {
+            sheet.device.meter(at: end - 1).reported[end] = sheet.counters[end]
+        }
         // The first counter of a file may have become the baseline, whatever became of the others.
         if let first = sheet.counters.min(by: { $0.key < $1.key }), seen.logSize > before.logSize {
             sheet.device.meter(at: first.key).reported[first.key] = first.value
@@ -248,7 +251,12 @@ extension World {
             guard let row = recorded.first(where: { $0.overlaps(reading: reading) }) else {
                 continue
             }
-            correctedAway += max(reading.wattHours - row.wattHours, 0)
+            // Rules 6 put December's last hours into the next year, and a correction moves them back.
+            let lastYear = sheet.device.plant.years(of: reading.stated.window).upperBound
+            let misplaced = before.places
+                .filter { $0.reading == reading.id && $0.touched.vintage > lastYear }
+                .reduce(0) { $0 + $1.wattHours.count }
+            correctedAway += max(reading.wattHours - row.wattHours, misplaced)
         }
         checkNeighbours(since: before)
     }
