@@ -135,7 +135,11 @@ class AttestedCommandTests(AttestedNetwork):
         self.issued(self.readings("DATES", june=2_000_000))
         eacs = f"EAC{project}-2025-1..2"
         self.drec("eac", "request", eacs, "--programme", "3", *self.owner, says="2 MWh, will be locked")
+        awaiting = ("eac", "list", "--awaiting")
+        self.assertIn(eacs, self.drec(*awaiting, self.registrar[3]).stdout)
+        self.assertNotIn(eacs, self.drec(*awaiting, self.owner[3]).stdout)
         self.anchor(eacs, 9_001)
+        self.assertNotIn(eacs, self.drec(*awaiting, self.registrar[3]).stdout)
         retired = ("eac", "retired", f"EAC{project}-2025-2", "--id", "R-9", "--document", self.programmes,
                    *self.registrar)
         self.refused(*retired, "--on", SOON, says="is in the future")
