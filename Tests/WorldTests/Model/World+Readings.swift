@@ -251,7 +251,7 @@ extension World {
             guard let row = recorded.first(where: { $0.overlaps(reading: reading) }) else {
                 continue
             }
-            // Rules 6 put December's last hours into the next year, and a correction moves them back.
+            // Rules 6 put December's last hours into the next year; a correction moves them back.
             let lastYear = sheet.device.plant.years(of: reading.stated.window).upperBound
             let misplaced = before.places
                 .filter { $0.reading == reading.id && $0.touched.vintage > lastYear }

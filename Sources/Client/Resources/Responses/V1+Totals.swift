@@ -12,6 +12,7 @@ extension V1 {
         package let totals: AccountTotals
     }
 
+    /// One page of an aggregator's clients.
     package struct ClientPage: Response {
         package let items: [ClientAccount]
         /// The cursor of the next page; nil at the end of the list.
