@@ -134,6 +134,28 @@ struct ReplacementTests {
     }
 
     @Test(
+        "A late counter that went on after a hand-over is corrected with its baseline",
+        arguments: [13_000_000, 14_500_000] as [UInt64])
+    func lateCounter(corrected: UInt64) throws {
+        var ledger = try Inhabited.network(rules: 7)
+        let action = ProtoHandOverMeter.with { ($0.device, $0.meterHash) = (1, hash("new")) }
+        try ledger.apply(.handOverMeter(action), as: 3, by: "developer")
+        let entry = try ledger.submit([
+            SampleNetwork.aggregate(1, time("2023-05-01"), 4_000_000),
+            SampleNetwork.aggregate(1, time("2023-06-01"), 14_000_000),
+        ])
+        let counter = ProtoCorrectedCounter.with {
+            ($0.device, $0.at, $0.wattHours) = (1, time("2023-06-01").rawValue, corrected)
+        }
+        try ledger.replace(
+            [(entry, [1])],
+            by: [SampleNetwork.history(1, "2023-05-01", "2023-06-01", corrected - 4_000_000)],
+            counters: [counter])
+        let next = try ledger.submit([SampleNetwork.aggregate(1, time("2023-06-10"), 15_000_000)])
+        #expect(next.recorded.map(\.energy.rawValue) == [15_000_000 - corrected])
+    }
+
+    @Test(
         "Withdrawing the old meter's last counter leaves the new meter's",
         arguments: [6, 7] as [UInt64])
     func withdrawalAtHandOver(rules: UInt64) throws {

@@ -41,6 +41,11 @@ extension BlockExecution {
     mutating func correct(_ counters: [ProtoCorrectedCounter], of windows: [ReadWindow]) throws {
         guard !counters.isEmpty else { return }
         let replaced = Dictionary(grouping: windows, by: \.device)
+        var changes: [DeviceID: Int128] = [:]
+        for window in windows {
+            changes[window.device, default: 0] -= Int128(window.energy.rawValue)
+        }
+        for row in transaction?.reads ?? [] { changes[row.device]? += Int128(row.energy.rawValue) }
         var previous: UInt64 = 0
         for (index, counter) in counters.enumerated() {
             let device = DeviceID(counter.device)
@@ -53,8 +58,13 @@ extension BlockExecution {
             }
             previous = counter.device
             guard var baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device)),
-                baseline.counterAt == counter.at, try !hasHandOver(after: window)
+                baseline.counterAt == counter.at
             else { continue }
+            // The old meter's late counters may go on after a hand-over. The baseline is then the
+            // corrected value itself, and the next counter would repeat the difference.
+            let isCorrected =
+                Int128(counter.wattHours) - Int128(baseline.counter) == changes[device]
+            guard try isCorrected || !hasHandOver(after: window) else { continue }
             baseline.counter = counter.wattHours
             set(baseline, for: .baseline(device))
         }
