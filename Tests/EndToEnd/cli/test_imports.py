@@ -128,7 +128,8 @@ class ReadsAgainTests(RunningNetwork):
             told = self.drec("reads", "submit", path, *options).stderr
             self.assertEqual("The 4 kWh since 2024-01-02T00:00:00Z are not recorded" in told, is_reported, told)
             # A later file that skips the count's start leaves out the same energy.
-            path = self.write("c.csv", f"device,timestamp,counter\n{rows[1]}{name},2024-01-05T00:00:00Z,{value + 700}\n")
+            later = f"{name},2024-01-05T00:00:00Z,{value + 700}\n"
+            path = self.write("c.csv", "device,timestamp,counter\n" + rows[1] + later)
             told = self.drec("reads", "submit", path, *options, says="1 accepted (700 Wh)").stderr
             self.assertEqual("The 4 kWh since 2024-01-02T00:00:00Z are not recorded" in told, is_reported, told)
 
