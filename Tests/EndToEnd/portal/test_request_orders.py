@@ -40,7 +40,7 @@ class RequestOrderTests(PortalNetwork):
         self.assertIn("Request registry certificates", person.ask("GET", "/my/reservations")[2])
         wish = {"country": "IND", "from": f"{YEAR - 1}-01-01", "to": f"{YEAR}-12-31", "amount": "0", "programme": "1"}
         for change, says in (({"issuance": "daily"}, "Choose weekly"),
-                             ({"issuance": "weekly", "programme": "3"}, "for this programme")):
+                             ({"issuance": "weekly", "programme": "3"}, "Choose one of the listed programmes")):
             self.assertIn(says, person.ask("POST", "/my/reservations", {**wish, **change})[2])
         self.assertEqual(self.json("reservation", "list")["items"], [])
 
