@@ -23,6 +23,14 @@ package enum DeviceNaming {
         return Digest.tagged(.meterSerial, Array(shown.uppercased().utf8))
     }
 
+    /// Those of some accounts that have a device of this name; none at a node of 0.6.0.
+    package static func owners(
+        of id: ExternalID, among accounts: [AccountID], _ client: NodeClient
+    ) async throws -> [AccountID] {
+        let found = try await client.resolve(accounts.map { hash(of: id, owner: $0) })
+        return found?.values.map(\.owner).sorted() ?? []
+    }
+
     /// The device that an owner calls so, as it is in force now.
     static func device(_ hash: Digest, _ client: NodeClient) async throws -> V1.Device? {
         try await client.first(.devices(externalIdHash: hash))

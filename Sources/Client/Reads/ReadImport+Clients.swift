@@ -18,13 +18,18 @@ extension ReadImport {
                 } else if let problem = recorded.unclearOwners[record.externalID] {
                     report.refuse(record, problem, cause: .unclearClient)
                 } else {
-                    report.refuse(
-                        record, ImportProblem(Phrase("No device with this ID is registered.")),
-                        cause: .unknownDevice)
+                    report.refuse(record, Self.unknown(record.externalID), cause: .unknownDevice)
                 }
             }
         }
         return records
+    }
+
+    private static func unknown(_ id: ExternalID) -> ImportProblem {
+        let isNumber = id.text.hasPrefix("D") && DeviceID(argument: id.text) != nil
+        return ImportProblem(
+            Phrase("No device with this ID is registered."),
+            isNumber ? Phrase("Use the name that you registered it with, not its number.") : nil)
     }
 
     /// The account of a submitted row; the importing one if no single client fits.

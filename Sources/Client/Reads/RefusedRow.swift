@@ -56,6 +56,10 @@ extension RefusedRow {
         self.init(
             line: record.line, device: record.externalID.text,
             problem: ImportProblem(refusal.reason))
+        // The node names the whole recorded stretch, which would read as the match's period.
+        if code == .windowsOverlap, match != nil {
+            problem = ImportProblem(FailureReason(.windowsOverlap))
+        }
         if code == .counterLower {
             problem.remedy = .handOver
         } else if let limit = refusal.limit, let excess = refusal.excess {

@@ -76,6 +76,13 @@ struct DeviceFinder {
     /// The text is a device's number or a part of its name; failing that, a country or a type.
     private mutating func search(_ text: String, among owners: [AccountID]) async throws {
         var hashes = try await routes.store.devices(named: text, of: owners)
+        // The portal has not seen the names of devices that were registered elsewhere.
+        if hashes.isEmpty, let name = ExternalID(text) {
+            for owner in try await DeviceNaming.owners(of: name, among: owners, routes.client) {
+                try await routes.store.remember([(name, name.text)], of: owner)
+                hashes.append(DeviceNaming.hash(of: name, owner: owner))
+            }
+        }
         if let id = DeviceID(argument: text),
             let device = try await routes.client.find(.device(id)),
             owners.contains(device.owner), let hash = device.externalIdHash

@@ -28,12 +28,15 @@ struct MarketView {
     private var forSale: HTML {
         let filters = form.values.filling(
             [.init("vintage", tr("Year generated"), .input("number"))], [:])
-        let rows = model.offers.items.filter { !$0.isBlocked }.map(row)
+        let rows = model.offers.items.filter { !$0.isBlocked }.map {
+            row($0) + [.linkButton($0.path, tr("View offer"))]
+        }
         return .card(
             tr("For sale"), note: model.offers.newestFirst,
             actions: model.offers.filterBar(MarketPage.path, filters),
             model.offers.table(
-                tr("For sale"), columns(model.offers), rows, empty: tr("No offers found.")))
+                tr("For sale"), columns(model.offers) + [.text(tr("Offer"))], rows,
+                empty: tr("No offers found.")))
     }
 
     private var blocked: HTML {

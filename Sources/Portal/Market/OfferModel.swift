@@ -12,6 +12,8 @@ struct OfferModel: Sendable {
     let band: Phrase?
     let isOwn: Bool
     let hasExpired: Bool
+    /// The number of units that the buyer asked about; nil until one is entered.
+    let wanted: UInt64?
     /// Nil if the account cannot buy from this offer.
     private(set) var purchase: (quote: V1.Quotation, balance: V1.Units)?
 
@@ -21,7 +23,7 @@ struct OfferModel: Sendable {
     init?(_ entry: LogIndex, units: UInt64?, _ trading: Trading) async throws {
         let client = trading.client
         guard let offer = try await client.find(.offer(entry)) else { return nil }
-        self.offer = offer
+        (self.offer, wanted) = (offer, units)
         seller = try await client.get(.account(offer.seller))
         project = try await client.get(.project(offer.range.series.project))
         band = try await client.priceBand(of: offer)

@@ -46,7 +46,10 @@ struct OfferPage: VisitorPage {
             try await trading.preview(purchase)
             let range = try await signed(.buy(purchase)).events.first(V1.Sold.self)?.range
             let link = range.map { HTML.link("/drecs/\($0)", HTML($0.shortName)) } ?? .empty
-            return tr("They are yours: {certificates}.", ["certificates": link])
+            return tr("They are yours: {certificates}.", ["certificates": link]) + " "
+                + tr(
+                    "Find them under <a>Registry certificates</a>.",
+                    link: RegistryCertificatesPage.path)
         }
     }
 

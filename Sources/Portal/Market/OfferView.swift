@@ -67,9 +67,15 @@ struct OfferView {
             "units", tr("Amount, {unit}", ["unit": offer.unitSymbol]),
             value: form.hasProblems ? form.values["units"] : String(quote.units),
             problem: form.problems["units"])
-        let question = HTML.form(
-            offer.path, tr("Show the price"), isQuestion: true, isPrimary: false, .field(field))
-        guard !form.hasProblems else { return .card(tr("Buy"), question) }
+        // The field and the button never share a page: an edit would not reach the button.
+        guard !form.hasProblems, let wanted = model.wanted else {
+            return .card(
+                tr("Buy"), .form(offer.path, tr("Show the price"), isQuestion: true, .field(field)))
+        }
+        let adjusted = tr(
+            "The nearest amount that this offer allows is {amount}.", ["amount": amount])
+        let notice = wanted == quote.units ? .empty : HTML.notice(adjusted, .waiting)
+        let back = HTML.link(offer.path, tr("Change the amount"))
         let price = HTML.amounts(
             [(amount, .edm(quote.gross.micro)), (tr("Fee"), .edm(quote.buyerFee.micro))],
             total: (tr("Total"), .edm(quote.total.micro)))
@@ -86,7 +92,7 @@ struct OfferView {
             : .form(offer.path, tr("Buy {amount} now", ["amount": amount]), "\(fields)")
         return .card(
             tr("Buy"), note: tr("A purchase cannot be undone."),
-            "<div class=\"stack\">\(question)\(price)\(button)</div>")
+            "<div class=\"stack\">\(notice)\(price)\(button)<p>\(back)</p></div>")
     }
 
     private var sellersForms: HTML {

@@ -115,7 +115,8 @@ struct DeviceReviewView {
         let note = tr("Nothing is registered yet. The ledger checks each row when you confirm.")
         return """
             <section class="sticky stack"><h2>\(tr("Rows"))</h2>
-            \(counts)\(form)\(HTML.small(note))\(JobView.discardButton(model.job))</section>
+            \(counts)\(HTML.confirmation(form))\(HTML.small(note))\
+            \(JobView.discardButton(model.job))</section>
 
             """
     }

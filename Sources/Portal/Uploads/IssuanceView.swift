@@ -59,7 +59,7 @@ struct IssuanceView {
             (tr("Carried forward"), issued.carriedForward),
             (tr("Issued after a check"), issued.heldWattHours),
         ]
-        facts += energies.filter { $1 > 0 }.map { ($0, "\(decimal: $1.thousandth) kWh") }
+        facts += energies.filter { $1 > 0 }.map { ($0, "\(decimal: $1.thousandth)\u{A0}kWh") }
         if found.corrections.before > 0 {
             let withdrawn = (found.corrections.before + WattHours.perDREC - 1) / WattHours.perDREC
             facts.append((tr("D-RECs withdrawn"), "≈ \(grouped: withdrawn)"))
@@ -82,7 +82,7 @@ struct IssuanceView {
         var fields =
             model.choices.hidden + .hidden(JobPage.signatureName, found.outline.signature ?? "")
         if model.replaces { fields += .hidden("replace", "yes") }
-        return .form(model.job.url, label, fields)
+        return .confirmation(.form(model.job.url, label, fields))
             + .small(
                 tr("This adds the readings to the public ledger. Nothing has been recorded yet."))
     }

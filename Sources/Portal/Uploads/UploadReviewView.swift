@@ -147,6 +147,16 @@ extension HTML {
                 separator: " – "))
     }
 
+    /// A form that records what the page shows. The style sheet puts a notice in its place while
+    /// another form has edits that the preview does not show yet.
+    static func confirmation(_ form: HTML) -> HTML {
+        """
+        <div class="confirmation">\(form)<p class="notice waiting">\
+        \(tr("You changed how the file is read. Update the preview first."))</p></div>
+
+        """
+    }
+
     /// Says that a list shows only some of its rows; empty if it shows all.
     static func abridged(_ shown: Int, of total: Int) -> HTML {
         shown < total

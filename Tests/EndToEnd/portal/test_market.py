@@ -88,7 +88,7 @@ class PortalMarketTests(PortalNetwork):
         for units in "0", "3":
             self.assertRegex(seller.ask("POST", place, {**reduce, "units": units})[2],
                              'id="f-units-problem">.*' + ("2 are left" if units == "3" else ""))
-        page = client.ask("GET", place)[2]
+        page = client.ask("GET", place + "?units=2")[2]
         self.assertIn("Total 173.4 EDM", words(page))
         self.assertIn("Your readings for attestation", seller.ask("GET", "/my/market")[2])
         bought = client.ask("POST", place, {"do": "buy", "units": "2", "total": "173.399999"})[2]

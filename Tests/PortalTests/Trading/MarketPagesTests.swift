@@ -71,6 +71,27 @@ import Workflows
         }
     }
 
+    @Test func `a buyer chooses the amount first, and then confirms its price`() async throws {
+        let quote: TradingNode.Record = [
+            "buyerFee": "3.4", "gross": "170", "sellerFee": "3.4", "total": "173.4", "units": 2,
+        ]
+        let node = TradingNode(
+            lists: ["offers": [Samples.offer(7)]], records: ["offers/7/quote": quote])
+        let cases: [(UInt64?, has: String, lacks: String)] = [
+            (nil, "Show the price", "MWh now"), (2, "Buy 2 MWh now", "Show the price"),
+            (2, "Change the amount", "nearest"),
+            (5, "this offer allows is 2 MWh", "Show the price"),
+        ]
+        for (units, has, lacks) in cases {
+            let model = try await node.load { trading, _ in
+                try await OfferModel(LogIndex(7), units: units, trading)
+            }
+            try expectPage(has: [has], lacks: [lacks]) {
+                OfferView(model: model, mayTrade: true).page
+            }
+        }
+    }
+
     @Test func `only a valid and affordable offer of another seller can be bought`() async throws {
         let cases: [(TradingNode.Record, total: CanonicalJSON, text: String)] = [
             ([:], "173.4", "Fee 3.4 EDM Total 173.4 EDM Buy 2 MWh now"),
@@ -87,7 +108,7 @@ import Workflows
                 lists: ["offers": [Samples.offer(7).with(changes)]],
                 records: ["offers/7/quote": quote])
             let model = try await node.load { trading, _ in
-                try await OfferModel(LogIndex(7), units: nil, trading)
+                try await OfferModel(LogIndex(7), units: 2, trading)
             }
             try expectPage(
                 has: [text, "85 USD per MWh"], lacks: total == "173.4" ? [] : ["MWh now"]
