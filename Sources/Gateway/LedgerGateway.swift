@@ -36,8 +36,9 @@ package protocol LedgerGateway: Sendable {
     /// readings withdrawn. Nothing changes.
     func dryRun(reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads])
         async throws -> [RowRefusal]
-    /// Takes an off-chain profile whose root the chain commits to.
-    func storeProfile(_ json: [UInt8]) async throws
+    /// Stores the off-chain profiles whose roots the chain commits to, and then throws if there
+    /// were others.
+    func storeProfiles(_ documents: [[UInt8]]) async throws
     /// A profile as JSON, if this node has it and it was not erased.
     ///
     /// - Throws: ``GatewayError/notPermitted(_:)`` unless the request is signed by an admin or

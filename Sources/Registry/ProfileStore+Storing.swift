@@ -10,16 +10,23 @@ extension ProfileStore {
     /// - Returns: whether it is kept now.
     /// - Throws: ``RegistryError``, as all of these do.
     package func store(_ json: Data, root: Digest) async throws -> Bool {
-        let mine = WaitingProfile(root: Data(root.bytes), json: json)
-        waiting.add(mine)
+        try await store([(json, root)]) == [true]
+    }
+
+    /// The same of many profiles, with one sync for each 256.
+    package func store(_ profiles: [(json: Data, root: Digest)]) async throws -> [Bool] {
+        let mine = profiles.map { WaitingProfile(root: Data($0.root.bytes), json: $0.json) }
+        mine.forEach(waiting.add)
         // Whoever is cancelled has taken nothing with it: the others write their own.
-        defer { waiting.takeBack(mine) }
+        defer { mine.forEach(waiting.takeBack) }
         try await mapping {
             try await queue.writeWithoutTransaction { db in
-                try db.explaining { try ProfileStore.write(waiting, for: mine, in: db) }
+                try db.explaining {
+                    for profile in mine { try ProfileStore.write(waiting, for: profile, in: db) }
+                }
             }
         }
-        return mine.isKept
+        return mine.map(\.isKept)
     }
 
     /// Writes all that wait, unless an earlier call has taken this one along.

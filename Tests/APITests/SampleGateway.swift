@@ -130,7 +130,7 @@ struct SampleGateway: ListedGateway {
         return []
     }
 
-    func storeProfile(_ json: [UInt8]) async throws {
+    func storeProfiles(_ documents: [[UInt8]]) async throws {
         if let profileFailure { throw profileFailure }
     }
 

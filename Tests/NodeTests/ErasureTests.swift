@@ -58,7 +58,7 @@ extension NodeSuites {
             #expect(try await network.agree(transactions: UInt64(bytes.count)))
             let members = Self.four + ["own"]
             for profile in [profile, later] {
-                try await network["north"].gateway.storeProfile(profile.json.canonicalBytes)
+                try await network["north"].gateway.storeProfiles([profile.json.canonicalBytes])
                 #expect(
                     try await Self.all(members, of: network, have: profile.root, true))
             }
@@ -74,7 +74,7 @@ extension NodeSuites {
             // And nowhere does it come back.
             for name in members {
                 let refused = await gatewayError {
-                    try await network[name].gateway.storeProfile(profile.json.canonicalBytes)
+                    try await network[name].gateway.storeProfiles([profile.json.canonicalBytes])
                 }
                 #expect(refused == .profileRefused("this profile was erased"), "\(name)")
             }

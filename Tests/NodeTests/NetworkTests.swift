@@ -166,7 +166,7 @@ extension NodeSuites {
             for bytes in bytes { _ = try await network["east"].gateway.submit(bytes) }
             #expect(try await network.agree(transactions: UInt64(bytes.count)))
             let json = profile.json.canonicalBytes
-            try await network["east"].gateway.storeProfile(json)
+            try await network["east"].gateway.storeProfiles([json])
             for name in Self.four {
                 let profiles = try network[name].profiles
                 let isHere = try await eventually {

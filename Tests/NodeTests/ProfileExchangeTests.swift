@@ -82,13 +82,13 @@ struct ProfileExchangeTests {
         #expect(
             try await from.profiles.store(
                 Data(from.profile.json.canonicalBytes), root: root))
-        #expect(try await to.exchange.missing(after: nil, limit: 10).roots == [root])
+        #expect(try await to.exchange.missing(since: .init()).roots == [root])
         let bytes = try #require(try await from.exchange.answer(to: root).answerBytes)
         let answer = try ProfileMessage(answer: bytes, to: root)
         #expect(try await to.exchange.take(answer) == .kept)
         #expect(try await to.exchange.take(answer) == .kept)
         #expect(try await to.exchange.answer(to: root) == .profile(from.profile))
-        #expect(try await to.exchange.missing(after: nil, limit: 10).roots.isEmpty)
+        #expect(try await to.exchange.missing(since: .init()).roots.isEmpty)
         #expect(try await to.exchange.take(.absent(root)) == .absent)
     }
 
@@ -126,7 +126,7 @@ struct ProfileExchangeTests {
         #expect(try await member.exchange.answer(to: root) == .erased(good))
         #expect(try await member.exchange.take(.profile(member.profile)) == .erased)
         #expect(try await member.exchange.answer(to: root) == .erased(good))
-        #expect(try await member.exchange.missing(after: nil, limit: 10).roots.isEmpty)
+        #expect(try await member.exchange.missing(since: .init()).roots.isEmpty)
     }
 
     @Test("Orders that are handed on are obeyed once, and only those of an owner")
@@ -158,12 +158,18 @@ struct ProfileExchangeTests {
         #expect(again.new.isEmpty && !again.forged)
     }
 
-    @Test("Missing profiles come a page at a time")
-    func pages() async throws {
+    @Test("All commitments are searched for missing profiles only when the log has grown")
+    func searching() async throws {
         let member = try Member()
-        let first = try await member.exchange.missing(after: nil, limit: 1)
-        #expect(first.roots == [member.profile.root] && first.next == member.profile.root)
-        let second = try await member.exchange.missing(after: first.next, limit: 1)
-        #expect(second.roots.isEmpty && second.next == nil)
+        var known = try await member.exchange.missing(since: .init(), batch: 1)
+        #expect(known.roots == [member.profile.root] && known.logSize == 2)
+        #expect(try await member.exchange.missing(since: known) == known)
+        known.roots = []
+        #expect(try await member.exchange.missing(since: known).roots.isEmpty)
+        known.logSize = 1
+        known = try await member.exchange.missing(since: known)
+        #expect(known.roots == [member.profile.root])
+        #expect(try await member.exchange.take(.profile(member.profile)) == .kept)
+        #expect(try await member.exchange.missing(since: known).roots.isEmpty)
     }
 }

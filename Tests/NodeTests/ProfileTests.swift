@@ -90,7 +90,7 @@ extension NodeSuites {
             try await node.running { gateway in
                 for bytes in bytes { _ = try await gateway.submit(bytes) }
                 let json = mine.json.canonicalBytes
-                try await gateway.storeProfile(json)
+                try await gateway.storeProfiles([json])
                 func isShown(to name: String) async throws -> Bool {
                     do {
                         return try await read(mine.root, by: name, at: gateway) == json
@@ -151,7 +151,7 @@ extension NodeSuites {
                 for profile in [mine, device] {
                     #expect(try await read(profile.root, at: gateway) == nil)
                     let json = profile.json.canonicalBytes
-                    try await gateway.storeProfile(json)
+                    try await gateway.storeProfiles([json])
                     #expect(try await read(profile.root, at: gateway) == json)
                     for other in ["buyer", "initiative", "stranger"] {
                         #expect(
@@ -164,7 +164,7 @@ extension NodeSuites {
                     #expect(try await read(profile.root, at: gateway) == json)
                     #expect(await erase(profile.root, "developer", hash, at: gateway) == nil)
                     #expect(try await read(profile.root, at: gateway) == nil)
-                    let again = await gatewayError { try await gateway.storeProfile(json) }
+                    let again = await gatewayError { try await gateway.storeProfiles([json]) }
                     #expect(again == .profileRefused("this profile was erased"))
                     #expect(try await read(profile.root, at: gateway) == nil)
                 }
@@ -172,7 +172,7 @@ extension NodeSuites {
             try node.close()
             let again = try RunningNode(network, in: directory)
             let refused = await gatewayError {
-                try await again.gateway.storeProfile(mine.json.canonicalBytes)
+                try await again.gateway.storeProfiles([mine.json.canonicalBytes])
             }
             #expect(refused != nil)
             try again.close()
@@ -189,7 +189,7 @@ extension NodeSuites {
                 String(repeating: "[", count: 100_000),
             ] {
                 let error = await gatewayError {
-                    try await node.gateway.storeProfile(Array(text.utf8))
+                    try await node.gateway.storeProfiles([Array(text.utf8)])
                 }
                 #expect(error == .profileRefused("this is not a profile"), "\(text.prefix(60))")
             }
@@ -201,7 +201,7 @@ extension NodeSuites {
             let directory = try Directory()
             let node = try RunningNode(SampleNetwork(), in: directory)
             let json = try profile("nobody's").json.canonicalBytes
-            let error = await gatewayError { try await node.gateway.storeProfile(json) }
+            let error = await gatewayError { try await node.gateway.storeProfiles([json]) }
             do {
                 #expect(error != nil)
             }
@@ -225,9 +225,9 @@ extension NodeSuites {
             try await node.running { gateway in
                 for bytes in settling { _ = try await gateway.submit(bytes) }
                 _ = try await gateway.submit(commitments[0])
-                try await gateway.storeProfile(old.json.canonicalBytes)
+                try await gateway.storeProfiles([old.json.canonicalBytes])
                 _ = try await gateway.submit(commitments[1])
-                try await gateway.storeProfile(new.json.canonicalBytes)
+                try await gateway.storeProfiles([new.json.canonicalBytes])
                 let error = await erase(old.root, "developer", hash, at: gateway)
                 do {
                     #expect(error == nil)

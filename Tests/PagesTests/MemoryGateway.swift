@@ -71,7 +71,7 @@ struct MemoryGateway: ListedGateway {
     func dryRun(reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads])
         async throws -> [RowRefusal]
     { [] }
-    func storeProfile(_ json: [UInt8]) async throws {}
+    func storeProfiles(_ documents: [[UInt8]]) async throws {}
     func profile(_ request: ProfileRequest) async throws -> [UInt8]? { nil }
     func eraseProfile(root: Digest, key: PublicKey, signature: Signature) async throws {}
 

@@ -24,6 +24,8 @@ extension OpenAPI {
             "longitudeHundredths": .list(.small), "commissioned": seconds, "registered": seconds,
             "effective": seconds, "meterClaimedUntil": seconds,
         ]),
+        "Likenesses": .object(["likenesses": .list(.hash)]),
+        "ResolvedLikenesses": .object(["index": requestIndices]),
         "DevicePeriods": .object(["device": .list(.natural), "start": seconds, "end": seconds]),
         "ResolvedReads": .object([
             "resolved": .described(.small, "The periods that fitted; request the others again."),
@@ -34,6 +36,7 @@ extension OpenAPI {
         "Submissions": .object(["transactions": .list(.ref("SignedTransaction"))]),
         "SignedTransaction": .open("SignedTransaction in Protobuf's JSON."),
         "Profile": .open("Fields with salts, as the registry keeps them."),
+        "Profiles": .object(["profiles": .list(.ref("Profile"))]),
         "EraseOrder": .object(["publicKey": .hash, "signature": .hex]),
     ]
 

@@ -10,6 +10,35 @@ extension NodeClient {
         guard answer.status == 204 else { throw failure(answer, MemberResource.profiles) }
     }
 
+    /// Stores profiles in as few requests as the node takes.
+    func putProfiles(_ profiles: [Profile]) async throws {
+        var rest = profiles[...]
+        while !rest.isEmpty {
+            var bytes = #"{"profiles":[]}"#.utf8.count
+            var documents: [CanonicalJSON] = []
+            for profile in rest.prefix(Profile.batchLimit) {
+                let json = profile.json
+                bytes += json.canonicalBytes.count + 1
+                guard bytes <= Profile.byteLimit else { break }
+                documents.append(json)
+            }
+            guard documents.count > 1 else {
+                try await putProfile(rest.removeFirst())
+                continue
+            }
+            let body: CanonicalJSON = ["profiles": .array(documents)]
+            let answer = try await send(
+                .post, memberURL + MemberResource.profiles, body: body.canonicalBytes,
+                type: "application/json")
+            // A node of 0.6.0 takes one at a time, and syncs those that arrive together once.
+            if [404, 405].contains(answer.status) {
+                return try await forEachAtOnce(rest, atMost: KeptProfiles.atOnce, putProfile)
+            }
+            guard answer.status == 204 else { throw failure(answer, MemberResource.profiles) }
+            rest.removeFirst(documents.count)
+        }
+    }
+
     /// A profile that the node stores; nil if it has none or it was erased.
     ///
     /// - Parameter key: of the owner, a delegate or the initiative; others may not read it.

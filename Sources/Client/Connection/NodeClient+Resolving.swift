@@ -31,6 +31,21 @@ extension NodeClient {
         return devices
     }
 
+    /// The likenesses that no registered device has.
+    func unregistered(among likenesses: [PlantLikeness]) async throws -> Set<PlantLikeness>? {
+        var absent = Set(likenesses)
+        for offset in stride(from: 0, to: likenesses.count, by: DevicePeriod.requestLimit) {
+            let batch = likenesses[offset...].prefix(DevicePeriod.requestLimit)
+            let body: CanonicalJSON = ["likenesses": .array(batch.map { .string($0.hash.hex) })]
+            guard let found = try await post(body, to: MemberResource.resolvedLikenesses) else {
+                return nil
+            }
+            try Self.check(found.index, below: batch.count, columns: [])
+            for index in found.index { absent.remove(batch[offset + index]) }
+        }
+        return absent
+    }
+
     /// For each period the readings that overlap or touch it, latest first.
     func resolve(_ periods: [DevicePeriod]) async throws -> [[RecordedReads.Read]]? {
         var result: [[RecordedReads.Read]] = []

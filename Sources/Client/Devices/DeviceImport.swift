@@ -24,6 +24,8 @@ package struct DeviceImport {
     private var organisation: String?
     /// Changes that are not sent yet: each is a transaction, and many share a request.
     private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
+    /// The batch's devices as they were before it, with nil for new ones. Each serves one row.
+    private var resolved: [ExternalID: V1.Device?] = [:]
 
     package init(
         _ signer: Signer, channel: ProtoChannel, acceptsDoubts: Bool = false,
@@ -44,6 +46,7 @@ package struct DeviceImport {
     }
 
     package mutating func register(_ items: [Result<DeviceRow, RowProblem>]) async throws {
+        try await resolve(items.compactMap { try? $0.get() })
         var candidates: [Candidate] = []
         for item in items {
             switch item {
@@ -60,14 +63,35 @@ package struct DeviceImport {
         }
     }
 
+    /// Looks the rows' devices and twins up together. With a node of 0.6.0 each row asks by itself.
+    private mutating func resolve(_ rows: [DeviceRow]) async throws {
+        resolved = [:]
+        let hashes = rows.map { DeviceNaming.hash(of: $0.externalID, owner: signer.account) }
+        guard let found = try await signer.client.resolve(hashes) else { return }
+        let devices = try await signer.client.devices(found.values.map(\.id))
+        var new: [ProtoDeviceDetails] = []
+        for (row, hash) in zip(rows, hashes) {
+            if let id = found[hash]?.id {
+                if let device = devices[id] { resolved[row.externalID] = device }
+            } else {
+                resolved[row.externalID] = .some(nil)
+                new.append(row.details)
+            }
+        }
+        if !acceptsDoubts { try await twins.prepare(for: new) }
+    }
+
+    private mutating func device(_ id: ExternalID, _ hash: Digest) async throws -> V1.Device? {
+        if let device = resolved.removeValue(forKey: id) { return device }
+        // A second row of a device is compared with what the first one made of it.
+        if changes.contains(where: { $0.row.externalID == id }) { try await submitChanges() }
+        return try await DeviceNaming.device(hash, signer.client)
+    }
+
     /// Nil for a row that is settled: its device exists, or there is a doubt about it.
     private mutating func candidate(_ row: DeviceRow) async throws -> Candidate? {
-        // A second row of a device is compared with what the first one made of it.
-        if changes.contains(where: { $0.row.externalID == row.externalID }) {
-            try await submitChanges()
-        }
         let hash = DeviceNaming.hash(of: row.externalID, owner: signer.account)
-        if let device = try await DeviceNaming.device(hash, signer.client) {
+        if let device = try await device(row.externalID, hash) {
             twins.exempt(device.id)
             compare(row, device)
             return nil

@@ -15,6 +15,8 @@ struct DeviceTwins {
     /// Devices that rows of this import name. They are no twins, or a repeated import would refuse
     /// rows that an uninterrupted one registers.
     private var named: Set<DeviceID> = []
+    /// Likenesses of the current batch that no registered device has.
+    private var unregistered: Set<PlantLikeness> = []
 
     init(_ client: NodeClient, owner: AccountID) {
         self.client = client
@@ -22,6 +24,12 @@ struct DeviceTwins {
     }
 
     mutating func exempt(_ device: DeviceID) { named.insert(device) }
+
+    /// Looks a batch up together, so that only the rows that may have a twin cost a request.
+    mutating func prepare(for details: [ProtoDeviceDetails]) async throws {
+        let new = Set(details.compactMap(PlantLikeness.init).filter { twins[$0] == nil })
+        unregistered = try await client.unregistered(among: Array(new)) ?? []
+    }
 
     /// Counts a row, and returns whether it is the second one of a plant from 10 kW up.
     mutating func isRepeated(_ details: ProtoDeviceDetails) -> Bool {
@@ -50,6 +58,7 @@ struct DeviceTwins {
     private mutating func devices(
         like details: ProtoDeviceDetails, _ likeness: PlantLikeness
     ) async throws -> [V1.Device] {
+        guard !unregistered.contains(likeness) else { return [] }
         if lists.isEmpty,
             let found = try await client.allIfSupported(.devices(likeness: likeness.hash))
         {

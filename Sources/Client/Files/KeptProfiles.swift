@@ -16,7 +16,7 @@ package struct KeptProfiles {
     private static let suffix = ".profiles-"
     private static let byteLimit = 1_024 * 1_024 * 1_024
     /// Profiles that are on their way to a node together.
-    fileprivate static let atOnce = 64
+    static let atOnce = 64
 
     private struct Content: Decodable {
         let format: String
@@ -119,12 +119,12 @@ package struct KeptProfiles {
 }
 
 extension NodeClient {
-    /// Gives profiles to the node, many at once: it keeps those that come together with one sync.
+    /// Gives the node the profiles of a recorded change.
     ///
     /// - Parameter file: where they are kept until then. Their salts are nowhere else.
     package func upload(_ profiles: [Profile], _ file: String?) async throws {
         do {
-            try await forEachAtOnce(profiles, atMost: KeptProfiles.atOnce, putProfile)
+            try await putProfiles(profiles)
         } catch let failure as ClientFailure {
             let kept = file.map { " It is in \($0); upload it with: drec account profile upload" }
             throw ClientFailure.failed(

@@ -5,6 +5,7 @@ enum MemberResource {
     static let operation = Resource<WithJSON<V1.Operation>>("/v1/operation")
     static let dryRun = Resource<V1.RefusedRows>("/v1/dry-run")
     static let resolvedDevices = Resource<V1.ResolvedDevices>("/v1/devices/resolve")
+    static let resolvedLikenesses = Resource<V1.ResolvedLikenesses>("/v1/likenesses/resolve")
     static let resolvedReads = Resource<V1.ResolvedReads>("/v1/reads/resolve")
     static let transactions = Resource<V1.Receipt>("/v1/transactions")
     static let submissions = Resource<V1.SubmissionResults>("/v1/submissions")

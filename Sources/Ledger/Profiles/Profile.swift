@@ -23,6 +23,8 @@ package struct Profile: Equatable, Sendable {
 
     package static let saltByteCount = 16
     package static let byteLimit = 1_024 * 1_024
+    /// The most profiles that one request stores; together they have at most ``byteLimit``.
+    package static let batchLimit = 500
     package static let fieldLimit = 256
 
     /// Ascending by name, each name once.

@@ -76,16 +76,21 @@ package struct NodeGateway: LedgerGateway {
 
     // MARK: Profiles
 
-    package func storeProfile(_ json: [UInt8]) async throws {
-        guard let profile = Profile(parsing: json) else {
+    package func storeProfiles(_ documents: [[UInt8]]) async throws {
+        let parsed = documents.compactMap { Profile(parsing: $0) }
+            .map { (json: Data($0.json.canonicalBytes), root: $0.root) }
+        let committed = try await read { access in
+            try parsed.filter { try access.isCommitted($0.root) }
+        }
+        let kept =
+            committed.isEmpty ? [] : try await registry { try await profiles.store(committed) }
+        guard parsed.count == documents.count else {
             throw GatewayError.profileRefused("this is not a profile")
         }
-        let root = profile.root
-        guard try await read({ try $0.isCommitted(root) }) else {
+        guard committed.count == parsed.count else {
             throw GatewayError.profileRefused("no account has committed to this profile")
         }
-        let canonical = Data(profile.json.canonicalBytes)
-        guard try await registry({ try await profiles.store(canonical, root: root) }) else {
+        guard !kept.contains(false) else {
             throw GatewayError.profileRefused("this profile was erased")
         }
     }

@@ -3,6 +3,7 @@ package import Ledger
 package import Primitives
 package import Registry
 package import Store
+import Wire
 
 /// Profiles between members: what a node answers, takes in and still lacks.
 ///
@@ -113,20 +114,42 @@ package struct ProfileExchange: Sendable {
         return (found.prefix(limit).map { ProfileErasure($0) }, found.count <= limit)
     }
 
-    /// Roots that the chain commits to and that are neither in the registry nor erased, ascending:
-    /// what to ask members for.
+    /// Roots that the chain commits to and that are neither in the registry nor erased: what to ask
+    /// members for.
+    package struct MissingProfiles: Equatable, Sendable {
+        /// Ascending.
+        package var roots: [Digest] = []
+        /// The size of the log whose commitments were searched.
+        package var logSize: UInt64 = 0
+
+        package init() {}
+    }
+
+    /// Searches all commitments only if the log has grown, so that an idle node's work does not
+    /// depend on the number of devices.
     ///
-    /// - Parameters:
-    ///   - root: where to go on; nil to begin.
-    ///   - limit: of the commitments that are looked at.
-    /// - Returns: the roots, and where to go on; nil when all were looked at.
+    /// - Parameter batch: the number of roots in one read of a database.
     /// - Throws: ``Registry/RegistryError``, ``Store/StoreError``.
     package func missing(
-        after root: Digest?, limit: Int
-    ) async throws -> (roots: [Digest], next: Digest?) {
-        let committed = try await store.read { try $0.profileRoots(after: root, limit: limit) }
-        let next = committed.count == limit ? committed.last : nil
-        return (try await profiles.missing(among: committed), next)
+        since earlier: MissingProfiles, batch: Int = 256
+    ) async throws -> MissingProfiles {
+        var found = MissingProfiles()
+        found.logSize = try await store.read { try $0.lastBlock()?.header.logSize } ?? 0
+        if found.logSize == earlier.logSize, found.logSize > 0 {
+            for offset in stride(from: 0, to: earlier.roots.count, by: batch) {
+                let roots = Array(earlier.roots[offset...].prefix(batch))
+                found.roots += try await profiles.missing(among: roots)
+            }
+            return found
+        }
+        var committed: [Digest] = []
+        repeat {
+            committed = try await store.read { [last = committed.last] in
+                try $0.profileRoots(after: last, limit: batch)
+            }
+            found.roots += try await profiles.missing(among: committed)
+        } while committed.count == batch
+        return found
     }
 }
 

@@ -11,8 +11,6 @@ import Store
 /// Fetches the off-chain profiles that the chain commits to and this node lacks, one at a time: an
 /// authority's node from the other authorities, an observer's from its own member.
 package struct ProfileFollower: Service {
-    /// Commitments that are looked at together.
-    private static let batch = 256
     private static let answerMilliseconds = 30_000
 
     let network: Digest
@@ -26,9 +24,11 @@ package struct ProfileFollower: Service {
 
     package func run() async throws {
         try? await cancelWhenGracefulShutdown {
+            var missing = ProfileExchange.MissingProfiles()
             while !Task.isCancelled {
                 do {
-                    try await follow()
+                    missing = try await exchange.missing(since: missing)
+                    try await fetch(missing.roots)
                 } catch let error where !(error is CancellationError) {
                     // The registry or the store cannot do it now; the next look may find them able.
                     logger.warning("profiles not followed", metadata: ["reason": "\(error)"])
@@ -38,17 +38,11 @@ package struct ProfileFollower: Service {
         }
     }
 
-    /// Asks for all that is missing, each root at every authority at most once.
-    private func follow() async throws {
-        var place: Digest?
-        repeat {
-            let (roots, next) = try await exchange.missing(
-                after: place, limit: ProfileFollower.batch)
-            for root in roots {
-                guard try await fetch(root) else { return }
-            }
-            place = next
-        } while place != nil
+    /// Asks for each root at every authority at most once.
+    private func fetch(_ roots: [Digest]) async throws {
+        for root in roots {
+            guard try await fetch(root) else { return }
+        }
     }
 
     /// - Returns: whether anybody was there to ask.

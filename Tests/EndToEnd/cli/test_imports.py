@@ -369,7 +369,7 @@ class LostAnswerTests(RunningNetwork):
         return glob.glob(glob.escape(self.path(key)) + ".profiles-*")
 
     def cut(self):
-        proxy = Proxy(self.network.member, loses=lambda method, _: method == "PUT")
+        proxy = Proxy(self.network.member, loses=lambda _, path: path == "/v1/profiles")
         self.addCleanup(proxy.__exit__)
         return {"DREC_MEMBER": proxy.url}
 

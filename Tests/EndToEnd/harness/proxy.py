@@ -34,7 +34,8 @@ class Proxy:
                     self.connection.close()
                     return
                 node = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
-                path = "/v1/no-such-route" if self.path in lacks else self.path
+                is_lacking = self.path in lacks or (self.command, self.path) in lacks
+                path = "/v1/no-such-route" if is_lacking else self.path
                 node.request(self.command, path, body, dict(self.headers))
                 answer = node.getresponse()
                 data = answer.read()

@@ -8,6 +8,7 @@ from harness.page_text import words
 from harness.portal_client import PortalNetwork
 from harness.processes import PATIENCE
 from harness.proxy import Proxy
+from harness.running_network import REFUSED
 
 DEVICES = "externalId,latitude,longitude,countryCode,capacity,commissioningDate\n"
 OWN = "device,start,end,wh\n"
@@ -71,6 +72,46 @@ class BatchLookupTests(PortalNetwork):
         self.assertEqual(older[0], newer[0])
         self.assertGreater(sum(older[1]), sum(newer[1]))
 
+    def device_import(self, count, lacks=()):
+        """Imports devices twice, the last one with a twin. Returns results and numbers of requests."""
+        account, owner = self.register("developer")
+        day = datetime.date(2005, 1, 1) + datetime.timedelta(int(account[1:]))
+        rows = [f"roof-{number},-1.28,36.8,KEN,{11 + number / 100:.2f},{day},Site {number}\n"
+                for number in range(count)]
+        header = DEVICES.replace("\n", ",projectName\n")
+        self.drec("device", "import", self.write("twin.csv", header + rows[-1]), *self.register("developer")[1])
+        path, results, requests = self.write("roofs.csv", header + "".join(rows)), [], []
+        with Proxy(self.network.public) as public, Proxy(self.network.member, lacks=lacks) as member:
+            for _ in range(2):
+                before = len(public.asked) + len(member.asked)
+                found = self.rows("device", "import", path, *owner, code=REFUSED,
+                                  environment={"DREC_PUBLIC": public.url, "DREC_MEMBER": member.url})
+                results.append([len(found.get(key, [])) for key in ("registered", "known", "refused")])
+                requests.append(len(public.asked) + len(member.asked) - before)
+        last = found["known"][-1]["device"]
+        self.drec("device", "profile", "show", last, *owner, says=f"Site {count - 2}")
+        return results, requests
+
+    def test_a_device_import_makes_its_requests_by_the_batch(self):
+        _, few = self.device_import(3)
+        self.assertEqual(self.device_import(200), ([[199, 0, 1], [0, 199, 1]], few))
+        results, requests = self.device_import(503)
+        self.assertEqual(results, [[502, 0, 1], [0, 502, 1]])
+        self.assertLessEqual(max(requests), 2 * max(few))
+
+    def test_devices_are_imported_at_a_node_without_the_routes(self):
+        lacks = ("/v1/devices/resolve", "/v1/likenesses/resolve", ("POST", "/v1/profiles"))
+        self.assertEqual(self.device_import(4, lacks)[0], [[3, 0, 1], [0, 3, 1]])
+
+    def test_a_device_that_was_registered_by_command_is_found_by_its_name(self):
+        _, owner, _, devices = self.fleet(2)
+        cai = self.member("cai", owner)
+        self.assertNotIn("home-1", words(cai.ask("GET", "/my/devices")[2]))
+        self.assertIn(f'/my/devices/{devices[1]}"', cai.ask("GET", "/my/devices?q=home-1")[2])
+        self.assertIn("home-1", words(cai.ask("GET", "/my/devices")[2]))
+        page = cai.ask("GET", cai.upload(OWN + daily(devices, 1))[1])[2]
+        self.assertIn("Use the name that you registered it with", words(page))
+
     def test_a_review_makes_at_most_ten_requests(self):
         _, owner, names, _ = self.fleet(201)
         ann = self.member("ann", owner)
@@ -117,11 +158,14 @@ class BatchLookupTests(PortalNetwork):
         for path, body, pointer in (
             ("devices", {"externalIdHashes": ["0" * 64] * 5_001}, "#/externalIdHashes"),
             ("devices", {"externalIdHashes": ["roof"]}, "#/externalIdHashes"),
+            ("likenesses", {"likenesses": ["0" * 64] * 5_001}, "#/likenesses"),
             ("reads", {"device": [1], "start": [2], "end": [1]}, "#/end/0"),
             ("reads", {"device": [1], "start": [-1], "end": [1]}, "#/start"),
             ("reads", {"device": [1], "start": [], "end": [1]}, "#"),
         ):
             status, problem = self.post(f"/v1/{path}/resolve", body)
             self.assertEqual((status, problem["errors"][0]["pointer"]), (400, pointer))
+        self.assertEqual([self.post("/v1/profiles", {"profiles": [{}] * count})[0] for count in (500, 501)],
+                         [422, 400])
         self.assertEqual(self.post("/v1/devices/resolve", {"externalIdHashes": ["0" * 64] * 5_000})[1]["resolved"],
                          5_000)

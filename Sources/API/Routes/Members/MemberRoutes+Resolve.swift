@@ -37,13 +37,27 @@ extension MemberRoutes {
                 answer: .json(.ref("ResolvedDevices")),
                 takes: ["application/json": .ref("ExternalIds")])
         ) { request, _ in
-            let body = try await JSONMembers(
-                parsing: MemberRoutes.json(of: request), names: ["externalIdHashes"])
-            let hashes = try body.column("externalIdHashes", of: "hashes") {
-                $0.string.flatMap { Digest(hex: $0) }
-            }
+            let hashes = try await Self.hashes("externalIdHashes", in: request)
             let found = try await gateway.devices(externalIDs: hashes).map { $0.map { [$0] } ?? [] }
             return Answer(Self.columns(Self.deviceColumns, of: found), .none).response(to: request)
+        }
+        table.add(
+            .post, "/v1/likenesses/resolve",
+            OpenAPI.Operation(
+                summary: "Which of up to 5,000 likenesses a registered device may have.",
+                answer: .json(.ref("ResolvedLikenesses")),
+                takes: ["application/json": .ref("Likenesses")])
+        ) { request, _ in
+            var indices: [CanonicalJSON] = []
+            for (index, hash) in try await Self.hashes("likenesses", in: request).enumerated() {
+                var query = ListQuery<DeviceRecord>()
+                query[.deviceLikeness] = .number(hash.word0)
+                let page = try await gateway.list(query, behind: nil, limit: 1)
+                if !page.items.isEmpty || page.next != nil {
+                    indices.append(.integer(Int64(index)))
+                }
+            }
+            return Answer(["index": .array(indices)], .none).response(to: request)
         }
         table.add(
             .post, "/v1/reads/resolve",
@@ -57,6 +71,11 @@ extension MemberRoutes {
                 limit: DevicePeriod.readingLimit)
             return Answer(Self.columns(Self.readColumns, of: found), .none).response(to: request)
         }
+    }
+
+    private static func hashes(_ name: String, in request: Request) async throws -> [Digest] {
+        try await JSONMembers(parsing: json(of: request), names: [name])
+            .column(name, of: "hashes") { $0.string.flatMap { Digest(hex: $0) } }
     }
 
     private static func periods(in bytes: [UInt8]) throws -> [DevicePeriod] {
@@ -93,13 +112,12 @@ extension MemberRoutes {
 }
 
 extension JSONMembers {
-    fileprivate func column<Value>(
-        _ name: String, of values: String, _ read: (CanonicalJSON) -> Value?
+    func column<Value>(
+        _ name: String, of values: String, atMost limit: Int = DevicePeriod.requestLimit,
+        _ read: (CanonicalJSON) -> Value?
     ) throws -> [Value] {
-        try value(name, "a list of at most \(DevicePeriod.requestLimit) \(values)") { json in
-            guard let items = json.array, items.count <= DevicePeriod.requestLimit else {
-                return nil
-            }
+        try value(name, "a list of at most \(limit) \(values)") { json in
+            guard let items = json.array, items.count <= limit else { return nil }
             let column = items.compactMap(read)
             return column.count == items.count ? column : nil
         }

@@ -86,7 +86,23 @@ struct MemberRoutes: Sendable {
                 summary: "Stores a profile that an account has committed to.", answer: .nothing,
                 status: "204", takes: ["application/json": .ref("Profile")])
         ) { request, _ in
-            try await gateway.storeProfile(MemberRoutes.json(of: request, limit: Profile.byteLimit))
+            try await gateway.storeProfiles([
+                MemberRoutes.json(of: request, limit: Profile.byteLimit)
+            ])
+            return MemberRoutes.noContent
+        }
+        table.add(
+            .post, "/v1/profiles",
+            OpenAPI.Operation(
+                summary: "Stores up to 500 profiles that accounts have committed to.",
+                answer: .nothing, status: "204", takes: ["application/json": .ref("Profiles")])
+        ) { request, _ in
+            let body = try await JSONMembers(
+                parsing: MemberRoutes.json(of: request), names: ["profiles"])
+            try await gateway.storeProfiles(
+                body.column("profiles", of: "profiles", atMost: Profile.batchLimit) {
+                    $0.canonicalBytes
+                })
             return MemberRoutes.noContent
         }
         table.add(

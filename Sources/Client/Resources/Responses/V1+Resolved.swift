@@ -20,6 +20,11 @@ extension V1 {
         }
     }
 
+    struct ResolvedLikenesses: Response {
+        /// The positions in the request of those that a device may have.
+        let index: [Int]
+    }
+
     /// Readings in columns. `index` is the position of a reading's period in the request.
     struct ResolvedReads: Response {
         /// The number of periods, from the first one on, whose readings fitted into the response.
