@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 import GRDB
 package import Primitives
 
@@ -30,13 +30,18 @@ extension ProfileStore {
         }
     }
 
-    /// The order by which a profile was erased; nil where it was not, or before orders were kept.
-    package func order(toErase root: Digest) async throws -> Order? {
+    /// For each root its profile, and the order by which it was erased. There is no order of an
+    /// erasure from before orders were kept.
+    package func lookUp(_ roots: [Digest]) async throws -> [(json: Data?, order: Order?)] {
         try await reading { db in
-            try Row.fetchOne(
-                db, sql: "SELECT root, key, signature FROM erased WHERE root = ?",
-                arguments: [Data(root.bytes)]
-            ).flatMap { ProfileStore.order($0) }
+            let profile = try db.cachedStatement(sql: "SELECT json FROM profile WHERE root = ?")
+            let erased = try db.cachedStatement(
+                sql: "SELECT root, key, signature FROM erased WHERE root = ?")
+            return try roots.map { root in
+                let key: StatementArguments = [Data(root.bytes)]
+                if let json = try Data.fetchOne(profile, arguments: key) { return (json, nil) }
+                return (nil, try Row.fetchOne(erased, arguments: key).flatMap(ProfileStore.order))
+            }
         }
     }
 

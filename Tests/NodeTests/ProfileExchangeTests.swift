@@ -158,7 +158,18 @@ struct ProfileExchangeTests {
         #expect(again.new.isEmpty && !again.forged)
     }
 
-    @Test("All commitments are searched for missing profiles only when the log has grown")
+    @Test("Each answer of a round has its own outcome")
+    func round() async throws {
+        let member = try Member()
+        let other = member.other
+        let outcomes = try await member.exchange.take(answers: [
+            .profile(other), .absent(member.profile.root), .profile(member.profile),
+        ])
+        #expect(outcomes == [.refused(.notCommitted), .absent, .kept])
+        #expect(try await member.profiles.profile(root: other.root) == nil)
+    }
+
+    @Test("After the first search for missing profiles, only new entries are searched")
     func searching() async throws {
         let member = try Member()
         var known = try await member.exchange.missing(since: .init(), batch: 1)
@@ -171,5 +182,15 @@ struct ProfileExchangeTests {
         #expect(known.roots == [member.profile.root])
         #expect(try await member.exchange.take(.profile(member.profile)) == .kept)
         #expect(try await member.exchange.missing(since: known).roots.isEmpty)
+    }
+}
+
+extension ProfileExchange {
+    fileprivate func answer(to root: Digest) async throws -> ProfileMessage {
+        try await answers(to: [root])[0]
+    }
+
+    fileprivate func take(_ answer: ProfileMessage) async throws -> Outcome? {
+        try await take(answers: [answer]).first
     }
 }

@@ -113,13 +113,8 @@ extension ReplicaLoop {
     private func answer(
         profile root: Digest, to key: PublicKey, _ share: PeerWindow.Share, in group: inout Group
     ) {
-        let (exchange, peering) = (driver.exchange, driver.peering)
-        group.addTask {
-            // Without an answer the question goes to another authority.
-            if let bytes = try? await exchange.answer(to: root).answerBytes {
-                peering?.send(PeerMessage.profileAnswer(bytes).bytes, to: key, lane: .bulk)
-            }
-            share.giveBack()
-        }
+        guard profileAnswers.add(.init(root: root, peer: key, share: share)) else { return }
+        let (answers, exchange, peering) = (profileAnswers, driver.exchange, driver.peering)
+        group.addTask { await answers.answerAll(from: exchange, peering) }
     }
 }

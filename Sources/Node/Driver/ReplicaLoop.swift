@@ -21,6 +21,7 @@ struct ReplicaLoop {
     var alarm = Alarm()
     var checks = CertificateChecks()
     var service = BlockService()
+    let profileAnswers = ProfileAnswers()
     /// Transactions for the authorities that were not sent yet.
     var outgoing: [Data] = []
     /// Who waits until the state is up to date, by number, and the last number.

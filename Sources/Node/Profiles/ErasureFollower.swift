@@ -115,10 +115,10 @@ package struct ErasureFollower: Service {
         var allHold = true
         while true {
             let question = PeerMessage.erasureQuestion(ErasureMessage.question(after: place)).bytes
-            let answer = await mailbox.questions.ask(
+            let answers = await mailbox.questions.ask(
                 peer, withinMilliseconds: ErasureFollower.answerMilliseconds
             ) { peering.send(question, to: peer, lane: .bulk) }
-            guard let answer else { return false }
+            guard let answer = answers.first else { return false }
             guard let (orders, isEnd) = try? ErasureMessage.orders(in: answer) else {
                 peering.punish(peer, why: "answered with invalid erasure orders")
                 return false

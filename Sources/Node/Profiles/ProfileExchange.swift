@@ -40,40 +40,50 @@ package struct ProfileExchange: Sendable {
         case notTheOwner
     }
 
-    /// The answer to a member's question.
+    /// The answers to members' questions.
     ///
     /// - Throws: ``Registry/RegistryError``.
-    package func answer(to root: Digest) async throws -> ProfileMessage {
-        if let order = try await profiles.order(toErase: root) {
-            return .erased(ProfileErasure(order))
+    package func answers(to roots: [Digest]) async throws -> [ProfileMessage] {
+        zip(roots, try await profiles.lookUp(roots)).map { root, found in
+            if let order = found.order { return .erased(ProfileErasure(order)) }
+            guard let profile = found.json.flatMap({ Profile(parsing: Array($0)) }),
+                profile.root == root
+            else { return .absent(root) }
+            return .profile(profile)
         }
-        guard let json = try await profiles.profile(root: root),
-            let profile = Profile(parsing: Array(json)), profile.root == root
-        else { return .absent(root) }
-        return .profile(profile)
     }
 
-    /// Takes an answer in that fits its question, see
-    /// ``Ledger/ProfileMessage/init(answer:to:)``.
+    /// Takes answers in that fit their questions, see
+    /// ``Ledger/ProfileMessage/init(answer:to:)``. Their profiles are stored in one commit.
     ///
     /// - Throws: ``Registry/RegistryError``, ``Store/StoreError``.
-    package func take(_ answer: ProfileMessage) async throws -> Outcome {
-        switch answer {
-        case .fetch, .absent: return .absent
-        case .profile(let profile):
-            let root = profile.root
-            guard try await store.read({ try $0.isCommitted(root) }) else {
-                return .refused(.notCommitted)
+    package func take(answers: [ProfileMessage]) async throws -> [Outcome] {
+        var outcomes = [Outcome](repeating: .absent, count: answers.count)
+        var received: [(place: Int, json: Data, root: Digest)] = []
+        for (place, answer) in answers.enumerated() {
+            switch answer {
+            case .fetch, .absent: break
+            case .profile(let profile):
+                outcomes[place] = .refused(.notCommitted)
+                received.append((place, Data(profile.json.canonicalBytes), profile.root))
+            case .erased(let erasure): outcomes[place] = try await take(erasure)
             }
-            let json = Data(profile.json.canonicalBytes)
-            return try await profiles.store(json, root: root) ? .kept : .erased
-        case .erased(let erasure):
-            guard erasure.isSigned(for: network),
-                try await store.read({ try $0.commits(to: erasure.root, key: erasure.key) })
-            else { return .refused(.notTheOwner) }
-            try await profiles.erase([ProfileStore.Order(erasure)])
-            return .erased
         }
+        guard !received.isEmpty else { return outcomes }
+        let committed = try await store.read { [received] access in
+            try received.filter { try access.isCommitted($0.root) }
+        }
+        let kept = try await profiles.store(committed.map { ($0.json, $0.root) })
+        for (one, isKept) in zip(committed, kept) { outcomes[one.place] = isKept ? .kept : .erased }
+        return outcomes
+    }
+
+    private func take(_ erasure: ProfileErasure) async throws -> Outcome {
+        guard erasure.isSigned(for: network),
+            try await store.read({ try $0.commits(to: erasure.root, key: erasure.key) })
+        else { return .refused(.notTheOwner) }
+        try await profiles.erase([ProfileStore.Order(erasure)])
+        return .erased
     }
 
     /// Obeys orders to erase that were handed on.
@@ -117,7 +127,7 @@ package struct ProfileExchange: Sendable {
     /// Roots that the chain commits to and that are neither in the registry nor erased: what to ask
     /// members for.
     package struct MissingProfiles: Equatable, Sendable {
-        /// Ascending.
+        /// Ascending, as the registry keeps them, so that neighbours share the writes of a page.
         package var roots: [Digest] = []
         /// The size of the log whose commitments were searched.
         package var logSize: UInt64 = 0
@@ -125,8 +135,8 @@ package struct ProfileExchange: Sendable {
         package init() {}
     }
 
-    /// Searches all commitments only if the log has grown, so that an idle node's work does not
-    /// depend on the number of devices.
+    /// Searches all commitments only the first time, and after that the new entries of the log, so
+    /// that the work does not depend on the number of devices.
     ///
     /// - Parameter batch: the number of roots in one read of a database.
     /// - Throws: ``Registry/RegistryError``, ``Store/StoreError``.
@@ -135,9 +145,12 @@ package struct ProfileExchange: Sendable {
     ) async throws -> MissingProfiles {
         var found = MissingProfiles()
         found.logSize = try await store.read { try $0.lastBlock()?.header.logSize } ?? 0
-        if found.logSize == earlier.logSize, found.logSize > 0 {
-            for offset in stride(from: 0, to: earlier.roots.count, by: batch) {
-                let roots = Array(earlier.roots[offset...].prefix(batch))
+        if earlier.logSize > 0, earlier.logSize <= found.logSize,
+            let new = try await roots(ofEntries: earlier.logSize..<found.logSize)
+        {
+            let candidates = Set(earlier.roots + new).sorted()
+            for offset in stride(from: 0, to: candidates.count, by: batch) {
+                let roots = Array(candidates[offset...].prefix(batch))
                 found.roots += try await profiles.missing(among: roots)
             }
             return found
@@ -150,6 +163,20 @@ package struct ProfileExchange: Sendable {
             found.roots += try await profiles.missing(among: committed)
         } while committed.count == batch
         return found
+    }
+
+    /// Nil if this node lacks one of the entries, as it does those before a snapshot.
+    private func roots(ofEntries entries: Range<UInt64>) async throws -> [Digest]? {
+        var roots: [Digest] = []
+        // Short reads, so that none keeps the database's log from being written back.
+        for first in stride(from: entries.lowerBound, to: entries.upperBound, by: 256) {
+            let part = first..<min(first + 256, entries.upperBound)
+            guard let found = try await store.read({ try $0.profileRoots(ofEntries: part) }) else {
+                return nil
+            }
+            roots += found
+        }
+        return roots
     }
 }
 

@@ -7,11 +7,17 @@ import Primitives
 import Registry
 import ServiceLifecycle
 import Store
+import SwiftProtobuf
+import Wire
 
-/// Fetches the off-chain profiles that the chain commits to and this node lacks, one at a time: an
+/// Fetches the off-chain profiles that the chain commits to and this node lacks: an
 /// authority's node from the other authorities, an observer's from its own member.
 package struct ProfileFollower: Service {
     private static let answerMilliseconds = 30_000
+    /// Questions on their way at once. A peer's queue must have room for all answers, so there are
+    /// more only while the profiles are as short as a device's.
+    private static let questions = (long: 16, short: 128)
+    private static let shortBytes = 16 * 1_024
 
     let network: Digest
     let exchange: ProfileExchange
@@ -28,7 +34,10 @@ package struct ProfileFollower: Service {
             while !Task.isCancelled {
                 do {
                     missing = try await exchange.missing(since: missing)
-                    try await fetch(missing.roots)
+                    // An import that is going on has committed to further ones meanwhile.
+                    if try await fetch(missing.roots) >= ProfileFollower.questions.short {
+                        continue
+                    }
                 } catch let error where !(error is CancellationError) {
                     // The registry or the store cannot do it now; the next look may find them able.
                     logger.warning("profiles not followed", metadata: ["reason": "\(error)"])
@@ -39,34 +48,67 @@ package struct ProfileFollower: Service {
     }
 
     /// Asks for each root at every authority at most once.
-    private func fetch(_ roots: [Digest]) async throws {
-        for root in roots {
-            guard try await fetch(root) else { return }
+    ///
+    /// - Returns: the number of profiles that are no longer missing.
+    private func fetch(_ roots: [Digest]) async throws -> Int {
+        var (waiting, settled, longest) = (roots[...], 0, Int?.none)
+        // One node usually has all profiles of an import.
+        var source: PublicKey?
+        while !waiting.isEmpty {
+            let authorities = peering.peers.filter { peer in
+                guard case .connected = peer.connection else { return false }
+                return peer.role == .authority && audience.mayAsk(peer.key)
+            }.map(\.key)
+            guard !authorities.isEmpty else { break }
+            let (long, short) = ProfileFollower.questions
+            var open = Set(waiting.prefix(longest ?? .max <= Self.shortBytes ? short : long))
+            waiting.removeFirst(open.count)
+            for peer in authorities.filter({ $0 == source }) + authorities.filter({ $0 != source })
+            where !open.isEmpty {
+                try Task.checkCancellation()
+                let answers = await ask(peer, for: open)
+                let found = try await take(answers, to: open, from: peer)
+                if !found.isEmpty {
+                    source = peer
+                    longest = max(longest ?? 0, answers.map(\.count).max() ?? 0)
+                }
+                open.subtract(found)
+                settled += found.count
+            }
+        }
+        return settled
+    }
+
+    private func ask(_ peer: PublicKey, for roots: Set<Digest>) async -> [Data] {
+        await questions.ask(
+            peer, count: roots.count, withinMilliseconds: ProfileFollower.answerMilliseconds
+        ) {
+            for question in roots.compactMap({ ProfileMessage.fetch($0).questionBytes }) {
+                peering.send(PeerMessage.profileQuestion(question).bytes, to: peer, lane: .bulk)
+            }
         }
     }
 
-    /// - Returns: whether anybody was there to ask.
-    private func fetch(_ root: Digest) async throws -> Bool {
-        let authorities = peering.peers.filter { peer in
-            guard case .connected = peer.connection else { return false }
-            return peer.role == .authority && audience.mayAsk(peer.key)
+    /// - Returns: the roots that are kept or erased now.
+    private func take(_ answers: [Data], to roots: Set<Digest>, from peer: PublicKey) async throws
+        -> [Digest]
+    {
+        let messages = answers.compactMap { bytes -> ProfileMessage? in
+            guard let document = try? ProtoProfileDocument(serializedBytes: bytes),
+                let root = Digest(bytes: document.root), roots.contains(root)
+            else { return nil }
+            return try? ProfileMessage(answer: bytes, to: root)
         }
-        for peer in authorities.map(\.key) {
-            guard let question = ProfileMessage.fetch(root).questionBytes else { continue }
-            let bytes = PeerMessage.profileQuestion(question).bytes
-            let answer = await questions.ask(
-                peer, withinMilliseconds: ProfileFollower.answerMilliseconds
-            ) { peering.send(bytes, to: peer, lane: .bulk) }
-            guard let answer, let message = try? ProfileMessage(answer: answer, to: root)
-            else { continue }
-            switch try await exchange.take(message) {
-            case .kept, .erased: return true
-            case .absent: continue
+        var found: [Digest] = []
+        for (message, outcome) in zip(messages, try await exchange.take(answers: messages)) {
+            switch outcome {
+            case .kept, .erased: found.append(message.root)
+            case .absent: break
             case .refused(let reason):
                 peering.punish(peer, why: "sent a profile that the chain does not know: \(reason)")
             }
         }
-        return !authorities.isEmpty
+        return found
     }
 }
 

@@ -1,3 +1,4 @@
+import Catalogue
 import Foundation
 import GRDB
 import Ledger
@@ -14,6 +15,22 @@ extension ChainAccess {
             guard let root = Digest(bytes: bytes) else { throw StoreError.damaged("profile root") }
             return root
         }
+    }
+
+    /// The roots that some entries of the log committed to; nil if one of them is not stored.
+    package func profileRoots(ofEntries entries: Range<UInt64>) throws -> [Digest]? {
+        var roots: [Data] = []
+        for index in entries {
+            guard let entry = try transaction(at: LogIndex(index)) else { return nil }
+            switch entry.body.action {
+            case .registerAccount(let action): roots.append(action.profileRoot)
+            case .commitProfile(let action): roots.append(action.root)
+            case .registerDevices(let action): roots += action.devices.map(\.details.profileRoot)
+            case .updateDevice(let action): roots.append(action.details.profileRoot)
+            default: break
+            }
+        }
+        return try roots.compactMap { Digest(bytes: $0) }.filter(isCommitted)
     }
 
     /// The devices of which a revision commits to one of the roots. No index leads from a root to

@@ -45,7 +45,7 @@ extension ChainAccess {
 
     private func owner(ofProfile root: Digest) throws -> AccountID? {
         try Int64.fetchOne(
-            db, sql: "SELECT account FROM profile_root WHERE root = ?",
+            db.cachedStatement(sql: "SELECT account FROM profile_root WHERE root = ?"),
             arguments: [Data(root.bytes)]
         ).map { AccountID(unsigned($0)) }
     }
