@@ -33,6 +33,16 @@ extension OpenAPI {
             "kind": .described(.list(.small), "ReadKind of transaction.proto."),
             "entry": .list(.number), "row": .list(.small),
         ]),
+        "DeviceNumbers": .object(["device": .list(.natural)]),
+        "EntryNumbers": .object(["entry": .list(.natural)]),
+        "ResolvedEntries": .object([
+            "resolved": .described(.small, "The entries that fitted; request the others again."),
+            "channel": .described(
+                .list(.small), "For each entry its Channel of transaction.proto."),
+            "index": requestIndices, "device": .list(.number), "start": seconds, "end": seconds,
+            "wattHours": .list(.number),
+            "kind": .described(.list(.small), "ReadKind of transaction.proto."),
+        ]),
         "Submissions": .object(["transactions": .list(.ref("SignedTransaction"))]),
         "SignedTransaction": .open("SignedTransaction in Protobuf's JSON."),
         "Profile": .open("Fields with salts, as the registry keeps them."),

@@ -59,6 +59,10 @@ extension MemberRoutes {
             }
             return Answer(["index": .array(indices)], .none).response(to: request)
         }
+        addReadings(to: &table)
+    }
+
+    private func addReadings(to table: inout RouteTable) {
         table.add(
             .post, "/v1/reads/resolve",
             OpenAPI.Operation(
@@ -71,6 +75,53 @@ extension MemberRoutes {
                 limit: DevicePeriod.readingLimit)
             return Answer(Self.columns(Self.readColumns, of: found), .none).response(to: request)
         }
+        table.add(
+            .post, "/v1/reads/latest",
+            OpenAPI.Operation(
+                summary: "The latest reading of each of up to 5,000 devices.",
+                answer: .json(.ref("ResolvedReads")),
+                takes: ["application/json": .ref("DeviceNumbers")])
+        ) { request, _ in
+            var found: [[ReadRecord]] = []
+            for id in try await Self.numbers("device", in: request) {
+                found.append(
+                    try await gateway.reads(of: DeviceID(id), in: nil, before: nil, limit: 1))
+            }
+            return Answer(Self.columns(Self.readColumns, of: found), .none).response(to: request)
+        }
+        table.add(
+            .post, "/v1/entries/resolve",
+            OpenAPI.Operation(
+                summary: "The readings that up to 5,000 entries recorded.",
+                answer: .json(.ref("ResolvedEntries")),
+                takes: ["application/json": .ref("EntryNumbers")])
+        ) { request, _ in
+            let found = try await readings(ofEntries: Self.numbers("entry", in: request))
+            return Answer(found, .none).response(to: request)
+        }
+    }
+
+    private func readings(ofEntries entries: [UInt64]) async throws -> CanonicalJSON {
+        var (found, channels): ([[ReadRecord]], [CanonicalJSON]) = ([], [])
+        var room = DevicePeriod.readingLimit
+        for entry in entries.map({ LogIndex($0) }) {
+            let reads = try await gateway.reads(by: entry, from: 0, limit: room + 1) ?? []
+            // An entry without readings costs something too.
+            room -= max(reads.count, 1)
+            guard room >= 0 else { break }
+            found.append(reads)
+            let channel =
+                reads.isEmpty ? nil : try await gateway.transaction(at: entry)?.body.channel
+            channels.append(.integer(Int64(channel?.rawValue ?? 0)))
+        }
+        var columns = Self.readColumns.filter { !["entry", "row"].contains($0.key) }
+        columns["device"] = { .unsigned($0.window.device.rawValue) }
+        return Self.columns(columns, of: found).with(["channel": .array(channels)])
+    }
+
+    private static func numbers(_ name: String, in request: Request) async throws -> [UInt64] {
+        try await JSONMembers(parsing: json(of: request), names: [name])
+            .column(name, of: "numbers") { $0.unsigned }
     }
 
     private static func hashes(_ name: String, in request: Request) async throws -> [Digest] {
