@@ -232,7 +232,7 @@ extension World {
             "an import that recorded nothing changed D-RECs")
         for row in new where !old.contains(row) {
             require(
-                row.wattHours == statedEnergy(in: row.window, by: sheet), .backing,
+                row.wattHours == statedEnergy(in: row.window, by: sheet, outcome), .backing,
                 "a reading has other energy than its owner stated", "\(row)")
             let meter = sheet.device.meter(at: row.window.lowerBound)
             for time in [row.window.lowerBound, row.window.upperBound] {
@@ -262,7 +262,7 @@ extension World {
     }
 
     /// If the sheet's counter at the start was refused, the one that was reported before counts.
-    private func statedEnergy(in window: Window, by sheet: Sheet) -> Int? {
+    private func statedEnergy(in window: Window, by sheet: Sheet, _ outcome: Outcome) -> Int? {
         guard !sheet.counters.isEmpty else {
             return sheet.rows.first { $0.window == window }?.wattHours
         }
@@ -273,7 +273,10 @@ extension World {
         let isStartRefused = sheet.rows.contains {
             $0.window.upperBound == window.lowerBound && !seen.readings.map(\.stated).contains($0)
         }
-        let earlier = isStartRefused ? meter.reported[window.lowerBound] : nil
+        // A sold plant's successor takes the counter at the sale as its first, without a reading.
+        let line = "line \(sheet.counters.keys.count { $0 < window.lowerBound } + 2)  "
+        let earlier =
+            isStartRefused && !outcome.text.contains(line) ? meter.reported[window.lowerBound] : nil
         return (earlier ?? counters[window.lowerBound]).map { end - $0 }
     }
 
