@@ -264,8 +264,8 @@ let package = Package(
         .target(
             name: "Client",
             dependencies: [
-                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", protobuf,
-                nioCore, nioSSL,
+                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", grdb,
+                protobuf, nioCore, nioSSL,
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
             ], swiftSettings: house),
@@ -416,7 +416,10 @@ let package = Package(
             swiftSettings: house),
         .testTarget(
             name: "ClientTests",
-            dependencies: ["Localization", "Catalogue", "Client", "Ledger", "Primitives", "Wire"],
+            dependencies: [
+                "Localization", "Catalogue", "Client", "Intake", "Ledger", "Mutations",
+                "Primitives", "Wire",
+            ],
             swiftSettings: house),
         .testTarget(
             name: "PortalTests",

@@ -1,15 +1,20 @@
 import Foundation
-import Ledger
+package import Ledger
 import Primitives
+import SwiftProtobuf
 package import Wire
 
 /// Transactions that do not depend on each other, many in one request: they share a block and its
 /// syncs, where one after the other would each wait for their own.
 extension Signer {
     /// What one transaction is to do.
-    struct Submission {
+    package struct Submission: Sendable {
         let action: ProtoTransactionBody.OneOf_Action
-        var reads: [ReadRow] = []
+        let reads: [ReadRow]
+
+        package init(action: ProtoTransactionBody.OneOf_Action, reads: [ReadRow] = []) {
+            (self.action, self.reads) = (action, reads)
+        }
     }
 
     /// A transaction on its way, and the place of its submission in the list.
@@ -18,11 +23,16 @@ extension Signer {
     /// Transactions in one request. The rest of the key's nonces is left to others who use it.
     static let atOnce = Int(LedgerLimits.nonceWindow) / 4
 
-    /// Submits the first ``atOnce`` in one request, and waits until they are decided.
+    /// The room for transactions in a request, which a node limits to 1 MiB.
+    private static let requestBytes = 1_000_000
+
+    /// How often a list is sent again without a refused item, before its items are sent one by one.
+    /// The ledger names only the first refused item, so resending for each would be quadratic.
+    static let resends = 3
+
+    /// Submits as many of the first ones as one request takes, and waits until they are decided.
     ///
     /// - Parameters:
-    ///   - submissions: with no more reads in all than one transaction may have, so that the
-    ///     request is within a node's limit.
     ///   - isMinimal: whether receipts need no events.
     ///   - list: as for a single one.
     ///   - sending: told of transactions before they are sent. Of those with the same place only
@@ -32,11 +42,18 @@ extension Signer {
         firstOf submissions: [Submission], channel: ProtoChannel, isMinimal: Bool = false,
         itemsOf list: String? = nil, sending: ([Sent]) throws -> Void = { _ in }
     ) async throws -> [Result<FinalReceipt, any Error>] {
-        let signed = try await sign(firstOf: submissions, channel: channel)
+        let submissions = fitting(submissions)
+        if submissions.count == 1 {
+            return [await submit(submissions[0], channel, itemsOf: list) { try sending([(0, $0)]) }]
+        }
+        let signed = try await sign(submissions, channel: channel)
         try sending(Array(zip(signed.indices, signed)))
-        try await Signer.journal?.record(signed.map { try SignedBytes($0) })
+        let journalled = Signer.journal == nil ? [] : try signed.map { try SignedBytes($0) }
+        try await Signer.journal?.record(journalled)
         let batch = try TransactionBatch(signed, isMinimal: isMinimal)
         let answers = try await client.sayingWhatFor { try await client.submit(batch) }
+        Signer.journal?.noteDecided(
+            zip(journalled, answers).filter { $1.status != 202 && $1.status < 500 }.map(\.0.id))
         var results: [Result<FinalReceipt, any Error>] = []
         // A node that has failed one is not waited for again and again.
         var failure: ClientFailure?
@@ -47,11 +64,10 @@ extension Signer {
                     continue
                 }
                 if let failure { throw failure }
-                let one = submissions[place]
-                let receipt = try await submit(
-                    one.action, reads: one.reads, channel: channel, itemsOf: list
-                ) { try sending([(place, $0)]) }
-                results.append(.success(receipt))
+                let result = await submit(submissions[place], channel, itemsOf: list) {
+                    try sending([(place, $0)])
+                }
+                results.append(.success(try result.get()))
             } catch {
                 if let error = error as? ClientFailure, !error.isRefusal { failure = error }
                 results.append(.failure(error))
@@ -64,21 +80,47 @@ extension Signer {
     package func submit(
         all actions: [ProtoTransactionBody.OneOf_Action], channel: ProtoChannel
     ) async throws {
-        for start in stride(from: 0, to: actions.count, by: Signer.atOnce) {
-            let part = actions[start...].prefix(Signer.atOnce).map { Submission(action: $0) }
-            for result in try await submit(firstOf: part, channel: channel, isMinimal: true) {
+        var open = actions.map { Submission(action: $0) }[...]
+        while !open.isEmpty {
+            let next = Array(open.prefix(Signer.atOnce))
+            for result in try await submit(firstOf: next, channel: channel, isMinimal: true) {
                 _ = try result.get()
+                open.removeFirst()
             }
         }
     }
 
-    private func sign(
-        firstOf submissions: [Submission], channel: ProtoChannel
-    ) async throws -> [Data] {
-        var body = try await body(for: Array(submissions.prefix(Signer.atOnce)), channel)
+    private func submit(
+        _ one: Submission, _ channel: ProtoChannel, itemsOf list: String?,
+        sending: (Data) throws -> Void
+    ) async -> Result<FinalReceipt, any Error> {
+        do {
+            return .success(
+                try await submit(
+                    one.action, reads: one.reads, channel: channel, itemsOf: list, sending: sending)
+            )
+        } catch {
+            return .failure(error)
+        }
+    }
+
+    /// The first submissions, as many as one request takes and at least one.
+    private func fitting(_ submissions: [Submission]) -> [Submission] {
+        var room = Signer.requestBytes
+        let count = submissions.prefix(Signer.atOnce).prefix { one in
+            let body = ProtoTransactionBody.with { $0.action = one.action }
+            // Upper bounds for the rest of the body, a signer with its signature, and a reading.
+            room -= body.canonicalBytes.count + 128 + 128 * keys.count + 48 * one.reads.count
+            return room >= 0
+        }.count
+        return Array(submissions.prefix(max(1, count)))
+    }
+
+    private func sign(_ submissions: [Submission], channel: ProtoChannel) async throws -> [Data] {
+        var body = try await body(for: submissions, channel)
         var next: [Nonce] = []
-        for key in keys { next.append(try await client.nextNonce(of: key.publicKey)) }
-        return submissions.prefix(Signer.atOnce).map { one in
+        for key in keys { next.append(try await nextNonce(of: key)) }
+        return submissions.map { one in
             body.action = one.action
             let signers = zip(keys, next).map { ($0, Signer.take($1, of: $0.publicKey)) }
             return Transaction.sign(body, reads: one.reads, keys: signers)

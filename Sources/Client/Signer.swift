@@ -7,13 +7,17 @@ package import Wire
 /// Who signs, for which account, and by which node: builds transactions and sees them through.
 package struct Signer: Sendable {
     package let client: NodeClient
-    package let account: AccountID
+    package internal(set) var account: AccountID
     /// The first one is the account's; the others sign too.
     package let keys: [SigningKey]
     /// The path that files are kept beside which must outlast this process.
     package let path: String
     /// Whether the user has accepted the doubts that ``ClaimGuard`` raises.
     package var isConfirmed = false
+
+    /// What ``forManyTransactions()`` has asked the node.
+    private var knownGenesis: GenesisDocument?
+    private var knownNonces: [PublicKey: Nonce] = [:]
 
     /// Receives every transaction of the current task before it is sent.
     @TaskLocal package static var journal: (any TransactionJournal)?
@@ -41,6 +45,25 @@ package struct Signer: Sendable {
         return joined
     }
 
+    /// The same signer, which asks for the network and the nonces now instead of for every
+    /// transaction. It asks again only where another program has taken a nonce.
+    package func forManyTransactions() async throws -> Signer {
+        var signer = self
+        signer.knownGenesis = try await genesis()
+        for key in keys { signer.knownNonces[key.publicKey] = try await nextNonce(of: key) }
+        return signer
+    }
+
+    func genesis() async throws -> GenesisDocument {
+        if let knownGenesis { knownGenesis } else { try await client.genesis() }
+    }
+
+    /// A nonce that was unused when the node was last asked.
+    func nextNonce(of key: SigningKey) async throws -> Nonce {
+        if let known = knownNonces[key.publicKey] { return known }
+        return try await client.nextNonce(of: key.publicKey)
+    }
+
     /// Builds, signs and submits one action, and waits until it is final.
     ///
     /// - Parameters:
@@ -60,7 +83,10 @@ package struct Signer: Sendable {
             var signers: [(key: SigningKey, nonce: Nonce)] = []
             var choice = Signer.journal?.nonceChoice() ?? .next
             for key in keys {
-                let next = try await client.nextNonce(of: key.publicKey, leavingOut: gap)
+                let next =
+                    tries == 0
+                    ? try await nextNonce(of: key)
+                    : try await client.nextNonce(of: key.publicKey, leavingOut: gap)
                 signers.append((key, Signer.take(next, of: key.publicKey, choice)))
                 choice = .next
             }
@@ -85,7 +111,9 @@ package struct Signer: Sendable {
         let signed = try SignedBytes(bytes)
         try await journal.record([signed])
         do {
-            return try await client.submit(bytes, itemsOf: list)
+            let receipt = try await client.submit(bytes, itemsOf: list)
+            journal.noteDecided([signed.id])
+            return receipt
         } catch {
             if error is NonceTaken || error is ItemRefused
                 || (error as? ClientFailure)?.isRefusal == true
@@ -101,7 +129,7 @@ package struct Signer: Sendable {
     func body(
         for submissions: [Submission], _ channel: ProtoChannel
     ) async throws -> ProtoTransactionBody {
-        let genesis = try await client.genesis()
+        let genesis = try await genesis()
         try await ClaimGuard(signer: self, genesis: genesis, channel: channel).check(submissions)
         var body = ProtoTransactionBody()
         body.account = account.rawValue

@@ -11,6 +11,8 @@ package protocol TransactionJournal: Sendable {
     func nonceChoice() -> NonceChoice
     /// It throws if the work turns out to be done already, and then nothing is sent.
     func record(_ transactions: [SignedBytes]) async throws
+    /// The node has answered that these are final or refused.
+    func noteDecided(_ transactions: [Digest])
     /// The node has refused the transaction and passed it to no other node.
     func discard(_ transaction: SignedBytes) async throws
 }

@@ -63,9 +63,11 @@ package struct PortalRoutes: Sendable {
 
     private func addReviews(to router: Router<some RequestContext>) {
         get("/my/reviews", router) { try await ReviewsPage($0).list($0.values) }
+        post("/my/reviews", router) { try await ReviewsPage($0).decideAll($0.values) }
         get("/my/reviews/{id}", router) { try await ReviewsPage($0).page(of: $0.id, $0.values) }
         post("/my/reviews/{id}", router) { try await ReviewsPage($0).decide($0.id, $0.values) }
         get("/my/attestations", router) { try await AttestationsPage($0).list($0.values) }
+        post("/my/attestations", router) { try await AttestationsPage($0).issueAll() }
         get("/my/attestations/{id}", router) { try await AttestationsPage($0).page(of: $0.id) }
         post("/my/attestations/{id}", router) {
             try await AttestationsPage($0).revoke($0.id, $0.values)

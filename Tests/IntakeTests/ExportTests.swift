@@ -93,7 +93,8 @@ struct ExportTests {
         options.unit = .kilowattHour
         options.devices = Set(["roof-1", "roof-2"].compactMap { ExternalID($0) })
         let file = try ReadFile(table, options)
-        let energies = file.series.mapValues { $0.energy(file.kind).rawValue }
+        let energies = Dictionary(
+            uniqueKeysWithValues: file.series.byName.map { ($0, $1.energy(file.kind).rawValue) })
         #expect(
             energies == [
                 try #require(ExternalID("ROOF-1")): ExportTests.days,

@@ -142,15 +142,17 @@ struct PortalStoreTests {
             let key = try key(3).publicKey
             let id = try await store.upload(
                 "june.csv", .reads, size: 9, for: AccountID(2), key, choices, at: 1)
-            #expect(try await store.nextJob() == nil)
+            #expect(try await store.nextJobs().isEmpty)
             #expect(try await store.job(id)?.choices == choices)
             try await store.start(id, seed: [5], choices)
-            let waiting = try #require(try await store.nextJob())
+            let waiting = try #require(try await store.nextJobs().first)
             #expect(waiting.id == id && waiting.seed == [5] && waiting.choices == choices)
             try await store.report(id, done: 4, Job.Counts(recorded: 3, known: 2, refused: 1))
-            #expect(try await store.nextJob()?.counts == .init(recorded: 3, known: 2, refused: 1))
+            #expect(
+                try await store.nextJobs().first?.counts == .init(recorded: 3, known: 2, refused: 1)
+            )
             try await store.end(id, .done, at: 8)
-            #expect(try await store.nextJob() == nil)
+            #expect(try await store.nextJobs().isEmpty)
             #expect(try await store.job(id)?.seed == nil)
             let other = try await store.upload(
                 "old.csv", .reads, size: 9, for: AccountID(2), key, choices, at: 1)
@@ -162,7 +164,7 @@ struct PortalStoreTests {
             #expect(try await !store.keepsFiles(ofJob: id, doneSince: 9))
             // What is done is not begun again.
             try await store.start(id, seed: [5], choices)
-            #expect(try await store.nextJob() == nil)
+            #expect(try await store.nextJobs().isEmpty)
         }
     }
 

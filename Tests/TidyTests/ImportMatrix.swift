@@ -111,7 +111,7 @@ struct ImportMatrix {
                 own: ["Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake"],
                 // Mutex and flock come with the toolchain.
                 others: [
-                    "NIO", "NIOSSL", "AsyncHTTPClient", "Synchronization", "Glibc",
+                    "GRDB", "NIO", "NIOSSL", "AsyncHTTPClient", "Synchronization", "Glibc",
                 ]),
             Row(
                 "Workflows", level: 6,

@@ -12,30 +12,26 @@ extension NodeClient {
 
     /// Stores profiles in as few requests as the node takes.
     func putProfiles(_ profiles: [Profile]) async throws {
-        var rest = profiles[...]
-        while !rest.isEmpty {
-            var bytes = #"{"profiles":[]}"#.utf8.count
-            var documents: [CanonicalJSON] = []
-            for profile in rest.prefix(Profile.batchLimit) {
-                let json = profile.json
-                bytes += json.canonicalBytes.count + 1
-                guard bytes <= Profile.byteLimit else { break }
-                documents.append(json)
+        // In the registry's order, so that each of its commits writes fewer pages.
+        let documents = profiles.map { (profile: $0, root: $0.root, json: $0.json.canonicalBytes) }
+            .sorted { $0.root < $1.root }
+        let (head, tail) = (Array(#"{"profiles":["#.utf8), Array("]}".utf8))
+        let batches = documents.batched(upTo: Profile.batchLimit).flatMap { documents in
+            documents.batched(upTo: Profile.byteLimit - head.count - tail.count) {
+                $0.json.count + 1
             }
-            guard documents.count > 1 else {
-                try await putProfile(rest.removeFirst())
-                continue
-            }
-            let body: CanonicalJSON = ["profiles": .array(documents)]
+        }
+        try await forEachAtOnce(batches, atMost: 10) { batch in
+            guard batch.count > 1 else { return try await putProfile(batch[0].profile) }
             let answer = try await send(
-                .post, memberURL + MemberResource.profiles, body: body.canonicalBytes,
+                .post, memberURL + MemberResource.profiles,
+                body: head + batch.map(\.json).joined(separator: [UInt8(ascii: ",")]) + tail,
                 type: "application/json")
             // A node of 0.6.0 takes one at a time, and syncs those that arrive together once.
             if [404, 405].contains(answer.status) {
-                return try await forEachAtOnce(rest, atMost: KeptProfiles.atOnce, putProfile)
+                return try await forEachAtOnce(batch.map(\.profile), putProfile)
             }
             guard answer.status == 204 else { throw failure(answer, MemberResource.profiles) }
-            rest.removeFirst(documents.count)
         }
     }
 

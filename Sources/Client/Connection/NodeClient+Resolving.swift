@@ -71,6 +71,14 @@ extension NodeClient {
         return found
     }
 
+    /// The latest reading of each of up to 5,000 devices that has one.
+    func latest(of devices: [DeviceID]) async throws -> [DeviceID: ReadRow]? {
+        let body: CanonicalJSON = ["device": .array(devices.map { .unsigned($0.rawValue) })]
+        guard let found = try await post(body, to: MemberResource.latestReads) else { return nil }
+        let rows = try Self.reads(in: found, of: devices).joined().map(\.row)
+        return Dictionary(rows.map { ($0.device, $0) }) { first, _ in first }
+    }
+
     private func readings(ofFirst periods: [DevicePeriod]) async throws -> [[RecordedReads.Read]]? {
         func times(_ time: (DevicePeriod) -> Timestamp) -> CanonicalJSON {
             .array(periods.map { .unsigned(min(time($0), .maximum).rawValue) })
@@ -80,12 +88,18 @@ extension NodeClient {
             "start": times(\.start), "end": times(\.end),
         ]
         guard let found = try await post(body, to: MemberResource.resolvedReads) else { return nil }
-        try Self.check([found.resolved], below: periods.count + 1, columns: [])
-        try Self.check(found.index, below: found.resolved, columns: found.columnLengths)
+        return try Self.reads(in: found, of: periods.map(\.device))
+    }
+
+    private static func reads(in found: V1.ResolvedReads, of devices: [DeviceID]) throws
+        -> [[RecordedReads.Read]]
+    {
+        try check([found.resolved], below: devices.count + 1, columns: [])
+        try check(found.index, below: found.resolved, columns: found.columnLengths)
         var result = [[RecordedReads.Read]](repeating: [], count: found.resolved)
         for (row, index) in found.index.enumerated() {
             let reading = ReadRow(
-                device: periods[index].device, start: Timestamp(found.start[row]),
+                device: devices[index], start: Timestamp(found.start[row]),
                 end: Timestamp(found.end[row]), energy: WattHours(found.wattHours[row]),
                 kind: ProtoReadKind(rawValue: found.kind[row]) ?? .unspecified)
             result[index].append(
@@ -94,7 +108,7 @@ extension NodeClient {
         return result
     }
 
-    private func post<Value: Decodable>(
+    func post<Value: Decodable>(
         _ body: CanonicalJSON, to resource: Resource<Value>
     ) async throws -> Value? {
         let answer = try await send(
@@ -105,7 +119,7 @@ extension NodeClient {
     }
 
     /// A faulty node must not make the client read beyond an array.
-    private static func check(_ indices: [Int], below count: Int, columns: [Int]) throws {
+    static func check(_ indices: [Int], below count: Int, columns: [Int]) throws {
         guard indices.allSatisfy((0..<count).contains), columns.allSatisfy({ $0 == indices.count })
         else { throw ClientFailure.failed(Phrase("The node's response is incomplete.")) }
     }

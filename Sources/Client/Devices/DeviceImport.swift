@@ -1,8 +1,10 @@
+import Catalogue
 import Foundation
 package import Intake
 import Ledger
 import Localization
 import Primitives
+import SwiftProtobuf
 package import Wire
 
 /// Registers devices row by row, in as few transactions as their number permits.
@@ -10,6 +12,11 @@ package import Wire
 /// What is most likely a slip is not registered: a certificate that it leads to cannot be taken
 /// back once it is sold.
 package struct DeviceImport {
+    /// The rows that are looked up together.
+    package static let batchSize = DevicePeriod.requestLimit
+    /// Half of what the ledger takes, so that even the longest details fit into a transaction.
+    private static let devicesPerTransaction = LedgerLimits.devicesPerTransaction / 2
+
     private let signer: Signer
     let channel: ProtoChannel
     /// Whether doubts are known to be none.
@@ -58,9 +65,7 @@ package struct DeviceImport {
         try await submitChanges()
         guard !candidates.isEmpty else { return }
         let profiles = candidates.compactMap(\.profile)
-        try await KeptProfiles.keeping(profiles, signer) { kept in
-            while !candidates.isEmpty { candidates = try await submit(candidates, kept) }
-        }
+        try await KeptProfiles.keeping(profiles, signer) { try await submit(candidates, $0) }
     }
 
     /// Looks the rows' devices and twins up together. With a node of 0.6.0 each row asks by itself.
@@ -194,7 +199,7 @@ package struct DeviceImport {
     private mutating func submitChanges() async throws {
         while !changes.isEmpty {
             let results = try await signer.submit(
-                firstOf: changes.map {
+                firstOf: changes.prefix(Signer.atOnce).map {
                     Signer.Submission(action: .updateDevice($0.comparison.update))
                 }, channel: channel, isMinimal: true)
             let sent = changes.prefix(results.count)
@@ -217,40 +222,36 @@ package struct DeviceImport {
         }
     }
 
-    /// Submits all candidates; where one is refused, gives the others for another try.
-    private mutating func submit(
-        _ candidates: [Candidate], _ kept: KeptProfiles?
-    ) async throws -> [Candidate] {
-        var action = ProtoRegisterDevices()
-        action.devices = candidates.map(\.registration)
-        do {
-            let receipt = try await signer.submit(
-                .registerDevices(action), channel: channel, itemsOf: "devices")
-            guard let first = receipt.events.first(V1.DevicesRegistered.self)?.first else {
-                throw ClientFailure.failed("the receipt names no devices")
+    private func submit(_ candidates: [Candidate], _ kept: KeptProfiles?) async throws {
+        try await signer.submit(
+            lists: candidates.batched(upTo: DeviceImport.devicesPerTransaction), in: "devices",
+            channel: channel, isMinimal: false
+        ) { candidates in
+            .registerDevices(.with { $0.devices = candidates.map(\.registration) })
+        } report: { results in
+            var profiles: [Profile] = []
+            for (candidates, result) in results {
+                switch result {
+                case .refused(let reason): refuse(candidates[0].row, ImportProblem(reason))
+                case .done(let receipt):
+                    try report(candidates, registeredBy: receipt)
+                    profiles += candidates.compactMap(\.profile)
+                }
             }
-            var failure: (any Error)?
-            do {
-                try await signer.client.upload(candidates.compactMap(\.profile), kept?.path)
-            } catch {
-                failure = error
-            }
-            for (index, candidate) in candidates.enumerated() {
-                let device = DeviceID(first.rawValue &+ UInt64(index))
-                notify(
-                    DeviceOutcome(
-                        line: candidate.row.line, row: candidate.row, status: .registered,
-                        device: device, entry: receipt.index))
-            }
-            // The devices are registered all the same, and their profiles are in the file.
-            if let failure { throw failure }
-            return []
-        } catch let refused as ItemRefused where candidates.indices.contains(refused.index) {
-            // Leave it out and go on with the others (L9).
-            refuse(candidates[refused.index].row, ImportProblem(refused.reason))
-            var others = candidates
-            others.remove(at: refused.index)
-            return others
+            // If this fails the devices are registered all the same, and the file has the profiles.
+            try await signer.client.upload(profiles, kept?.path)
+        }
+    }
+
+    private func report(_ candidates: [Candidate], registeredBy receipt: FinalReceipt) throws {
+        guard let first = receipt.events.first(V1.DevicesRegistered.self)?.first else {
+            throw ClientFailure.failed("the receipt names no devices")
+        }
+        for (index, candidate) in candidates.enumerated() {
+            notify(
+                DeviceOutcome(
+                    line: candidate.row.line, row: candidate.row, status: .registered,
+                    device: DeviceID(first.rawValue &+ UInt64(index)), entry: receipt.index))
         }
     }
 

@@ -6,8 +6,10 @@ import Wire
 struct DeviceTwins {
     private let client: NodeClient
     private let owner: AccountID
-    /// The device that makes a likeness doubtful, for each one that was looked up.
-    private var twins: [PlantLikeness: V1.Device?] = [:]
+    /// The device that makes a likeness doubtful.
+    private var twins: [PlantLikeness: V1.Device] = [:]
+    /// The likenesses that were looked up. A set, since most of a million have no twin.
+    private var checked: Set<PlantLikeness> = []
     /// For a node without the index: devices by the list that they were read from.
     private var lists: [String: [PlantLikeness: [V1.Device]]] = [:]
     /// The number of rows of this import with each likeness.
@@ -27,7 +29,7 @@ struct DeviceTwins {
 
     /// Looks a batch up together, so that only the rows that may have a twin cost a request.
     mutating func prepare(for details: [ProtoDeviceDetails]) async throws {
-        let new = Set(details.compactMap(PlantLikeness.init).filter { twins[$0] == nil })
+        let new = Set(details.compactMap(PlantLikeness.init).filter { !checked.contains($0) })
         unregistered = try await client.unregistered(among: Array(new)) ?? []
     }
 
@@ -43,7 +45,7 @@ struct DeviceTwins {
     /// Another account's active device of the same likeness; from 10 kW up any such device.
     mutating func twin(of details: ProtoDeviceDetails) async throws -> V1.Device? {
         guard let likeness = PlantLikeness(details) else { return nil }
-        if let known = twins[likeness] { return known }
+        if checked.contains(likeness) { return twins[likeness] }
         let twin = try await devices(like: details, likeness).first { item in
             guard item.details.flatMap(PlantLikeness.init) == likeness,
                 !named.contains(item.id)
@@ -51,7 +53,8 @@ struct DeviceTwins {
             return details.capacityWatts >= PlantLikeness.distinctWatts
                 || item.owner != owner && item.status == .active
         }
-        twins[likeness] = .some(twin)
+        checked.insert(likeness)
+        twins[likeness] = twin
         return twin
     }
 

@@ -66,7 +66,7 @@ package struct KeptProfiles {
     ) async throws {
         guard !profiles.isEmpty else { return try await body(nil) }
         let kept = try KeptProfiles(
-            profiles, beside: signer.path, network: try await signer.client.network())
+            profiles, beside: signer.path, network: try await signer.genesis().hash)
         do {
             try await body(kept)
         } catch ClientFailure.refused(let reason) {
@@ -83,7 +83,7 @@ package struct KeptProfiles {
     /// What the node does not take stays in its file; after ``until`` it never will, because no
     /// root of it is on the chain, or it was erased.
     package static func deliverEarlier(_ signer: Signer) async throws {
-        let network = try await signer.client.network()
+        let network = try await signer.genesis().hash
         let name = URL(fileURLWithPath: signer.path)
         let folder = name.deletingLastPathComponent().path
         let prefix = name.lastPathComponent + suffix

@@ -128,6 +128,9 @@ extension UInt8 {
 
     fileprivate static func randomBytes(_ count: Int) -> [UInt8] {
         var random = SystemRandomNumberGenerator()
-        return (0..<count).map { _ in UInt8.random(in: .min ... .max, using: &random) }
+        // Each draw is a system call, and a fleet's profiles need millions of salts.
+        var bytes: [UInt8] = []
+        while bytes.count < count { bytes.append(bigEndian: random.next()) }
+        return Array(bytes.prefix(count))
     }
 }

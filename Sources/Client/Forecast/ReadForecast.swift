@@ -41,12 +41,10 @@ package struct ReadForecast {
         _ file: ReadFile, _ recorded: RecordedReads, replaces: Bool, refuse: (RefusedRow) -> Void
     ) async throws {
         (self.file, self.recorded) = (file, recorded)
-        var events: [ReadEvent] = []
         var importer = try await ReadImport(
             Signer(client: recorded.client, account: recorded.owner, keys: [], path: ""),
             recorded: recorded,
-            plan: ReadImport.Plan(isDryRun: true, replaces: replaces), carries: nil
-        ) { events.append($0) }
+            plan: ReadImport.Plan(isDryRun: true, replaces: replaces), carries: nil)
         var rows = try ReadRows(file, batchSize: Self.rowLimit)
         let items = try rows.nextBatch() ?? []
         var isComplete = items.count < Self.rowLimit
@@ -65,11 +63,9 @@ package struct ReadForecast {
             try await importer.submit(batch.map { .success($0) })
             try await importer.submitRest()
             self.recorded = importer.recorded
-            try await take(events, of: batch, copies, refuse)
-            events = []
+            try await take(importer.report.take().events, of: batch, copies, refuse)
         }
-        let total = file.series.values.reduce(file.problemRows) { $0 + $1.rows }
-        let rest = max(0, total - counts.values.reduce(0, +))
+        let rest = max(0, file.rowCount - counts.values.reduce(0, +))
         counts[.empty] = file.blankRows + file.skippedRows
         counts[isComplete ? .empty : .unchecked, default: 0] += rest
         counts = counts.filter { $0.value > 0 }

@@ -5,20 +5,33 @@ import Wire
 
 /// Devices that join an attested project: metered (L36), and inside its region.
 extension ClaimGuard {
-    func checkAssignment(_ action: ProtoAssignDevices) async throws {
-        guard action.project > 0,
-            let project = try await client.find(.project(ProjectID(action.project)))
-        else { return }
-        let region = project.region ?? ""
-        let box = RegionBox(region: region)
-        if box == nil, !region.isEmpty {
+    func checkAssignments(_ actions: [ProtoAssignDevices]) async throws {
+        let projects = try await client.projects(
+            actions.filter { $0.project > 0 }.map { ProjectID($0.project) })
+        guard !projects.isEmpty else { return }
+        for region in Set(projects.values.compactMap(\.region)).sorted()
+        where !region.isEmpty && RegionBox(region: region) == nil {
             client.note("The extent of \(region) is unknown, so the positions are not checked.")
         }
         let refusesEstimates = try await hasOldRules()
-        guard box != nil || refusesEstimates else { return }
+        let checked = actions.compactMap { action in
+            projects[ProjectID(action.project)].map { ($0, action.devices.map { DeviceID($0) }) }
+        }.filter { refusesEstimates || RegionBox(region: $0.0.region ?? "") != nil }
+        let devices = try await client.devices(checked.flatMap(\.1))
+        for (project, ids) in checked {
+            try check(ids.compactMap { devices[$0] }, joining: project, refusesEstimates)
+        }
+    }
+
+    private func check(
+        _ devices: [V1.Device], joining project: V1.Project, _ refusesEstimates: Bool
+    )
+        throws
+    {
+        let region = project.region ?? ""
+        let box = RegionBox(region: region)
         var outside: [String] = []
-        let devices = try await client.devices(action.devices.map { DeviceID($0) })
-        for device in devices.values.sorted(by: { $0.id < $1.id }) {
+        for device in devices {
             // The ledger refuses a device of another country or owner with a better reason.
             guard let details = device.details, device.country == project.country,
                 device.owner == signer.account

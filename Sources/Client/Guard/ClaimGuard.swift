@@ -30,11 +30,21 @@ struct ClaimGuard {
     }
 
     func check(_ submissions: [Signer.Submission]) async throws {
+        var assignments: [ProtoAssignDevices] = []
+        var others: [Signer.Submission] = []
         for submission in submissions {
             switch submission.action {
-            case .anchorCertificates(let action): try await checkNumbers(action)
-            case .assignDevices(let action): try await checkAssignment(action)
-            default: if hasOldState { try await checkOldState(submission) }
+            case .assignDevices(let action): assignments.append(action)
+            case .anchorCertificates: others.append(submission)
+            default: if hasOldState { others.append(submission) }
+            }
+        }
+        try await checkAssignments(assignments)
+        try await forEachAtOnce(others) { submission in
+            if case .anchorCertificates(let action) = submission.action {
+                try await checkNumbers(action)
+            } else {
+                try await checkOldState(submission)
             }
         }
         if hasOldState { try await checkEstimates(submissions) }

@@ -6,7 +6,7 @@ import Localization
 package import Primitives
 
 /// Finds the owner of each device in a file that an aggregator sends for several clients.
-package struct ClientDirectory {
+package struct ClientDirectory: Sendable {
     /// The aggregator, or an account that has delegated roles to it.
     package struct Member: Sendable {
         package let id: AccountID

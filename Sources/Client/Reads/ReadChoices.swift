@@ -22,6 +22,8 @@ package struct ReadChoices: Codable, Equatable, Sendable {
     package var roles: [Int: ColumnRole]?
     /// Whether the file may have devices of the account's clients.
     package var servesClients: Bool?
+    /// Whether attested devices share their entries.
+    package var groupsEvidence: Bool?
 
     package init(
         device: String? = nil, timestamp: String? = nil, interval: String? = nil,

@@ -2,9 +2,9 @@ package import Intake
 package import Primitives
 
 /// One result of a ``ReadImport``.
-package enum ReadEvent {
+package enum ReadEvent: Sendable {
     /// The state of a reading that was not refused.
-    package enum Status {
+    package enum Status: Sendable {
         case accepted, heldForReview, heldForAttestors
         /// The results of a dry run.
         case acceptable, acceptableForAttestors
@@ -33,7 +33,7 @@ package struct ReadCorrection: Codable, Equatable, Sendable {
 }
 
 /// The counts of a ``ReadImport``, in rows unless named otherwise.
-package struct ReadTotals {
+package struct ReadTotals: Sendable {
     /// Includes the rows that are held.
     package internal(set) var accepted = 0
     package internal(set) var wattHours: UInt64 = 0
@@ -51,4 +51,17 @@ package struct ReadTotals {
     package internal(set) var hasWithdrawn = false
 
     package var refused: Int { refusals.values.reduce(0, +) }
+
+    mutating func add(_ other: ReadTotals) {
+        accepted += other.accepted
+        wattHours &+= other.wattHours
+        heldForReview += other.heldForReview
+        heldForAttestors += other.heldForAttestors
+        known += other.known
+        stillHeld.merge(other.stillHeld) { ($0.rows + $1.rows, $0.wattHours &+ $1.wattHours) }
+        stillUnattested += other.stillUnattested
+        refusals.merge(other.refusals, uniquingKeysWith: +)
+        hasReplaceable = hasReplaceable || other.hasReplaceable
+        hasWithdrawn = hasWithdrawn || other.hasWithdrawn
+    }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import Intake
 import Ledger
 import Primitives
@@ -9,7 +10,7 @@ extension ReadImport {
     typealias Recorded = (reads: [WholeRead], receipt: FinalReceipt)
 
     /// Sends each part as a transaction of its own, many in a request, and again without the rows
-    /// that are refused.
+    /// that are refused. A part of many devices that is refused too often is sent device by device.
     ///
     /// - Parameters:
     ///   - parts: no two have the same device, so none depends on another's fractions.
@@ -18,20 +19,25 @@ extension ReadImport {
         apart parts: [[Intake.ReadRecord]], as action: ProtoTransactionBody.OneOf_Action,
         take: (inout ReadReport, Recorded) -> Void
     ) async throws {
-        var open = parts[...]
+        var open = parts.map { (records: $0, refusals: 0) }[...]
         let signer = signer
         while !open.isEmpty {
-            try await carryFile?.settle(signer.client)
-            let wholes = open.prefix(Signer.atOnce).map { whole($0) }
+            try await settleFractions(of: open.prefix(Signer.atOnce).flatMap(\.records))
+            let wholes = open.prefix(Signer.atOnce).map { whole($0.records) }
+            var bytes: [Int: Data] = [:]
             let results = try await signer.submit(
                 firstOf: try wholes.map {
                     Signer.Submission(action: action, reads: try rows($0.reads))
                 }, channel: recorded.channel, itemsOf: "reads"
-            ) { sent in try carryFile?.expect(sent.map { ($0.bytes, wholes[$0.place].carries) }) }
+            ) { sent in
+                for one in sent { bytes[one.place] = one.bytes }
+                try carryFile?.expect(sent.map { ($0.bytes, wholes[$0.place].carries) })
+            }
+            var refusedBytes: [Data?] = []
             var carries: [DeviceID: FractionCarry] = [:]
             var failure: (any Error)?
-            for (whole, result) in zip(wholes, results) {
-                let records = open.removeFirst()
+            for (place, result) in results.enumerated() {
+                let (whole, (records, refusals)) = (wholes[place], open.removeFirst())
                 switch result {
                 case .success(let receipt):
                     carries.merge(whole.carries) { $1 }
@@ -40,11 +46,13 @@ extension ReadImport {
                     let record = whole.reads[refused.index].record
                     report.refuse(record, ImportProblem(refused.reason))
                     let others = records.filter { $0.place != record.place }
-                    if !others.isEmpty { open.append(others) }
+                    let again = refusals < Signer.resends ? [others] : ReadImport.byDevice(others)
+                    open += again.filter { !$0.isEmpty }.map { ($0, refusals + 1) }
+                    refusedBytes.append(bytes[place])
                 case .failure(let error): failure = failure ?? error
                 }
             }
-            try carryFile?.save(carries)
+            try carryFile?.save(carries, refused: refusedBytes.compactMap(\.self))
             if let failure { throw failure }
         }
     }

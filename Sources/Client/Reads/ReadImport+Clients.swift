@@ -1,7 +1,7 @@
-package import Intake
+import Intake
 import Ledger
 import Localization
-package import Primitives
+import Primitives
 
 /// Divides a file among the accounts that own its devices. Most files have one.
 extension ReadImport {
@@ -32,9 +32,6 @@ extension ReadImport {
             isNumber ? Phrase("Use the name that you registered it with, not its number.") : nil)
     }
 
-    /// The account of a submitted row; the importing one if no single client fits.
-    package func owner(of id: ExternalID) -> AccountID { recorded.knownOwner(id) }
-
     /// Each owner's rows in the file's order, as many at a time as a transaction takes.
     func byOwner(_ records: [Intake.ReadRecord]) -> [(AccountID, [Intake.ReadRecord])] {
         guard recorded.clients != nil else { return [(signer.account, records)] }
@@ -49,16 +46,16 @@ extension ReadImport {
     /// Signs for another account with the same keys, and continues from that account's fractions.
     mutating func act(for account: AccountID) async throws {
         guard account != signer.account else { return }
-        signer = Signer(
-            client: signer.client, account: account, keys: signer.keys, path: signer.path)
+        signer.account = account
         try await openCarryFile()
     }
 
     mutating func openCarryFile() async throws {
+        try carryFile?.close()
         carryFile = nil
         guard let path = carryPath?(signer.account) else { return }
         carryFile = try await CarryFile(
-            path: path, network: try await signer.client.network(), note: signer.client.note)
+            path: path, network: try await signer.genesis().hash, signer.client)
     }
 
     /// Reports a row that the node's dry run would wrongly accept.

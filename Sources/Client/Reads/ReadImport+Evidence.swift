@@ -58,7 +58,7 @@ extension ReadImport {
     private mutating func submitCorrection(
         _ part: [Replacement], _ action: ProtoSubmitEvidence, with others: [ReadRow]
     ) async throws {
-        try await carryFile?.settle(signer.client)
+        try await settleFractions(of: part.flatMap(\.records))
         let old = part.flatMap(\.old)
         let energy = (old.map(\.row) + others).reduce(UInt64(0)) { $0 + $1.energy.rawValue }
         signer.client.note(

@@ -54,12 +54,13 @@ extension ReadImport {
     /// counter, both values may be of the old meter, and the user must hear that the energy between
     /// them was left out. It is not recorded, since a new meter may also read higher.
     /// The same happens where a corrected counter's reading was withdrawn, and the counter stayed.
+    /// Counters that are all new, of a device that kept its meter, count from each other.
     mutating func noteUncountedEnergy(in records: [Intake.ReadRecord]) async throws {
         var devices: [[Intake.ReadRecord]] = []
         for rows in ReadImport.byDevice(records.filter { $0.kind == .aggregate }) {
             guard rows.count > 1 else { continue }
             let mayBeNew = try await mayHaveNewMeter(rows[0]) != nil
-            guard mayBeNew || restarted.contains(rows[0].externalID) else { continue }
+            guard mayBeNew || withKnownCounter.contains(rows[0].externalID) else { continue }
             devices.append(rows.sorted { $0.end < $1.end })
         }
         let counters = devices.flatMap(\.self)

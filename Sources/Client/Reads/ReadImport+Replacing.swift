@@ -30,7 +30,7 @@ extension ReadImport {
         var halvings = 0
         var sources: [LogIndex: ReadWithdrawal] = [:]
         while let part = open.popLast() {
-            try await carryFile?.settle(signer.client)
+            try await settleFractions(of: part.flatMap(\.records))
             let replaced = try await replaced(by: part, &sources)
             let (reads, _) = whole(part.flatMap(\.records))
             switch try await trial(of: reads, replacing: replaced) {

@@ -60,12 +60,12 @@ extension ReadImport {
     mutating func countKnownThatWait() async throws {
         guard !report.knownOfBatch.isEmpty else { return }
         let (client, account) = (signer.client, signer.account)
-        let held = try await client.all(.reviews(account: account, status: .held))
+        let held = try await pendingEntries.entries(of: account, awaiting: .review, client)
         let open =
             hasKnownEvidence
-            ? try await client.all(.verifications(account: account, status: .open)) : []
+            ? try await pendingEntries.entries(of: account, awaiting: .attestors, client) : []
         hasKnownEvidence = false
-        report.countKnown(waitingIn: Set(held.map(\.entry)), unattestedIn: Set(open.map(\.entry)))
+        report.countKnown(waitingIn: held, unattestedIn: open)
     }
 
     /// Attestors compare each device's readings with their own.
@@ -78,12 +78,33 @@ extension ReadImport {
         // A device's next part goes on from the fraction that the one before has left.
         while !devices.isEmpty {
             let parts = devices.map { Array($0.prefix(ReadImport.evidenceRows)) }
-            try await submit(apart: parts, as: .submitEvidence(ProtoSubmitEvidence())) {
+            try await submit(
+                apart: plan.groupsEvidence ? grouped(parts) : parts,
+                as: .submitEvidence(ProtoSubmitEvidence())
+            ) {
                 $0.hold($1.reads, $1.receipt, for: .attestors)
             }
             devices = devices.map { Array($0.dropFirst(ReadImport.evidenceRows)) }
                 .filter { !$0.isEmpty }
         }
+    }
+
+    /// Joins the rows of devices that are in the same project, as far as an entry takes them.
+    private func grouped(_ devices: [[Intake.ReadRecord]]) -> [[Intake.ReadRecord]] {
+        var groups: [[Intake.ReadRecord]] = []
+        var latest: [String?: Int] = [:]
+        for rows in devices {
+            let project = assignments[rows[0].externalID]
+            if let place = latest[project],
+                groups[place].count + rows.count <= ReadImport.evidenceRows
+            {
+                groups[place] += rows
+            } else {
+                latest[project] = groups.count
+                groups.append(rows)
+            }
+        }
+        return groups
     }
 
     static func byDevice(_ records: [Intake.ReadRecord]) -> [[Intake.ReadRecord]] {

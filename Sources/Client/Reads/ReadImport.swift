@@ -1,5 +1,5 @@
 import Catalogue
-package import Intake
+import Intake
 import Ledger
 import Localization
 package import Primitives
@@ -8,10 +8,10 @@ import Wire
 /// Submits reads in batches: a dry run tells the rows that would be refused, the others are
 /// submitted, and again where the state moved meanwhile (L9).
 ///
-/// Memory is bounded by a batch, and by the number of devices.
-package struct ReadImport {
+/// ``FileImport`` gives it the batches. Its copies can work at the same time on different devices.
+package struct ReadImport: Sendable {
     /// The options of an import.
-    package struct Plan {
+    package struct Plan: Sendable {
         /// Whether the reads are recorded now and minted later (L5).
         let isDeferred: Bool
         let isDryRun: Bool
@@ -21,16 +21,19 @@ package struct ReadImport {
         let isQuiet: Bool
         /// The evidence that the rows take the place of.
         let corrects: LogIndex?
+        /// Whether the evidence of many devices shares an entry.
+        let groupsEvidence: Bool
 
         package init(
             isDeferred: Bool = false, isDryRun: Bool = false, replaces: Bool = false,
-            isQuiet: Bool = false, corrects: LogIndex? = nil
+            isQuiet: Bool = false, corrects: LogIndex? = nil, groupsEvidence: Bool = false
         ) {
             self.isDeferred = isDeferred
             self.isDryRun = isDryRun
             self.replaces = replaces
             self.isQuiet = isQuiet
             self.corrects = corrects
+            self.groupsEvidence = groupsEvidence
         }
     }
 
@@ -43,16 +46,19 @@ package struct ReadImport {
 
     var signer: Signer
     let plan: Plan
-    let carryPath: ((AccountID) -> String)?
+    let carryPath: (@Sendable (AccountID) -> String)?
     var carryFile: CarryFile?
     var recorded: RecordedReads
     /// Shows what a replacement withdraws, and throws if the user does not want that.
-    package var confirm: ((String) throws -> Void)?
+    package var confirm: (@Sendable (String) throws -> Void)?
     var report: ReadReport
+    let pendingEntries = PendingEntries()
     /// Readings above the expected generation.
     var exceptional: [Intake.ReadRecord] = []
     /// Records of devices that an attested project has.
     var evidence: [Intake.ReadRecord] = []
+    /// The node's sentence about each of their devices' projects, which is the same for the same.
+    var assignments: [ExternalID: String] = [:]
     /// Whether rows of this batch were recorded as evidence before.
     var hasKnownEvidence = false
     /// Rows that replace only a part of a reading's time; the next batch may have the rest.
@@ -61,8 +67,8 @@ package struct ReadImport {
     var evidenceEntries: [LogIndex: Bool] = [:]
     /// The number of the rules in force, once a correction has asked for it.
     var rules: UInt64?
-    /// Devices with a recorded counter, other than the batch's first, at which no reading ends.
-    var restarted: Set<ExternalID> = []
+    /// Devices of which this batch repeats a recorded counter.
+    var withKnownCounter: Set<ExternalID> = []
     /// Rows of this batch that have tried to replace a reading of 0 Wh.
     private var replaced: Set<Intake.ReadRecord.Place> = []
 
@@ -70,14 +76,14 @@ package struct ReadImport {
     ///
     /// - Parameter carries: the path of an account's carry file; nil for a dry run without one.
     package init(
-        _ signer: Signer, recorded: RecordedReads, plan: Plan, carries: ((AccountID) -> String)?,
-        notify: @escaping (ReadEvent) -> Void
+        _ signer: Signer, recorded: RecordedReads, plan: Plan,
+        carries: (@Sendable (AccountID) -> String)?
     ) async throws {
-        self.signer = signer
+        self.signer = plan.isDryRun ? signer : try await signer.forManyTransactions()
         self.plan = plan
         self.recorded = recorded
         carryPath = carries
-        report = ReadReport(isQuiet: plan.isQuiet, notify: notify)
+        report = ReadReport(isQuiet: plan.isQuiet)
         // Check the account first, or every row would report an unknown device.
         guard try await signer.client.find(.account(signer.account)) != nil else {
             throw ClientFailure.refused(
@@ -100,14 +106,11 @@ package struct ReadImport {
         try await openCarryFile()
     }
 
-    package var totals: ReadTotals { report.totals }
+    /// Entries with submitted rows that are pending a review, by their owner.
+    var entriesUnderReview: [AccountID: Set<LogIndex>] = [:]
 
-    /// Entries with rows of the file that are pending a review, for every owner so far.
-    package private(set) var entriesUnderReview: [AccountID: Set<LogIndex>] = [:]
-
-    package mutating func submit(_ items: [ReadRows.Item]) async throws {
-        defer { report.flush() }
-        (replaced, restarted) = ([], [])
+    mutating func submit(_ items: [ReadRows.Item]) async throws {
+        (replaced, withKnownCounter, assignments) = ([], [], [:])
         recorded.forgetDevices()
         let known = try await ofKnownDevices(items)
         for (owner, records) in byOwner(known) {
@@ -116,8 +119,7 @@ package struct ReadImport {
     }
 
     /// Submits the rows that waited for a further batch. Call it after the last one.
-    package mutating func submitRest() async throws {
-        defer { report.flush() }
+    mutating func submitRest() async throws {
         for owner in waiting.keys.sorted() { try await submit([], of: owner, isLast: true) }
     }
 
@@ -125,14 +127,14 @@ package struct ReadImport {
         async throws
     {
         try await act(for: owner)
-        let earlier = report.entriesUnderReview
+        let earlier = report.entriesUnderReview.count
         let (distinct, repeated) = ReadImport.apart(records)
         try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
         // Recorded by now, unless they were refused.
         try await submitAll(repeated)
         try await countKnownThatWait()
         entriesUnderReview[owner, default: []].formUnion(
-            report.entriesUnderReview.subtracting(earlier))
+            report.entriesUnderReview.dropFirst(earlier))
     }
 
     /// Includes the rows that need a review or attestation.
@@ -148,7 +150,7 @@ package struct ReadImport {
         var records = records
         let signer = signer
         for _ in 0..<ReadImport.tries {
-            try await carryFile?.settle(signer.client)
+            try await settleFractions(of: records)
             records = try await withoutMisplacedStarts(try await withoutRefused(records))
             if records.isEmpty { return }
             let (whole, carries) = whole(records)
@@ -210,11 +212,9 @@ package struct ReadImport {
         guard !counters.isEmpty else { return records }
         let matches = try await recorded.find(counters).filter(\.value.isSame)
         for record in counters {
-            if let match = matches[record.place] { report.recognise(record, match) }
-        }
-        for rows in ReadImport.byDevice(counters) {
-            let later = rows.sorted { $0.end < $1.end }.dropFirst().compactMap { matches[$0.place] }
-            if later.contains(where: { $0.read == nil }) { restarted.insert(rows[0].externalID) }
+            guard let match = matches[record.place] else { continue }
+            report.recognise(record, match)
+            withKnownCounter.insert(record.externalID)
         }
         return records.filter { $0.kind != .aggregate || matches[$0.place] == nil }
     }
@@ -254,6 +254,7 @@ package struct ReadImport {
             where !freed.contains(record.place) && !done.contains(record.place) {
                 let match = matches[record.place]
                 if refusal.refusalCode == .deviceAssigned {
+                    assignments[record.externalID] = refusal.detail
                     takeAttested(record, match)
                 } else if let match, match.isSame {
                     report.recognise(record, match)
@@ -277,14 +278,22 @@ package struct ReadImport {
 
     // MARK: Whole watt-hours
 
+    /// Learns the fractions that earlier attempts with these devices have left.
+    func settleFractions(of records: some Sequence<Intake.ReadRecord>) async throws {
+        try await carryFile?.settle(
+            Set(records.compactMap { recorded.known($0.externalID) }), signer.client)
+    }
+
     /// The records in whole watt-hours, and what their devices have left over after them.
     func whole(
         _ records: [Intake.ReadRecord]
     ) -> (reads: [WholeRead], carries: [DeviceID: FractionCarry]) {
+        let known = records.compactMap { record in
+            recorded.known(record.externalID).map { (id: record.externalID, device: $0) }
+        }
         var carries: [ExternalID: FractionCarry] = [:]
-        for record in records {
-            guard let device = recorded.known(record.externalID) else { continue }
-            carries[record.externalID] = carryFile?.carries[device]
+        for (one, carry) in zip(known, carryFile?.carries(of: known.map(\.device)) ?? []) {
+            if let carry { carries[one.id] = carry }
         }
         let (reads, after) = WholeRead.reads(of: records, carries: carries)
         var changed: [DeviceID: FractionCarry] = [:]

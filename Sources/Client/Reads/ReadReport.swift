@@ -2,11 +2,12 @@ import Intake
 import Ledger
 import Primitives
 
-/// Counts the results of an import, and reports its rows in the file's order, a batch at a time.
+/// Collects and counts the results of an import, a batch at a time.
 struct ReadReport {
-    let notify: (ReadEvent) -> Void
     private let isQuiet: Bool
-    private(set) var totals = ReadTotals()
+    private var totals = ReadTotals()
+    /// The events that are not about a single row.
+    private var events: [ReadEvent] = []
     private var rows: [(line: Int, event: ReadEvent)] = []
     /// The known rows of the last batch, by the entry that has them.
     private(set) var knownOfBatch: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
@@ -16,13 +17,12 @@ struct ReadReport {
     private var unattestedEntries: Set<LogIndex> = []
 
     /// - Parameter isQuiet: whether to omit rows that were accepted or recorded before.
-    init(isQuiet: Bool, notify: @escaping (ReadEvent) -> Void) {
-        self.notify = notify
-        self.isQuiet = isQuiet
-    }
+    init(isQuiet: Bool) { self.isQuiet = isQuiet }
 
-    /// Entries with rows of the file that are pending a review, whichever import recorded them.
-    var entriesUnderReview: Set<LogIndex> { heldEntries.union(totals.stillHeld.keys) }
+    mutating func notify(_ event: ReadEvent) { events.append(event) }
+
+    /// Entries with rows of the batch that are pending a review, whichever import recorded them.
+    private(set) var entriesUnderReview: [LogIndex] = []
 
     mutating func accept(_ reads: [WholeRead], _ receipt: FinalReceipt, isDeferred: Bool) {
         count(reads, receipt)
@@ -42,6 +42,7 @@ struct ReadReport {
         case .review:
             totals.heldForReview += reads.count
             heldEntries.insert(receipt.index)
+            entriesUnderReview.append(receipt.index)
         case .attestors:
             totals.heldForAttestors += reads.count
             unattestedEntries.insert(receipt.index)
@@ -68,13 +69,17 @@ struct ReadReport {
 
     /// Counts the known rows of the last batch that are pending a review or attestation.
     mutating func countKnown(waitingIn entries: Set<LogIndex>, unattestedIn open: Set<LogIndex>) {
-        for entry in open.subtracting(unattestedEntries) {
-            totals.stillUnattested += knownOfBatch[entry]?.rows ?? 0
+        for (entry, known) in knownOfBatch
+        where open.contains(entry) && !unattestedEntries.contains(entry) {
+            totals.stillUnattested += known.rows
         }
-        let waiting = entries.subtracting(heldEntries)
-        totals.stillHeld.merge(knownOfBatch.filter { waiting.contains($0.key) }) {
+        let waiting = knownOfBatch.filter {
+            entries.contains($0.key) && !heldEntries.contains($0.key)
+        }
+        totals.stillHeld.merge(waiting) {
             ($0.rows + $1.rows, $0.wattHours &+ $1.wattHours)
         }
+        entriesUnderReview += waiting.keys
         knownOfBatch = [:]
     }
 
@@ -101,12 +106,11 @@ struct ReadReport {
         }
     }
 
-    /// Reports the rows of a batch.
-    mutating func flush() {
-        for index in rows.indices.sorted(by: { rows[$0].line < rows[$1].line }) {
-            notify(rows[index].event)
-        }
-        rows = []
+    /// Hands over the results since the last call. The rows come last, in the file's order.
+    mutating func take() -> (events: [ReadEvent], totals: ReadTotals) {
+        defer { (events, rows, totals, entriesUnderReview) = ([], [], ReadTotals(), []) }
+        let order = rows.indices.sorted { rows[$0].line < rows[$1].line }
+        return (events + order.map { rows[$0].event }, totals)
     }
 
     private mutating func count(_ reads: [WholeRead], _ receipt: FinalReceipt) {

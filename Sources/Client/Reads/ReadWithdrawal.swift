@@ -11,7 +11,7 @@ package struct ReadWithdrawal {
 
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
         self.entry = entry
-        recorded = try await client.all(.readings(recordedBy: entry)).map(ReadRow.init)
+        recorded = try await client.readings(recordedBy: entry)
         guard !recorded.isEmpty else {
             throw ClientFailure.refused(
                 Phrase("Entry {entry} recorded no readings.", ["entry": entry.description]))

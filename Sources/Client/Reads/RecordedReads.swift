@@ -8,9 +8,9 @@ package import Wire
 /// An owner's devices by their own ids, and what the ledger has recorded of them.
 ///
 /// Reads are asked for the times of some rows only, so that memory is bounded by those rows.
-package struct RecordedReads {
+package struct RecordedReads: Sendable {
     /// A read of the ledger, and where it stands.
-    package struct Read {
+    package struct Read: Sendable {
         /// As recorded: for a counter the window and energy that the rules made of it.
         package let row: ReadRow
         package let entry: LogIndex
@@ -29,9 +29,9 @@ package struct RecordedReads {
     }
 
     /// Most devices that are remembered.
-    private static let deviceLimit = 100_000
-    /// Most entries whose rows are remembered.
-    private static let entryLimit = 4
+    private static let deviceLimit = 20_000
+    /// Most entries whose rows are remembered: a batch may have a device's days of two months.
+    private static let entryLimit = 64
 
     let client: NodeClient
     let owner: AccountID
@@ -127,9 +127,21 @@ package struct RecordedReads {
     /// The latest read of each device, where it has one.
     package mutating func latest(of ids: [ExternalID]) async throws -> [ExternalID: ReadRow] {
         var rows: [ExternalID: ReadRow] = [:]
-        for id in ids {
-            guard let device = try await device(id)?.id else { continue }
-            rows[id] = try await RecordedNear.latest(of: device, client)?.row
+        for offset in stride(from: 0, to: ids.count, by: DevicePeriod.requestLimit) {
+            let batch = ids[offset...].prefix(DevicePeriod.requestLimit)
+            forgetDevices()
+            try await resolve(batch)
+            var known: [(id: ExternalID, device: DeviceID)] = []
+            for id in batch {
+                if let device = try await device(id)?.id { known.append((id, device)) }
+            }
+            let found = usesMemberPort ? try await client.latest(of: known.map(\.device)) : nil
+            for (id, device) in known {
+                rows[id] =
+                    if let found { found[device] } else {
+                        try await RecordedNear.latest(of: device, client)?.row
+                    }
+            }
         }
         return rows
     }

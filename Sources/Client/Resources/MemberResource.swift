@@ -7,6 +7,8 @@ enum MemberResource {
     static let resolvedDevices = Resource<V1.ResolvedDevices>("/v1/devices/resolve")
     static let resolvedLikenesses = Resource<V1.ResolvedLikenesses>("/v1/likenesses/resolve")
     static let resolvedReads = Resource<V1.ResolvedReads>("/v1/reads/resolve")
+    static let latestReads = Resource<V1.ResolvedReads>("/v1/reads/latest")
+    static let resolvedEntries = Resource<V1.ResolvedEntries>("/v1/entries/resolve")
     static let transactions = Resource<V1.Receipt>("/v1/transactions")
     static let submissions = Resource<V1.SubmissionResults>("/v1/submissions")
     static let profiles = "/v1/profiles"

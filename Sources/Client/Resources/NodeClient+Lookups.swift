@@ -28,17 +28,15 @@ extension NodeClient {
         _ ids: some Sequence<ID>, in list: ListResource<Item>, by key: (Item) -> ID,
         single: (ID) -> Resource<Item>
     ) async throws -> [ID: Item] {
-        let ids = Set(ids).sorted()
         var found: [ID: Item] = [:]
-        for start in stride(from: 0, to: ids.count, by: V1.pageLimit) {
-            let batch = ids[start...].prefix(V1.pageLimit)
+        let path = list.path
+        try await forEachAhead(Set(ids).sorted().batched(upTo: V1.pageLimit), atMost: 8) { batch in
             let text = batch.map(\.urlText).joined(separator: ",")
-            if let items = try await allIfSupported(ListResource<Item>(list.path, ["ids": text])) {
-                for item in items { found[key(item)] = item }
-            } else {
-                // Nodes of 0.6.0 do not support `ids`.
-                for id in batch { found[id] = try await find(single(id)) }
-            }
+            return try await allIfSupported(ListResource<Item>(path, ["ids": text]))
+        } take: { batch, items in
+            for item in items ?? [] { found[key(item)] = item }
+            // Nodes of 0.6.0 do not support `ids`.
+            if items == nil { for id in batch { found[id] = try await find(single(id)) } }
         }
         return found
     }

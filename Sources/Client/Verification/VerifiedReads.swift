@@ -20,8 +20,13 @@ package struct VerifiedReads {
 
     /// - Throws: where the node has other rows than the ledger binds.
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
-        self.entry = entry
-        let verification = try await client.get(.verification(entry))
+        try self.init(
+            try await client.get(.verification(entry)),
+            try await ReadWithdrawal(entry, client).recorded)
+    }
+
+    init(_ verification: V1.Verification, _ rows: [ReadRow]) throws {
+        entry = verification.entry
         owner = verification.account
         corrected = RowMarks(
             runs: (verification.correctedRows ?? []).map { run in
@@ -32,7 +37,7 @@ package struct VerifiedReads {
             })
         awaitsFirstIssueAsCorrection =
             verification.corrects != nil && verification.issuedByEntry == nil
-        recorded = try await ReadWithdrawal(entry, client).recorded
+        recorded = rows
         root = Transaction.readsRoot(of: recorded)
         guard root == verification.readsRoot else {
             throw ClientFailure.refused(
@@ -55,32 +60,16 @@ package struct VerifiedReads {
 
     /// Compares the readings with those of an attestor's own file. Devices are called there as
     /// their owner does, or by their numbers; the only one, as the file likes.
-    package func compared(
-        with file: ReadFile, _ seen: inout RecordedReads
-    ) async throws -> ReadComparison {
-        let devices = Set(recorded.map(\.device))
-        var called: [ExternalID: DeviceID] = [:]
-        try await seen.resolve(file.series.keys)
-        for name in file.series.keys {
-            if let known = try await seen.device(name)?.id {
-                called[name] = known
-            } else if let number = DeviceID(argument: name.text), devices.contains(number) {
-                called[name] = number
-            } else if file.series.count == 1 {
-                called[name] = onlyDevice
+    package func compared(with file: ReadFile, _ client: NodeClient) async throws -> ReadComparison
+    {
+        let (devices, only) = (Set(recorded.map(\.device)), onlyDevice)
+        let own = try await AttestorFile(file, owners: [owner], client) { name in
+            if let number = DeviceID(argument: name.text), devices.contains(number) {
+                return number
             }
+            return file.series.count == 1 ? only : nil
         }
-        var own: [(device: DeviceID, record: Intake.ReadRecord)] = []
-        var rows = try ReadRows(file, batchSize: 5_000)
-        while let batch = try rows.nextBatch() {
-            for case .success(let record) in batch {
-                guard let device = called[record.externalID], devices.contains(device) else {
-                    continue
-                }
-                own.append((device, try await seen.placed(record) ?? record))
-            }
-        }
-        return ReadComparison(inForce, own, step: rows.stepWattHours)
+        return try own.compare(inForce)
     }
 
     package func attest(_ signer: Signer, channel: ProtoChannel) async throws -> FinalReceipt {

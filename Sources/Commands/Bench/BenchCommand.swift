@@ -12,7 +12,7 @@ struct BenchCommand: AsyncParsableCommand {
             """,
         subcommands: [
             BenchNodeCommand.self, BenchChainCommand.self, BenchLoadCommand.self,
-            BenchQueriesCommand.self,
+            BenchQueriesCommand.self, BenchFleetCommand.self,
         ],
         defaultSubcommand: BenchNodeCommand.self)
 }

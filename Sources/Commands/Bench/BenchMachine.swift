@@ -78,9 +78,23 @@ enum BenchMachine {
 
     static func residentMegabytes() -> Int { own("status", "VmRSS") / 1_024 }
 
-    /// A number of a file in `/proc/self`; 0 where there is none.
-    private static func own(_ file: String, _ name: String) -> Int {
-        let text = try? String(contentsOfFile: "/proc/self/\(file)", encoding: .utf8)
+    /// A process's memory without its mapped files.
+    static func ownMegabytes(of process: Int32) -> Int {
+        own("status", "RssAnon", of: process) / 1_024
+    }
+
+    /// The processor time of a process, or of its children that have ended.
+    static func processorSeconds(of process: Int32, endedChildren: Bool = false) -> Double {
+        let text = try? String(contentsOfFile: "/proc/\(process)/stat", encoding: .utf8)
+        // proc_pid_stat(5): fields 14 to 17; the second one is a name in brackets.
+        let fields = text?.split(separator: ")").last?.split(separator: " ") ?? []
+        let ticks = fields.dropFirst(endedChildren ? 13 : 11).prefix(2).compactMap { Double($0) }
+        return ticks.reduce(0, +) / Double(sysconf(Int32(_SC_CLK_TCK)))
+    }
+
+    /// A number of a process's file in `/proc`; 0 where there is none.
+    private static func own(_ file: String, _ name: String, of process: Int32 = getpid()) -> Int {
+        let text = try? String(contentsOfFile: "/proc/\(process)/\(file)", encoding: .utf8)
         let line = text?.split(separator: "\n").first { $0.hasPrefix(name + ":") }
         return line?.split { !$0.isNumber }.first.flatMap { Int($0) } ?? 0
     }

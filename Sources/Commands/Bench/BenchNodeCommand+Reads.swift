@@ -45,7 +45,9 @@ extension BenchNodeCommand {
             "attested reads, 100 for each of 30 devices", blocks, submissions * 3_000, &network)
     }
 
-    func benchSparseReads(_ folder: String) async throws {
+    /// - Returns: the rate.
+    @discardableResult
+    func benchSparseReads(_ folder: String) async throws -> Double {
         let start: UInt64 = 1_672_531_200
         var bodies: [Data] = []
         var sparse = try BenchNetwork(directory: folder, name: "sparse")
@@ -56,7 +58,7 @@ extension BenchNodeCommand {
             }
             bodies.append(try sparse.transaction(.submitReads(ProtoSubmitReads()), reads: rows))
         }
-        try await report(
+        return try await report(
             "reads, 1 for each of \(devices) devices", bodies.map { [$0] }, devices, &sparse)
     }
 
@@ -69,9 +71,10 @@ extension BenchNodeCommand {
     }
 
     /// Block by block: decode, signatures, rules, mint, roots, commit.
+    @discardableResult
     private func report(
         _ title: String, _ blocks: [[Data]], _ total: Int, _ network: inout BenchNetwork
-    ) async throws {
+    ) async throws -> Double {
         let clock = ContinuousClock()
         let began = clock.now
         let hash = network.network
@@ -88,5 +91,6 @@ extension BenchNodeCommand {
             }, take: { try network.append($1) })
         let seconds = BenchMachine.seconds(clock.now - began)
         Output.line("\(title)   \(Int(Double(total) / seconds))/s  (\(total) in \(seconds) s)")
+        return Double(total) / seconds
     }
 }

@@ -14,15 +14,23 @@ struct MintCommand: AsyncParsableCommand {
             entry recorded; other rows are ignored.
 
             Example: drec issue '#1234' readings.csv --key developer.key --account A2
+
+            Example: drec issue --all --key developer.key --account A2
             """, aliases: ["issue"])
     @OptionGroup var signing: SigningOptions
-    @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
+    @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
     @Argument(help: "Files of the readings.") var files: [String] = []
+    @Flag(help: "Issue all your readings that are deferred or were released.") var all = false
     @OptionGroup var reading: ReadFileOptions
 
+    func validate() throws {
+        guard (entry == nil) == all else { throw ValidationError("give an entry or --all") }
+    }
+
     func run() async throws {
+        guard let entry else { return try await mintAll() }
         let evidence = try await ReadReview(entry, signing.client)
-        let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles()
+        let rows = try await files.isEmpty ? evidence.rows() : rowsOfFiles(recordedBy: entry)
         guard evidence.count == UInt64(rows.count) else {
             throw ClientFailure.refused(
                 "entry \(entry) recorded \(evidence.count.counted("reading")); "
@@ -37,8 +45,18 @@ struct MintCommand: AsyncParsableCommand {
         signing.report(receipt, "\(rows.count.counted("reading")) of entry \(entry) issued")
     }
 
+    private func mintAll() async throws {
+        let signer = try signing.signer()
+        let (ready, held) = try await signer.client.readingsToMint(of: signer.account)
+        var printer = BulkPrinter(
+            "issued", by: "evidence", of: ready.count, isJSON: signing.node.json)
+        try await signer.mint(ready, channel: .cli) { printer.show($0, $1) }
+        printer.count("held", held)
+        try printer.finish(["held": "waiting for a review"])
+    }
+
     /// The rows of the files that the entry recorded, in the entry's order.
-    private func rowsOfFiles() async throws -> [ReadRow] {
+    private func rowsOfFiles(recordedBy entry: LogIndex) async throws -> [ReadRow] {
         var recorded = RecordedReads(client: signing.client, owner: try signing.account())
         var rows: [UInt64: ReadRow] = [:]
         for file in files {

@@ -111,12 +111,15 @@ struct DeviceCommand: AsyncParsableCommand {
         var acceptDoubts = false
 
         func run() async throws {
-            let signer = try signing.signer()
+            let own = try signing.signer()
+            let table = try TableFile(path: file, sheet: sheet)
+            var rows = try RowFile.devices(table, batchSize: DeviceImport.batchSize)
+            let signer = try await own.forManyTransactions()
             let printer = DevicePrinter(isJSON: signing.node.json, hasLines: true)
             var importer = DeviceImport(
                 signer, channel: .csv, acceptsDoubts: acceptDoubts, updates: update,
                 notify: printer.show)
-            var rows = try RowFile.devices(TableFile(path: file, sheet: sheet), batchSize: 500)
+            var bar = ProgressBar("devices", isShown: !signing.node.json)
             try await KeptProfiles.deliverEarlier(signer)
             var batch = try rows.nextBatch()
             if !rows.unusedColumns.isEmpty {
@@ -124,8 +127,10 @@ struct DeviceCommand: AsyncParsableCommand {
             }
             while let items = batch {
                 try await importer.register(items)
+                bar.show(rows.position, of: table.byteCount)
                 batch = try rows.nextBatch()
             }
+            bar.finish()
             guard printer.finish() else { throw ExitCode(1) }
         }
     }

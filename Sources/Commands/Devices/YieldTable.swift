@@ -13,9 +13,9 @@ package enum YieldTable {
     /// - Returns: the yields in the order of their countries' codes.
     package static func yields(in path: String) throws -> [GenesisDocument.CountryYield] {
         var yields: [CountryCode: GenesisDocument.CountryYield] = [:]
-        do {
+        try TableFile.reading(path) { table in
             let rows = try NamedTable.rows(
-                of: TableFile(path: path), requiring: ["country", "kwh_per_kwp", "source"],
+                of: table, requiring: ["country", "kwh_per_kwp", "source"],
                 freeText: "source")
             for row in rows {
                 let yield = try yield(row)
@@ -24,10 +24,6 @@ package enum YieldTable {
                         line: row.line, message: Phrase(verbatim: "\(yield.country) appears twice"))
                 }
             }
-        } catch let problem as RowProblem {
-            throw ClientFailure.failed("\(path), \(problem)")
-        } catch let error as IntakeError {
-            throw ClientFailure.failed("\(error)")
         }
         return yields.values.sorted { $0.country < $1.country }
     }

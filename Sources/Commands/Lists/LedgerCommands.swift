@@ -30,7 +30,7 @@ struct LotCommand: AsyncParsableCommand {
 struct ProjectCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "project", abstract: "Show and list projects with their series.",
-        subcommands: [Show.self, List.self, Open.self, Assign.self])
+        subcommands: [Show.self, List.self, Open.self, Assign.self, Enrol.self])
 
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

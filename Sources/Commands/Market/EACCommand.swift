@@ -15,7 +15,8 @@ struct EACCommand: AsyncParsableCommand {
             registry, and a registrar of the programme records the registry's answer.
             """,
         subcommands: [
-            List.self, Show.self, Due.self, Request.self, Export.self, Anchor.self, Refuse.self,
+            List.self, Show.self, Due.self, Request.self, Export.self, Anchor.self, AnchorAll.self,
+            Refuse.self,
             Cancel.self, Retired.self,
         ])
 
@@ -79,17 +80,41 @@ struct EACCommand: AsyncParsableCommand {
             discussion: """
                 Example: drec eac request EAC104-2026-1..4 --programme 3 --key developer.key \
                 --account A2
+
+                Example: drec eac request --all --programme 3 --key developer.key --account A2
                 """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "Whole EACs, such as EAC104-2026-1..4.") var eacs: EACArgument
+        @Argument(help: "Whole EACs, such as EAC104-2026-1..4.") var eacs: EACArgument?
+        @Flag(help: "Request all that drec eac due lists for you and the programme.")
+        var all = false
         @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64
         @OptionGroup var question: Question
 
+        func validate() throws {
+            guard (eacs == nil) == all else { throw ValidationError("give EACs or --all") }
+        }
+
         func run() async throws {
+            guard let eacs else { return try await requestAll() }
             let action = try await signing.trading().action(
                 for: RegistryRequest(eacs.range, programme: programme))
             try question.show("\(eacs.amount) will be locked until the registry answers.")
             try await signing.submit(action, saying: "\(eacs.text) requested")
+        }
+
+        private func requestAll() async throws {
+            let signer = try await signing.signer().forManyTransactions()
+            let due = try await signing.trading().dueRequests(programme: programme)
+            if !due.isEmpty {
+                let amount = due.reduce(0) { $0 + $1.range.count } / WattHours.drecsPerEAC
+                try question.show("\(amount) MWh will be locked until the registry answers.")
+            }
+            var printer = BulkPrinter(
+                "requested", by: "eacs", of: due.count, isJSON: signing.node.json)
+            try await signer.submit(
+                each: due.map { ($0.range.shortName, .init(action: $0.action)) }, channel: .cli
+            ) { printer.show(.string($0), called: $0, $1) }
+            try printer.finish()
         }
     }
 

@@ -15,7 +15,9 @@ struct MarketCommand: AsyncParsableCommand {
             account, EDM; buyer and seller pay a fee of 2 % each unless the initiative has set \
             another one.
             """,
-        subcommands: [List.self, Sell.self, Extend.self, Reduce.self, Withdraw.self, Buy.self])
+        subcommands: [
+            List.self, Sell.self, SellAll.self, Extend.self, Reduce.self, Withdraw.self, Buy.self,
+        ])
 
     struct List: ListCommand {
         typealias Item = OfferRecord

@@ -43,7 +43,7 @@ struct PreviewReadsCommand: AsyncParsableCommand {
                 reads.settledOptions.filter { !own.contains($0.choice) }
                     .flatMap { [$0.choice.option, $0.value] }, as: save)
         }
-        let devices = reads.series.sorted { $0.key < $1.key }
+        let devices = reads.series.byName
         var told: [CanonicalJSON] = []
         if !member.node.json {
             Output.line(summary.sentence)

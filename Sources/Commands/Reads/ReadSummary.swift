@@ -11,7 +11,7 @@ struct ReadSummary {
     init(_ reads: ReadFile) { self.reads = reads }
 
     /// Those that can be read and have a value.
-    var rows: Int { reads.series.values.reduce(0) { $0 + $1.rows } }
+    var rows: Int { reads.series.rows }
 
     private var energy: UInt64 {
         reads.series.values.reduce(0) { $0 &+ $1.energy(reads.kind).rawValue }
@@ -71,7 +71,9 @@ struct ReadSummary {
     /// Devices whose energy is unlikely, some of them.
     func doubts(_ recorded: inout RecordedReads) async throws -> [String] {
         var doubts: [String] = []
-        for (id, series) in reads.series.sorted(by: { $0.key < $1.key }).prefix(50) {
+        let first = Array(reads.series.byName.prefix(50))
+        try await recorded.resolve(first.map(\.id))
+        for (id, series) in first {
             // An unknown device is told of row by row.
             guard let device = try await recorded.device(id) else { continue }
             let preview = DevicePreview(

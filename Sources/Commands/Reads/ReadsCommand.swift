@@ -54,6 +54,12 @@ struct ReadsCommand: AsyncParsableCommand {
         var replace = false
         @Option(help: "The evidence that the rows replace, #1234 or 1234.")
         var corrects: LogIndex?
+        @Flag(
+            help: """
+                Let the devices of an attested project share entries of up to 3000 readings. That \
+                is much faster, but one disputed reading holds up its whole entry.
+                """)
+        var groupEvidence = false
         @Option(help: "Write refused rows with their reasons to this file, to correct and send.")
         var refused: String?
         @Flag(help: "Do not list rows that were accepted or recorded before.")
@@ -69,40 +75,40 @@ struct ReadsCommand: AsyncParsableCommand {
                 Output.line(summary.sentence)
                 for doubt in try await summary.doubts(&recorded) { Output.line(doubt) }
             }
-            var rows = try ReadRows(reads, batchSize: 5_000)
             let printer = ReadPrinter(isJSON: signing.node.json)
             var reasons: [Int: String] = [:]
+            let carryPath = carry ?? signing.key + ".carry"
             var importer = try await ReadImport(
                 signer, recorded: recorded,
                 plan: ReadImport.Plan(
                     isDeferred: isDeferred, isDryRun: dryRun, replaces: replace,
-                    isQuiet: quiet, corrects: corrects),
-                carries: { _ in carry ?? signing.key + ".carry" },
-                notify: { event in
-                    printer.show(event)
-                    if refused != nil, case .refused(let row, _) = event {
-                        reasons[row.line] = row.terminalReason
-                    }
-                })
-            importer.confirm = { [question] sentence in
-                do { try question.show(sentence) } catch {
+                    isQuiet: quiet, corrects: corrects, groupsEvidence: groupEvidence),
+                carries: { _ in carryPath })
+            importer.confirm = { [yes = question.yes] sentence in
+                do { try Question.show(sentence, isAnswered: yes) } catch {
                     // Earlier batches may be recorded by now.
                     throw ClientFailure.refused("these readings stay, and the import stops here")
                 }
             }
             var bar = ProgressBar("reads", isShown: !signing.node.json)
-            while let batch = try rows.nextBatch() {
-                try await importer.submit(batch)
-                bar.show(rows.position, of: reads.table.byteCount)
+            var batches = FileImport(reads, importer)
+            let totals = try await batches.run { step in
+                Output.buffered { step.events.forEach(printer.show) }
+                if refused != nil {
+                    for case .refused(let row, _) in step.events {
+                        reasons[row.line] = row.terminalReason
+                    }
+                }
+                bar.show(UInt64(step.rows), of: UInt64(reads.rowCount))
             }
-            try await importer.submitRest()
+            bar.finish()
             if let refused, !reasons.isEmpty {
                 try Data(reads.text(of: reasons).utf8).write(
                     to: URL(fileURLWithPath: refused), options: .atomic)
                 if !signing.node.json { sayWhatIsLeft(reasons.count, refused, reads) }
             }
-            printer.summarise(importer.totals, of: reads, replaces: replace)
-            guard importer.totals.refused == 0 else { throw ExitCode(1) }
+            printer.summarise(totals, of: reads, replaces: replace)
+            guard totals.refused == 0 else { throw ExitCode(1) }
         }
 
         private func sayWhatIsLeft(_ count: Int, _ path: String, _ reads: ReadFile) {

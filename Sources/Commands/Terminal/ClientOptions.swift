@@ -118,7 +118,18 @@ struct SigningOptions: ParsableArguments {
         }
     }
 
-    /// The same, and reports the result.
+    /// Runs work on a whole set. It asks no question halfway, but stops at a doubt.
+    func withSigner(confirmed: Bool, _ work: (Signer) async throws -> Void) async throws {
+        var signer = try signer()
+        signer.isConfirmed = confirmed
+        do {
+            try await work(signer)
+        } catch let doubt as Unconfirmed {
+            throw ValidationError("\(doubt) Give --yes to do it.")
+        }
+    }
+
+    /// Signs and submits one action, and reports the result.
     func submit(
         _ action: ProtoTransactionBody.OneOf_Action, extraKeys: [SigningKey] = [],
         saying sentence: String

@@ -72,6 +72,22 @@ enum Output {
     /// Without a new line.
     static func text(_ text: String) { bytes(Array(text.utf8)) }
 
+    /// Writes all that `body` prints at once, since a write for each of a million rows is slow.
+    static func buffered(_ body: () -> Void) {
+        let (buffer, outer) = (Buffer(), redirection)
+        let collecting = Redirection { bytes, isError in
+            guard isError else { return buffer.bytes.withLock { $0 += bytes } }
+            $redirection.withValue(outer) { error(String(decoding: bytes, as: UTF8.self)) }
+        }
+        $redirection.withValue(collecting, operation: body)
+        let collected = buffer.bytes.withLock { $0 }
+        if !collected.isEmpty { bytes(collected) }
+    }
+
+    private final class Buffer: Sendable {
+        let bytes = Mutex<[UInt8]>([])
+    }
+
     /// As they are.
     static func bytes(_ bytes: [UInt8]) {
         if let redirection { return redirection.write(bytes, false) }
@@ -90,7 +106,7 @@ enum Output {
     static func note(_ text: String) { error(printable(text) + "\n") }
 
     /// Writes to standard error unchanged. A failure has nowhere to be reported.
-    fileprivate static func error(_ text: String) {
+    static func error(_ text: String) {
         if let redirection { return redirection.write(Array(text.utf8), true) }
         try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
     }
@@ -143,28 +159,5 @@ enum Output {
             note("drec: \(error)")
             throw ExitCode(2)
         }
-    }
-}
-
-/// A progress bar on standard error, where that is a terminal.
-struct ProgressBar {
-    private let title: String
-    private let isShown: Bool
-    private var lastPercent = -1
-
-    init(_ title: String, isShown: Bool) {
-        self.title = title
-        self.isShown = isShown && isatty(FileHandle.standardError.fileDescriptor) == 1
-    }
-
-    mutating func show(_ done: UInt64, of total: UInt64?) {
-        guard isShown, let total, total > 0 else { return }
-        let percent = Int(min(done, total) * 100 / total)
-        guard percent != lastPercent else { return }
-        lastPercent = percent
-        let filled = percent * 30 / 100
-        let bar =
-            String(repeating: "#", count: filled) + String(repeating: ".", count: 30 - filled)
-        Output.error("\r\(title) [\(bar)] \(percent) %" + (percent == 100 ? "\n" : ""))
     }
 }

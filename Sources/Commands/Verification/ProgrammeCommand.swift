@@ -75,13 +75,9 @@ struct ProgrammeTable {
 
     /// - Parameter known: a node's programmes, which supply the registrars and missing columns.
     init(_ path: String, over known: [V1.Programme] = []) throws {
-        do {
-            programmes = try NamedTable.rows(of: TableFile(path: path), requiring: ["number"])
+        programmes = try TableFile.reading(path) { table in
+            try NamedTable.rows(of: table, requiring: ["number"])
                 .map { try ProgrammeTable.action($0, over: known) }
-        } catch let problem as RowProblem {
-            throw ClientFailure.failed("\(path), \(problem)")
-        } catch let error as IntakeError {
-            throw ClientFailure.failed("\(error)")
         }
     }
 

@@ -31,7 +31,8 @@ extension ProjectCommand {
             commandName: "assign",
             abstract: "Let devices feed an attested project from a given day.",
             discussion: """
-                A device outside the project's region needs --yes.
+                A device outside the project's region needs --yes. Up to 1000 devices are \
+                assigned together or not at all; of more, a refused one does not stop the others.
 
                 Example: drec project assign P104 --devices D3 --from 2026-06-01 \
                 --key developer.key --account A2
@@ -44,19 +45,55 @@ extension ProjectCommand {
         @OptionGroup var zone: TimeZoneOption
         @OptionGroup var question: Question
 
+        /// Keeps a mistyped range from filling the memory.
+        private static let deviceLimit: UInt64 = 5_000_000
+
         func run() async throws {
             let from = try zone.timestamp(from, "--from")
-            var action = ProtoAssignDevices()
-            action.project = id?.rawValue ?? 0
-            action.from = from.rawValue
-            action.devices = try DeviceRanges.argument(devices, "--devices").devices
-                .map(\.rawValue)
+            let devices = try listedDevices()
+            guard devices.count <= LedgerLimits.devicesPerTransaction else {
+                return try await assign(many: devices, from: from)
+            }
+            let action = ProtoAssignDevices(devices, to: id, from: from)
             let receipt = try await signing.submit(.assignDevices(action), asking: question)
             let count = UInt64(action.devices.count)
             signing.report(
                 receipt,
                 Digits.count(count, "device feeds", "devices feed")
                     + " \(id?.description ?? "no attested project") from \(from)")
+        }
+
+        /// Ascending. These ranges may be far longer than those of a reservation.
+        private func listedDevices() throws -> [DeviceID] {
+            var numbers: Set<UInt64> = []
+            for part in devices.split(separator: ",") {
+                let ends = part.split(separator: "..", omittingEmptySubsequences: false)
+                    .map { DeviceRanges(String($0))?.runs.first?.lowerBound }
+                guard let first = ends.first ?? nil, let last = ends.last ?? nil, ends.count <= 2,
+                    first <= last
+                else { throw ValidationError("--devices: \(devices) is not like D5..9,D12") }
+                guard last - first < Assign.deviceLimit - UInt64(numbers.count) else {
+                    throw ValidationError("--devices: at most \(Assign.deviceLimit) at a time")
+                }
+                numbers.formUnion(first...last)
+            }
+            guard !numbers.isEmpty else { throw ValidationError("--devices: name a device") }
+            return numbers.sorted().map { DeviceID($0) }
+        }
+
+        private func assign(many devices: [DeviceID], from: Timestamp) async throws {
+            var printer = BulkPrinter(
+                "assigned", by: "device", of: devices.count, isJSON: signing.node.json)
+            try await signing.withSigner(confirmed: question.yes) { signer in
+                try await signer.assign(devices, to: id, from: from) { device, result in
+                    if case .refused(let reason) = result, reason.code == .alreadySo {
+                        printer.show(.string("\(device)"), as: "known")
+                    } else {
+                        printer.show(.string("\(device)"), called: "\(device)", result)
+                    }
+                }
+            }
+            try printer.finish(["known": "already assigned"])
         }
     }
 }

@@ -1,9 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
-import Intake
 import Ledger
-import Markup
 import Primitives
 import Wire
 import Workflows
@@ -33,45 +31,6 @@ struct VerificationCommand: AsyncParsableCommand {
             return "\(item.entry)  \(item.account)  \(item.wattHours) Wh  "
                 + "\(item.status?.rawValue ?? "unknown")  "
                 + (attestors.isEmpty ? "not attested" : "attested by \(attestors.commaSeparated)")
-        }
-    }
-
-    struct Attest: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "attest",
-            abstract: "Compare readings with your own, and attest them if they agree.",
-            discussion: """
-                The file has your own readings of the same time, in any form that drec readings \
-                submit accepts; finer or coarser ones are added up. Nothing is signed unless all \
-                agree, as precisely as your file is written.
-
-                Example: drec verification attest '#1234' --from own.csv --key auditor.key \
-                --account A9
-                """)
-        @OptionGroup var signing: SigningOptions
-        @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
-        @Option(help: "Your own readings.") var from: String
-        @OptionGroup var reading: ReadFileOptions
-
-        func run() async throws {
-            let signer = try signing.signer()
-            let reads = try await VerifiedReads(entry, signer.client)
-            var seen = RecordedReads(client: signer.client, owner: reads.owner)
-            seen.unnamed = reads.onlyDevice.flatMap { ExternalID("\($0)") }
-            let file = try await reading.open(from, &seen)
-            let compared = try await reads.compared(with: file, &seen)
-            guard compared.differing.isEmpty else {
-                for row in compared.differing.prefix(20) { Output.note(row.sentence) }
-                throw ClientFailure.refused(
-                    "\(compared.differing.count) of \(reads.recorded.count.counted("reading")) "
-                        + (compared.differing.count == 1 ? "differs: " : "differ: ")
-                        + "nothing was signed")
-            }
-            let count = UInt64(reads.recorded.count)
-            signing.report(
-                try await reads.attest(signer, channel: .cli),
-                Digits.count(count, "reading agrees and is", "readings agree and are")
-                    + " attested")
         }
     }
 
@@ -108,27 +67,47 @@ struct VerificationCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "issue",
             abstract: "Issue the certificates of attested readings; any account may.",
-            discussion: "Example: drec verification issue '#1234' --key buyer.key --account A3")
+            discussion: """
+                Example: drec verification issue '#1234' --key buyer.key --account A3
+
+                Example: drec verification issue --all --key developer.key --account A2
+                """)
         @OptionGroup var signing: SigningOptions
-        @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex
+        @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
+        @Flag(help: "Issue all entries that have their attestations.") var all = false
+        @Option(help: "With --all: whose entries; default your own.") var owner: AccountID?
         @Flag(help: "Fill holes from before rules 7 even if other readings wait for them.")
         var fillFrozen = false
 
+        func validate() throws {
+            guard (entry == nil) == all else { throw ValidationError("give an entry or --all") }
+            guard all || owner == nil else { throw ValidationError("--owner needs --all") }
+            guard !all || !fillFrozen else { throw ValidationError("--fill-frozen needs an entry") }
+        }
+
         func run() async throws {
             var signer = try signing.signer()
+            guard let entry else { return try await issueAll(signer) }
             signer.isConfirmed = fillFrozen
             let receipt = try await VerifiedReads(entry, signer.client)
                 .issue(signer, channel: .cli)
             signing.report(receipt, "the energy of entry \(entry) is issued")
         }
-    }
-}
 
-extension ReadComparison.Row {
-    fileprivate var sentence: String {
-        let place = "\(recorded.device) from \(recorded.start)"
-        guard let line, let own else { return "\(place): not in your readings" }
-        return "line \(line), \(place): \(recorded.energy.rawValue) Wh are recorded, you have "
-            + "\(own.rawValue)"
+        private func issueAll(_ signer: Signer) async throws {
+            let (attested, waiting) = try await signer.client.evidenceToIssue(
+                of: owner ?? signer.account)
+            var printer = BulkPrinter(
+                "issued", by: "verification", of: attested.count, isJSON: signing.node.json)
+            try await signer.issue(attested, channel: .cli) { entry, result in
+                // Two auditors are enough attestors, and still lack an operator.
+                if case .refused(let reason) = result, reason.code == .quorumMissing {
+                    return printer.count("waiting")
+                }
+                printer.show(entry, result)
+            }
+            printer.count("waiting", waiting)
+            try printer.finish(["waiting": "waiting for attestors"])
+        }
     }
 }

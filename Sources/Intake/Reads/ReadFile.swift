@@ -12,7 +12,7 @@ package struct ReadFile: Sendable {
     private(set) var columns: ReadColumns
     package private(set) var kind = ValueKind.energy
     /// By device, what the file has of it.
-    package private(set) var series: [ExternalID: SeriesSurvey] = [:]
+    package private(set) var series = FileSeries()
     /// Devices with the very values of another one, which most likely are one meter.
     package private(set) var doubles: [ExternalID: ExternalID] = [:]
     /// Rows without a value, and rows that are no reads.
@@ -23,7 +23,8 @@ package struct ReadFile: Sendable {
     /// What is wrong with the first one of them.
     package private(set) var firstProblem: RowProblem?
     private(set) var reader: RowReader
-    private(set) var lengths: [ExternalID: Spacing.Lengths] = [:]
+    /// By the devices' positions in ``series``; empty if the rows state their windows.
+    private(set) var lengths: [Spacing.Lengths?] = []
     private(set) var commonStep: Step?
     /// The lines that were added up, by the first one.
     private(set) var addedLines: [Int: [Int]] = [:]
@@ -85,6 +86,12 @@ package struct ReadFile: Sendable {
     /// Whether the rows must be put in order first: a counter counts from the one before it, and
     /// portals like to begin with today.
     var isSorted: Bool { kind != .energy && series.values.contains(where: \.isUnordered) }
+
+    /// Whether ``ReadRows`` gives all rows of one device before those of the next.
+    package var isByDevice: Bool { series.areContiguous && (series.count < 2 || !isSorted) }
+
+    /// The rows that have a value or a problem.
+    package var rowCount: Int { series.rows + problemRows }
 
     // MARK: Forms
 
@@ -202,7 +209,8 @@ package struct ReadFile: Sendable {
     // MARK: Values
 
     private mutating func survey(_ options: ReadOptions) throws(IntakeError) {
-        var series: [ExternalID: SeriesSurvey] = [:]
+        self.series = FileSeries()
+        var series = FileSeries()
         var (blank, skipped, problems) = (0, 0, 0)
         var meters: Set<String> = []
         var firstProblem: RowProblem?
@@ -223,8 +231,9 @@ package struct ReadFile: Sendable {
                         }
                         if !columns.isOwn { repeats.add(value, record) }
                         if let time = value.start ?? value.end {
-                            series[value.device, default: SeriesSurvey()].add(
-                                time, value.energy, until: value.start == nil ? nil : value.end)
+                            series.add(
+                                value.device, time, value.energy,
+                                until: value.start == nil ? nil : value.end)
                         }
                     }
                 }
@@ -237,8 +246,8 @@ package struct ReadFile: Sendable {
         self.firstProblem = firstProblem
         (self.series, blankRows, skippedRows, problemRows) = (series, blank, skipped, problems)
         var seen: [SeriesSurvey.Likeness: ExternalID] = [:]
-        for (id, survey) in series.sorted(by: { $0.key < $1.key }) {
-            guard let likeness = survey.likeness else { continue }
+        let likenesses = series.all.compactMap { id, survey in survey.likeness.map { (id, $0) } }
+        for (id, likeness) in likenesses.sorted(by: { $0.0 < $1.0 }) {
             if let other = seen[likeness] { doubles[id] = other } else { seen[likeness] = id }
         }
         guard meters.count < 2 else {
@@ -252,7 +261,7 @@ package struct ReadFile: Sendable {
     /// The values can refute what the names suggest.
     private func checkEvidence() throws(IntakeError) {
         guard columns.needsEvidence else { return }
-        if let device = series.filter({ $0.value.hasNoNight(kind) }).keys.min() {
+        if let device = series.all.compactMap({ $1.hasNoNight(kind) ? $0 : nil }).min() {
             throw .question(.energyAtNight(column: energyColumns.first ?? "", device: device))
         }
         if let doubt = columns.doubt { throw .question(doubt) }
@@ -303,18 +312,17 @@ package struct ReadFile: Sendable {
     private mutating func findLengths(_ options: ReadOptions) throws(IntakeError) {
         guard !columns.hasWindows else { return }
         var counts: [Step: Int] = [:]
-        for (device, survey) in series {
-            lengths[device] = survey.spacing.lengths()
+        for survey in series.values {
+            lengths.append(survey.spacing.lengths())
             if let step = survey.spacing.common { counts[step, default: 0] += survey.rows }
         }
         commonStep = counts.min { ($1.value, $0.key.seconds) < ($0.value, $1.key.seconds) }?.key
         guard kind == .energy else {
-            let rows = series.values.reduce(0) { $0 + $1.rows }
-            guard isSorted, rows > ReadRows.sortedLimit else { return }
+            guard isSorted, series.rows > ReadRows.sortedLimit else { return }
             throw .question(.unsortedCounter)
         }
         if let interval = options.intervalSeconds {
-            let shortest = series.values.compactMap(\.spacing.shortest).min {
+            let shortest = series.values.lazy.compactMap(\.spacing.shortest).min {
                 $0.seconds < $1.seconds
             }
             guard let shortest, shortest.seconds < Int(interval) else { return }
@@ -324,10 +332,10 @@ package struct ReadFile: Sendable {
             throw .question(.unevenRows)
         }
         guard commonStep == nil else { return }
-        let open = series.filter { id, survey in
-            survey.hasClock && options.usualSeconds[id] == nil
+        let open = series.all.compactMap { id, survey in
+            survey.hasClock && options.usualSeconds[id] == nil ? id : nil
         }
-        guard open.isEmpty else { throw .openLength(open.keys.sorted()) }
+        guard open.isEmpty else { throw .openLength(open.sorted()) }
         // Where all are alike, the summary can say it.
         if let usual = options.usualSeconds.values.first,
             options.usualSeconds.values.allSatisfy({ $0 == usual })

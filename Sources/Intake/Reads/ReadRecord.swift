@@ -27,7 +27,7 @@ package struct ReadRecord: Hashable, Sendable {
     /// Whether the file or an option says the kind; else it follows from the registration.
     package let isKindTold: Bool
     /// Which of its row's times of day it is, if the row has a column for each.
-    var slot = 0
+    package var slot = 0
 
     package init(
         line: Int, externalID: ExternalID, start: Timestamp?, end: Timestamp,

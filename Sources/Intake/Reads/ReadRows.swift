@@ -264,10 +264,11 @@ extension ReadFile {
         if let interval = reader.options.intervalSeconds { return .seconds(Int(interval)) }
         if time.precision == .month { return .months(1) }
         let usual = reader.options.usualSeconds[device].map { Step.seconds(Int($0)) }
+        let own = lengths.isEmpty ? nil : series.position(of: device).flatMap { lengths[$0] }
         // Distances between midnights were measured on the wall clock.
-        let isDaily = time.isMidnight && lengths[device]?.common.seconds ?? 0 >= SeriesShape.longRow
+        let isDaily = time.isMidnight && own?.common.seconds ?? 0 >= SeriesShape.longRow
         let place = isDaily ? time.wallSeconds : time.axis
-        return lengths[device]?.step(at: place, isEnd: isEnd) ?? usual ?? commonStep ?? .day
+        return own?.step(at: place, isEnd: isEnd) ?? usual ?? commonStep ?? .day
     }
 }
 

@@ -61,10 +61,8 @@ package struct SeriesSurvey: Sendable {
     private var firstJump: UInt128?
     private var mostLater: UInt128 = 0
 
-    /// - Parameter end: of the row's window, where it tells both.
-    mutating func add(
-        _ time: WrittenTime, _ energy: NanoWattHours, until end: WrittenTime? = nil
-    ) {
+    /// - Parameter end: of the row's window on the same axis, where it tells both.
+    mutating func add(_ time: WrittenTime, _ energy: NanoWattHours, until end: Int?) {
         let axis = time.axis
         let value = energy.rawValue
         rows += 1
@@ -76,15 +74,15 @@ package struct SeriesSurvey: Sendable {
         if axis < first { (firstValue, firstDay) = (value, time.dayNumber) }
         first = min(first, axis)
         last = max(last, axis)
-        if let end { self.end = max(self.end, end.axis) }
+        if let end { self.end = max(self.end, end) }
         hasClock = hasClock || (!time.isDay && !axis.isMultiple(of: Int(Timestamp.secondsPerDay)))
         sum &+= value
         if !time.isDay { hours.add(value, at: axis) }
-        if let end { shortestWindow = min(shortestWindow, end.axis - axis) }
+        if let end { shortestWindow = min(shortestWindow, end - axis) }
         let start = axis - axis % Int(Timestamp.secondsPerDay)
         if start != day.start { day = (start, 0, 0) }
         // A month in one row is no day.
-        let length = end.map { $0.axis - axis } ?? 0
+        let length = end.map { $0 - axis } ?? 0
         let days = UInt128(max(1, length / Int(Timestamp.secondsPerDay)))
         day.sum &+= value / days
         if let previous, previous.time.axis < axis {

@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Localization
 import Markup
@@ -6,6 +7,9 @@ import Primitives
 /// Lists readings that were submitted for attestation.
 struct AttestationListView {
     let model: AttestationListModel
+    /// The problem of the uploaded file.
+    var problem: String?
+    var notice = HTML.empty
 
     var page: PortalPage {
         let title = HTML(name(model.selection))
@@ -24,7 +28,7 @@ struct AttestationListView {
             """,
             link: AttestationsPage.place + "?show=frozen")
         let notices =
-            model.owner.notice + (model.hasFrozen ? HTML.notice(frozen, .waiting) : .empty)
+            notice + model.owner.notice + (model.hasFrozen ? HTML.notice(frozen, .waiting) : .empty)
         return PortalPage(
             Phrase("Attestations"), menu: AttestationsPage.place,
             subtitle: tr(
@@ -33,8 +37,39 @@ struct AttestationListView {
                 confirmed them against their own records.
                 """
             ),
-            body: notices
+            body: notices + bulkForm
                 + .card(title, note: model.list.newestFirst, actions: filters, table))
+    }
+
+    /// The next step for all entries at once.
+    private var bulkForm: HTML {
+        guard model.selection != .own else {
+            let records = model.submissions.map(\.record)
+            guard
+                records.contains(where: {
+                    [.open, .frozen].contains($0.status) && $0.hasTwoAttestors
+                })
+            else { return .empty }
+            return .card(
+                tr("Ready to issue"),
+                .form(AttestationsPage.place, tr("Issue all attested readings"), .empty))
+        }
+        guard problem != nil || model.selection != .attested && !model.submissions.isEmpty else {
+            return .empty
+        }
+        let help = tr(
+            """
+            Upload your own readings of any of these devices. The file is compared with every \
+            waiting entry, and you attest those that agree in one step.
+            """)
+        let file = HTML.FormField("file", tr("Your own readings"), .input("file"), problem: problem)
+        return .card(
+            tr("Compare all at once"),
+            .paragraph(help)
+                + .form(
+                    "/my/upload", tr("Compare readings"), files: true,
+                    .hidden("kind", Upload.comparisonKind)
+                        + .hidden(OwnerFilter.name, model.owner.text) + .field(file)))
     }
 
     private var filters: HTML {

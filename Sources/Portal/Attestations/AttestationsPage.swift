@@ -15,11 +15,21 @@ struct AttestationsPage: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
 
-    func list(_ query: FormValues) async throws -> PortalAnswer {
+    func list(_ query: FormValues, problem: String? = nil, notice: HTML = .empty) async throws
+        -> PortalAnswer
+    {
         let model = try await AttestationListModel.load(
             query, for: visitor.account, isAttestor: visitor.isAttestor, routes.client,
             routes.summaries)
-        return .page(AttestationListView(model: model).page)
+        return .page(AttestationListView(model: model, problem: problem, notice: notice).page)
+    }
+
+    /// Issues all of the account's readings that have their attestations.
+    func issueAll() async throws -> PortalAnswer {
+        var tally = BulkTally()
+        let entries = try await routes.client.evidenceToIssue(of: visitor.account).attested
+        try await signer.issue(entries, channel: .web) { tally.add($0, $1) }
+        return try await list(FormValues(), notice: tally.issued)
     }
 
     func page(of id: String, problem: String? = nil, notice: HTML = .empty) async throws

@@ -43,6 +43,15 @@ struct ComparisonFindings: Codable, Sendable {
     }
 }
 
+extension ComparisonFindings.Difference {
+    init(_ row: ReadComparison.Row) {
+        self.init(
+            device: row.recorded.device.description, start: row.recorded.start.rawValue,
+            end: row.recorded.end.rawValue, recorded: row.recorded.energy.rawValue,
+            own: row.own?.rawValue)
+    }
+}
+
 extension ComparisonFindings {
     init(_ path: String, with evidence: LogIndex, _ choices: ReadChoices, _ client: NodeClient)
         async throws
@@ -51,18 +60,13 @@ extension ComparisonFindings {
         var seen = RecordedReads(client: client, owner: reads.owner)
         seen.unnamed = reads.onlyDevice.flatMap { ExternalID("\($0)") }
         let file = try await seen.open(TableFile(path: path), try choices.options())
-        let compared = try await reads.compared(with: file, &seen)
+        let compared = try await reads.compared(with: file, client)
         let differing = compared.differing
         rowCount = compared.rows.count
         overlaps = compared.rows.contains { $0.own != nil }
         corrects = differing.contains { $0.own != nil }
         names = file.series.keys.sorted().prefix(5).map(\.text)
-        differences = differing.map { row in
-            Difference(
-                device: row.recorded.device.description, start: row.recorded.start.rawValue,
-                end: row.recorded.end.rawValue, recorded: row.recorded.energy.rawValue,
-                own: row.own?.rawValue)
-        }
+        differences = differing.map(Difference.init)
         devices = Dictionary(grouping: compared.rows, by: \.recorded.device)
             .sorted { $0.key < $1.key }.map { device, rows in
                 let own: UInt128 = rows.reduce(0) { $0 + UInt128($1.own?.rawValue ?? 0) }

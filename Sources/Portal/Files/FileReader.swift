@@ -74,6 +74,14 @@ final class FileReader: Sendable {
         return found
     }
 
+    /// - Parameter owner: nil for all accounts' entries.
+    func waiting(_ file: UploadedFile, of owner: AccountID?) async throws -> WaitingFindings {
+        // Attestations are entries of other accounts, so any new entry outdates the result.
+        let outcome = try await preview(.waiting(file, owner: owner), for: file.account, about: nil)
+        guard case .waiting(let found) = outcome else { throw FileReader.otherAnswer }
+        return found
+    }
+
     /// Replaces a file of JSON rows by a table.
     ///
     /// - Returns: the hash of the table.
@@ -87,7 +95,7 @@ final class FileReader: Sendable {
         return hash
     }
 
-    /// Jobs are recorded one at a time, so this does not wait for a turn.
+    /// ``JobService`` limits the jobs that run together, so this does not wait for a turn.
     ///
     /// - Throws: ``Crash``, ``Intake/ImportProblem``, ``Client/ClientFailure``.
     func record(job: Int64) async throws {

@@ -19,6 +19,8 @@ package struct FileTask: Codable, Sendable {
         /// Checks that a file has readings, without a dry run.
         case validate(UploadedFile)
         case comparison(path: String, evidence: UInt64, choices: ReadChoices)
+        /// Compares with all entries that lack the attestation of the file's account.
+        case waiting(UploadedFile, owner: AccountID?)
         case convertJSON(path: String)
         case record(job: Int64)
     }
@@ -34,6 +36,7 @@ package struct FileTask: Codable, Sendable {
         case readings(ReadingsFindings)
         case devices(DeviceFindings)
         case comparison(ComparisonFindings)
+        case waiting(WaitingFindings)
         case converted(hash: [UInt8])
         case outline(ColumnOutline)
         case done
@@ -90,7 +93,9 @@ package struct FileTask: Codable, Sendable {
 
     var path: String {
         switch work {
-        case .readings(let file, _), .devices(let file, _), .validate(let file): file.path
+        case .readings(let file, _), .devices(let file, _), .validate(let file),
+            .waiting(let file, _):
+            file.path
         case .outline(let path), .comparison(let path, _, _),
             .convertJSON(let path):
             path
@@ -112,6 +117,8 @@ package struct FileTask: Codable, Sendable {
         case .comparison(let path, let evidence, let choices):
             return .comparison(
                 try await ComparisonFindings(path, with: LogIndex(evidence), choices, client))
+        case .waiting(let file, let owner):
+            return .waiting(try await WaitingFindings(file, owner: owner, client))
         case .convertJSON(let path): return .converted(hash: try JSONTable.convert(path))
         case .record(let id):
             let store = try PortalStore(path: folder + "/portal.sqlite")

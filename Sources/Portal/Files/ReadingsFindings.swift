@@ -105,7 +105,7 @@ extension ReadingsFindings {
         var all: [Device] = []
         var recorded = forecast.recorded
         try await recorded.clients?.prepare(for: Array(forecast.file.series.keys))
-        for (id, survey) in forecast.file.series.sorted(by: { $0.key < $1.key }) {
+        for (id, survey) in forecast.file.series.byName {
             let checked = forecast.series[id]
             let preview = DevicePreview(id, survey, in: forecast.file, device: checked?.device)
             var owner = checked?.device.owner

@@ -13,6 +13,8 @@ import Wire
 /// A file on its way from a browser to the disk, a piece at a time.
 struct Upload: VisitorPage {
     static let byteLimit = 100 * 1_024 * 1_024
+    /// The form's `kind` of a file that is compared with all waiting readings.
+    static let comparisonKind = "comparison"
 
     static var forbidden: PortalAnswer {
         .page(
@@ -43,6 +45,9 @@ struct Upload: VisitorPage {
             let problem =
                 (file == nil ? Phrase("Choose a file first.") : Phrase("This file is empty."))
                 .localized
+            if values["kind"] == Upload.comparisonKind {
+                return try await AttestationsPage(routes, visitor).list(values, problem: problem)
+            }
             guard let evidence else {
                 return try await ReadingsPage(routes, visitor).page(problems: ["file": problem])
             }
@@ -50,7 +55,8 @@ struct Upload: VisitorPage {
                 .page(of: "\(evidence.rawValue)", problem: problem)
         }
         let kind: Job.Kind =
-            evidence != nil ? .comparison : values["kind"] == "devices" ? .devices : .reads
+            evidence != nil || values["kind"] == Upload.comparisonKind
+            ? .comparison : values["kind"] == "devices" ? .devices : .reads
         guard !visitor.roles.isDisjoint(with: kind.roles) else { return Upload.forbidden }
         var choices = kind == .reads ? try await rememberedChoices(for: file) : ReadChoices()
         choices.device = values.filled("device")
@@ -58,7 +64,8 @@ struct Upload: VisitorPage {
         let id = try await routes.jobs.add(
             file.path, named: String(file.name.prefix(200)), kind, for: visitor.account,
             visitor.key.publicKey, choices, evidence: evidence)
-        return .redirect("/my/jobs/\(id)")
+        return .redirect(
+            PageURL.make("/my/jobs/\(id)", [(OwnerFilter.name, values.filled(OwnerFilter.name))]))
     }
 
     private func rememberedChoices(for file: File) async throws -> ReadChoices {

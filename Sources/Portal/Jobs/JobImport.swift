@@ -10,8 +10,6 @@ import Wire
 /// After an interruption it starts from the file's beginning again. The ledger recognises the rows
 /// that it has, so none counts twice.
 struct JobImport {
-    private static let rowsAtOnce = 5_000
-
     let authenticator: Authenticator
     let files: UploadFiles
 
@@ -46,51 +44,34 @@ struct JobImport {
     private func reads(_ job: Job, _ signer: Signer) async throws {
         var (file, recorded) = try await upload(of: job).readings(signer.client)
         recorded.source = job.channel
-        // A batch takes a transaction for each client in it, so it is larger for many.
-        let shares = min(recorded.clients?.members.count ?? 1, 10)
-        var rows = try ReadRows(file, batchSize: JobImport.rowsAtOnce * shares)
+        let plan = ReadImport.Plan(
+            replaces: job.replaces, isQuiet: true, corrects: job.evidence,
+            groupsEvidence: job.choices.groupsEvidence == true)
+        let importer = try await ReadImport(signer, recorded: recorded, plan: plan) { [files] in
+            files.path(of: $0) + ".carry"
+        }
         var refused = Refusals()
-        // The devices of this batch's refused rows.
-        var unassigned: [ExternalID] = []
-        var importer = try await ReadImport(
-            signer, recorded: recorded,
-            plan: ReadImport.Plan(replaces: job.replaces, isQuiet: true, corrects: job.evidence),
-            carries: { files.path(of: $0) + ".carry" },
-            notify: { event in
-                guard case .refused(let row, let record) = event else { return }
-                refused.add(row)
-                if let record { unassigned.append(record.externalID) }
-            })
-        var awaited: Set<LogIndex> = []
-        var isLast = false
-        while !isLast {
-            try Task.checkCancellation()
-            if let batch = try rows.nextBatch() {
-                try await importer.submit(batch)
-            } else {
-                try await importer.submitRest()
-                isLast = true
-            }
+        var batches = FileImport(file, importer)
+        _ = try await batches.run { step in
+            for case .refused(let row, _) in step.events { refused.add(row) }
             // Known ones too: they may have been recorded just before a restart.
-            for (owner, held) in importer.entriesUnderReview {
-                try await authenticator.wait(
-                    for: held.subtracting(awaited).sorted(), of: owner, with: signer.keys[0])
-                awaited.formUnion(held)
+            for (owner, held) in step.entriesUnderReview {
+                try await authenticator.wait(for: held.sorted(), of: owner, with: signer.keys[0])
             }
-            for id in unassigned { refused.byOwner[importer.owner(of: id), default: 0] += 1 }
-            unassigned = []
+            refused.byOwner.merge(step.refused, uniquingKeysWith: +)
             try await authenticator.store.note(
-                clients: Array(importer.entriesUnderReview.keys), refused: refused.byOwner,
+                clients: Array(step.entriesUnderReview.keys), refused: refused.byOwner,
                 ofJob: job.id)
-            try await authenticator.store.report(
-                job.id, done: Int64(clamping: rows.position), Job.Counts(importer.totals))
+            let done = job.size * Int64(step.rows) / Int64(max(1, file.rowCount))
+            try await authenticator.store.report(job.id, done: done, Job.Counts(step.totals))
         }
         guard !refused.reasons.isEmpty else { return }
         try files.save(refused.summary, rows: file.text(of: refused.reasons), ofJob: job.id)
     }
 
     private func devices(_ job: Job, _ signer: Signer) async throws {
-        var table = try await OwnedDeviceRows(upload(of: job), batchSize: 500, signer.client)
+        var table = try await OwnedDeviceRows(
+            upload(of: job), batchSize: DeviceImport.batchSize, signer.client)
         var (counts, refused) = (Job.Counts(), Refusals())
         var outcomes: [DeviceOutcome] = []
         var importers: [AccountID: DeviceImport] = [:]
@@ -100,9 +81,10 @@ struct JobImport {
             for (owner, rows) in batch {
                 try Task.checkCancellation()
                 if importers[owner] == nil {
-                    let signer = Signer(
+                    let signer = try await Signer(
                         client: signer.client, account: owner, keys: signer.keys,
-                        path: files.path(of: owner))
+                        path: files.path(of: owner)
+                    ).forManyTransactions()
                     // An interrupted run may have registered devices without their profiles.
                     try await KeptProfiles.deliverEarlier(signer)
                     importers[owner] = DeviceImport(

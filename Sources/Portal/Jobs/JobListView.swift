@@ -45,7 +45,7 @@ struct JobListView {
                 }
             // A file that is only compared records nothing.
             let counts = [job.counts.recorded, job.counts.known, job.counts.refused].map {
-                job.evidence == nil && job.state != .preview ? HTML(count: $0) : .empty
+                job.kind != .comparison && job.state != .preview ? HTML(count: $0) : .empty
             }
             return [
                 .link(job.url, HTML(user: job.name)), .minute(Timestamp(job.made)),

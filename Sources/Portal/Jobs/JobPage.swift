@@ -25,10 +25,16 @@ struct JobPage: VisitorPage {
                 return try await ComparisonPage(routes, visitor, job, of: evidence).page(values)
             }
         }
+        if job.kind == .comparison, job.evidence == nil {
+            return try await WaitingComparisonPage(routes: routes, visitor: visitor, job: job)
+                .page(values)
+        }
         guard job.state == .preview else {
             return .page(
                 JobView(
-                    model: JobModel(job: job, refusals: routes.jobs.files.refusalSummary(job.id))
+                    model: JobModel(
+                        job: job, refusals: routes.jobs.files.refusalSummary(job.id),
+                        timeLeft: routes.jobs.timeLeft(of: job))
                 ).page)
         }
         return .page(
@@ -72,6 +78,10 @@ struct JobPage: VisitorPage {
         }
         if let evidence = job.evidence {
             return try await ComparisonPage(routes, visitor, job, of: evidence).attest(values)
+        }
+        if job.kind == .comparison {
+            return try await WaitingComparisonPage(routes: routes, visitor: visitor, job: job)
+                .attest(values)
         }
         let file = file(job, values)
         if job.kind == .reads, job.state == .preview,

@@ -5,14 +5,25 @@ import Localization
 package import Logging
 import Primitives
 import ServiceLifecycle
+import Synchronization
 import Wire
 
-/// Accepts uploaded files, and has them recorded one after the other.
+/// Accepts uploaded files, and has them recorded: each account's in order, and several
+/// accounts' at the same time.
 package final class JobService: Service {
     /// How often a job is tried while the node fails its requests.
     private static let tries = 60
     /// A file that ends its reader this often is given up.
     private static let crashLimit = 2
+    /// Large and small files have separate places, so that a small one never waits for a large one
+    /// of another account. Each child process may take 1 GB.
+    private static let placesPerSize = 2
+    private static let smallBytes: Int64 = 256 * 1_024
+
+    private struct Running {
+        let job: Job
+        let since = ContinuousClock.now
+    }
 
     let files: UploadFiles
     let reader: FileReader
@@ -21,6 +32,7 @@ package final class JobService: Service {
     private let authenticator: Authenticator
     private let logger: Logger
     private let news = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+    private let running = Mutex<[AccountID: Running]>([:])
 
     var folder: String { files.folder }
 
@@ -80,24 +92,62 @@ package final class JobService: Service {
 
     package func run() async throws {
         await cancelWhenGracefulShutdown {
-            await self.work()
-            for await _ in self.news.stream { await self.work() }
+            await withDiscardingTaskGroup { group in
+                self.news.continuation.yield()
+                for await _ in self.news.stream {
+                    await self.retrying {
+                        for job in try await self.authenticator.store.nextJobs()
+                        where self.takePlace(for: job) {
+                            group.addTask { await self.work(on: job) }
+                        }
+                    }
+                }
+            }
         }
         try await authenticator.hasher.stop()
     }
 
-    /// Does all jobs that wait.
-    private func work() async {
-        while !Task.isCancelled {
-            do {
-                guard let job = try await authenticator.store.nextJob() else { return }
-                try await finish(job)
-            } catch {
-                guard !Task.isCancelled else { return }
-                // Such as a full disk, after which the job must go on by itself.
-                logger.error("portal", metadata: ["error": "\(error)"])
-                try? await Task.sleep(for: .seconds(10))
+    /// An estimate from the job's progress so far; nil until it has made some.
+    func timeLeft(of job: Job) -> Duration? {
+        guard job.done > 0, job.done < job.size,
+            let current = running.withLock({ $0[job.account] }), current.job.id == job.id
+        else { return nil }
+        return (ContinuousClock.now - current.since) * (job.size - job.done) / job.done
+    }
+
+    private func takePlace(for job: Job) -> Bool {
+        let isSmall = { (job: Job) in job.size <= JobService.smallBytes }
+        return running.withLock { running in
+            let alike = running.values.count { isSmall($0.job) == isSmall(job) }
+            guard running[job.account] == nil, alike < JobService.placesPerSize else {
+                return false
             }
+            running[job.account] = Running(job: job)
+            return true
+        }
+    }
+
+    private func work(on job: Job) async {
+        await retrying {
+            // It may have ended since the list was read.
+            guard let job = try await authenticator.store.job(job.id), job.state == .waiting else {
+                return
+            }
+            try await finish(job)
+        }
+        running.withLock { $0[job.account] = nil }
+        news.continuation.yield()
+    }
+
+    /// Has the jobs looked at again some time after a failure, such as a full disk.
+    private func retrying(_ body: () async throws -> Void) async {
+        do {
+            try await body()
+        } catch {
+            guard !Task.isCancelled else { return }
+            logger.error("portal", metadata: ["error": "\(error)"])
+            try? await Task.sleep(for: .seconds(10))
+            news.continuation.yield()
         }
     }
 

@@ -8,6 +8,7 @@ struct JobModel {
     let job: Job
     /// Nil if there are no refused rows to download.
     var refusals: RefusalSummary?
+    var timeLeft: Duration?
 }
 
 /// The progress of a file, and then its result.
@@ -40,6 +41,12 @@ struct JobView {
                 <progress max="\(max(job.size, 1))" value="\(job.done)" \
                 aria-label="\(job.status)"></progress>
                 """)
+            if let minutes = model.timeLeft.map({ $0.components.seconds / 60 + 1 }) {
+                lines.append(
+                    tr(
+                        "About {count} minute is left.", plural: "About {count} minutes are left.",
+                        count: minutes))
+            }
             lines.append(tr("You can close this page: processing continues."))
         }
         if job.state == .done { lines += consequences }

@@ -85,8 +85,10 @@ extension PortalStore {
         try await read("SELECT count(*) FROM job \(query.condition)") { $0[0] as Int }.first ?? 0
     }
 
-    func nextJob() async throws -> Job? {
-        try await jobs("WHERE state = 1 ORDER BY id LIMIT 1").first
+    /// Each account's oldest job that waits or runs, the oldest first.
+    func nextJobs() async throws -> [Job] {
+        try await jobs(
+            "WHERE id IN (SELECT min(id) FROM job WHERE state = 1 GROUP BY account) ORDER BY id")
     }
 
     private func jobs(_ clause: SQL) async throws -> [Job] {

@@ -95,9 +95,12 @@ final class OperationJournal: TransactionJournal {
         // may be final in that state.
         try await checkLedger()
         try await store.record(
-            transactions, of: operation, replacing: false, at: SystemClock.seconds)
+            transactions, of: operation, at: SystemClock.seconds)
         state.withLock { $0.own.formUnion(transactions.map(\.id)) }
     }
+
+    /// They stay stored, since they show a later attempt that the operation is done.
+    func noteDecided(_ transactions: [Digest]) {}
 
     func discard(_ transaction: SignedBytes) async throws {
         try await store.discard(transaction.id)

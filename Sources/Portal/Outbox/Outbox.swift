@@ -100,26 +100,39 @@ final class Outbox: Sendable {
     /// Runs work that skips what the ledger already has, such as an import. The transactions of an
     /// interrupted run are settled first, so that none of them becomes final behind its back.
     func resuming(_ operation: Operation, _ work: () async throws -> Void) async throws {
-        for attempt in try await store.attempts(of: operation) {
-            if let bytes = attempt.bytes { _ = try await client.resend(bytes) }
-        }
-        let journal = LatestBatchJournal(operation: operation, store: store)
+        let earlier = try await store.attempts(of: operation)
+        for bytes in earlier.compactMap(\.bytes) { _ = try await client.resend(bytes) }
+        let journal = InFlightJournal(operation: operation, store: store)
+        journal.noteDecided(earlier.map(\.id))
         try await Signer.$journal.withValue(journal) { try await work() }
-        try await store.record([], of: operation, replacing: true, at: SystemClock.seconds)
+        let ids = try await store.attempts(of: operation).map(\.id)
+        try await store.record([], of: operation, replacing: ids, at: SystemClock.seconds)
     }
 }
 
 /// Stores only the transactions that are on their way.
-private struct LatestBatchJournal: TransactionJournal {
-    let operation: Outbox.Operation
-    let store: PortalStore
+private final class InFlightJournal: TransactionJournal {
+    private let operation: Outbox.Operation
+    private let store: PortalStore
+    /// Deleted with the next write, which saves a sync.
+    private let decided = Mutex<[Digest]>([])
+
+    init(operation: Outbox.Operation, store: PortalStore) {
+        self.operation = operation
+        self.store = store
+    }
 
     func nonceChoice() -> NonceChoice { .next }
 
     func record(_ transactions: [SignedBytes]) async throws {
-        try await store.record(
-            transactions, of: operation, replacing: true, at: SystemClock.seconds)
+        let old = decided.withLock { ids in
+            defer { ids = [] }
+            return ids
+        }
+        try await store.record(transactions, of: operation, replacing: old, at: SystemClock.seconds)
     }
+
+    func noteDecided(_ transactions: [Digest]) { decided.withLock { $0 += transactions } }
 
     func discard(_ transaction: SignedBytes) async throws {
         try await store.discard(transaction.id)

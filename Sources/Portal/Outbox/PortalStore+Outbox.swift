@@ -46,15 +46,15 @@ extension PortalStore {
         }
     }
 
-    /// - Parameter replacing: whether the operation's other transactions are deleted.
+    /// - Parameter replacing: transactions that are deleted in the same write.
     func record(
-        _ transactions: [SignedBytes], of operation: Outbox.Operation, replacing: Bool,
+        _ transactions: [SignedBytes], of operation: Outbox.Operation, replacing: [Digest] = [],
         at now: UInt64
     ) async throws {
         let number = Data(operation.number)
         try await queue.write { db in
-            if replacing {
-                try db.execute(literal: "DELETE FROM outbox WHERE operation = \(number)")
+            for id in replacing {
+                try db.execute(literal: "DELETE FROM outbox WHERE id = \(Data(id.bytes))")
             }
             for transaction in transactions {
                 try db.execute(

@@ -8,6 +8,42 @@ import Wire
 /// Lists readings that were held for a review.
 struct ReviewListView {
     let model: ReviewListModel
+    var notice = HTML.empty
+
+    static func confirmRelease(of held: [V1.Review], by owner: String, _ values: FormValues)
+        -> PortalAnswer
+    {
+        var values = values
+        if values.filled("latest") == nil, let latest = held.map(\.entry).max() {
+            values.add(latest.urlText, as: "latest")
+        }
+        let sentence = tr(
+            "You release {count} entry of {owner}, whose readings can then become certificates.",
+            plural:
+                """
+                You release {count} entries of {owner}, whose readings can then become certificates.
+                """,
+            count: held.count, ["owner": HTML(user: owner)])
+        return ConfirmationPage.page(
+            sentence, values, to: ReviewListModel.path, tr("Release all"),
+            place: ReviewListModel.path)
+    }
+
+    /// A reviewer releases many only for one owner, whose explanation covers them all.
+    private var bulkButton: HTML {
+        let items = model.reviews.items
+        guard model.isReviewer else {
+            return items.count(where: \.awaitsIssue) > 1
+                ? .button(tr("Issue all released readings"), ReviewListModel.path, ["do": "mint"])
+                : .empty
+        }
+        guard let owner = model.owner.account, items.count(where: { $0.status == .held }) > 1 else {
+            return .empty
+        }
+        return .button(
+            tr("Release all"), ReviewListModel.path,
+            ["do": "release", OwnerFilter.name: "\(owner)"])
+    }
 
     var page: PortalPage {
         let statuses = [ProtoReviewStatus.held, .released, .freed].map { ($0.urlText, $0.label) }
@@ -36,7 +72,8 @@ struct ReviewListView {
                 an independent review.
                 """
             ),
-            body: model.owner.notice
+            actions: bulkButton,
+            body: notice + model.owner.notice
                 + .card(title, note: list.newestFirst, actions: filters, table))
     }
 

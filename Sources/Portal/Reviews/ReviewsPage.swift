@@ -18,8 +18,39 @@ struct ReviewsPage: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
 
-    func list(_ query: FormValues) async throws -> PortalAnswer {
-        .page(ReviewListView(model: try await .load(query, visitor, routes)).page)
+    func list(_ query: FormValues, notice: HTML = .empty) async throws -> PortalAnswer {
+        .page(ReviewListView(model: try await .load(query, visitor, routes), notice: notice).page)
+    }
+
+    /// Releases all held readings of one owner, or issues all of the account's released ones.
+    func decideAll(_ values: FormValues) async throws -> PortalAnswer {
+        var tally = BulkTally()
+        if Decision(rawValue: values["do"]) == .issue {
+            let ready = try await routes.client.readingsToMint(of: visitor.account).ready
+            let released = try await routes.client.all(
+                .reviews(account: visitor.account, status: .released))
+            let entries = Set(released.map(\.entry))
+            try await signer.mint(ready.filter { entries.contains($0.entry) }, channel: .web) {
+                tally.add($0, $1)
+            }
+            return try await list(FormValues(), notice: tally.issued)
+        }
+        guard Decision(rawValue: values["do"]) == .release, visitor.isReviewer,
+            let owner = try await OwnerFilter.load(values, routes.client).account
+        else { return .redirect(ReviewListModel.path) }
+        // Readings that arrive after the question are not part of the answer.
+        let latest = UInt64(decimal: values["latest"]) ?? .max
+        let held = try await routes.client.all(.reviews(account: owner, status: .held))
+            .filter { $0.entry.rawValue <= latest }
+        guard ConfirmationPage.isConfirmed(values) || held.isEmpty else {
+            let name = try await routes.client.get(.account(owner)).name
+            return ReviewListView.confirmRelease(of: held, by: name, values)
+        }
+        try await signer.review(held.reversed(), .release, channel: .web) { tally.add($0, $1) }
+        let result = tr(
+            "You have released {count} entry.", plural: "You have released {count} entries.",
+            count: tally.done)
+        return try await list(FormValues(), notice: tally.notice(result))
     }
 
     func page(of id: String, _ query: FormValues = FormValues(), notice: HTML = .empty) async throws

@@ -5,8 +5,9 @@ import Markup
 
 /// Choices as the fields of a form, or as the parameters of a token's request.
 extension ReadChoices {
-    static let names = ReadChoice.allCases.map(\.rawValue) + [clientsName]
+    static let names = ReadChoice.allCases.map(\.rawValue) + [clientsName, groupingName]
     static let clientsName = "clients"
+    static let groupingName = "groupEvidence"
     /// A field that each column of the review's table has: `3:generation`, or empty if detected.
     static let roleName = "role"
     /// Marks a form that states all choices, even if it leaves all of them empty.
@@ -27,6 +28,7 @@ extension ReadChoices {
         }
         roles = assigned.isEmpty ? nil : Dictionary(assigned) { $1 }
         servesClients = lookup(Self.clientsName).first == "yes" ? true : nil
+        groupsEvidence = lookup(Self.groupingName).first == "yes" ? true : nil
     }
 
     /// The choices of a form; the earlier ones if it has none of the fields.
@@ -64,6 +66,7 @@ extension ReadChoices {
         for (index, role) in (roles ?? [:]).sorted(by: { $0.key < $1.key }) {
             fields.append((Self.roleName, role.value(at: index)))
         }
+        if groupsEvidence == true { fields.append((Self.groupingName, "yes")) }
         return fields + (servesClients == true ? [(Self.clientsName, "yes")] : [])
     }
 

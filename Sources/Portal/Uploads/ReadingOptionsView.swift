@@ -12,6 +12,10 @@ struct ReadingOptionsView {
     var mayServeClients = false
     var columns: ColumnTableView?
     var replaces = false
+    /// Whether the file has readings of attested projects.
+    var hasEvidence = false
+    /// A field of the page that comes before the settings.
+    var first = HTML.empty
 
     var form: HTML { form(asking: []) }
 
@@ -37,6 +41,20 @@ struct ReadingOptionsView {
                 value: choices.servesClients == true ? "yes" : "", isRequired: false))
     }
 
+    private var grouping: HTML {
+        guard hasEvidence || choices.groupsEvidence == true else { return .empty }
+        return .field(
+            .init(
+                ReadChoices.groupingName, tr("Entries for attestors"),
+                .choice([
+                    ("", Phrase("One for each device").localized),
+                    ("yes", Phrase("Shared by the devices of a project").localized),
+                ]),
+                value: choices.groupsEvidence == true ? "yes" : "",
+                hint: tr("Sharing is faster, but one disputed reading holds up its whole entry."),
+                isRequired: false))
+    }
+
     private func form(asking answers: [ReadAnswer]) -> HTML {
         let asked = ReadChoice.allCases.compactMap { choice in answers.first { $0.choice == choice }
         }
@@ -46,7 +64,8 @@ struct ReadingOptionsView {
                 && (choice != .column || columns == nil || !choices.columns.isEmpty)
         }
         let clients = mayServeClients ? Self.clientsField(choices) : .empty
-        let settings: HTML = "<div class=\"fields\">\(others.map(field))\(clients)</div>"
+        let settings: HTML =
+            "<div class=\"fields\">\(first)\(others.map(field))\(clients)\(grouping)</div>"
         let table = columns?.html ?? .empty
         let body: HTML =
             asked.isEmpty

@@ -51,7 +51,7 @@ struct UploadReviewView {
             mayServeClients: model.mayServeClients,
             columns: outline.map {
                 ColumnTableView(outline: $0, choices: model.choices, found: found)
-            }, replaces: model.replaces)
+            }, replaces: model.replaces, hasEvidence: found?.counts[.heldForAttestors] != nil)
     }
 
     private func readings(_ found: ReadingsFindings) -> HTML {

@@ -42,15 +42,16 @@ extension Trading {
         return try request.action()
     }
 
-    /// Requests for the whole MWh that a reservation has delivered and that are due.
+    /// Requests for the whole MWh that are due: all, or those that a reservation has delivered.
     ///
     /// Requested certificates are no longer due, so a repeated run requests nothing twice.
-    package func dueRequests(of reservation: LogIndex, programme: UInt64) async throws -> [(
+    package func dueRequests(of reservation: LogIndex? = nil, programme: UInt64) async throws -> [(
         range: DRECRange, action: AnyAction
     )] {
-        let projects = try await client.get(.reservation(reservation)).projects
+        var projects: [ProjectID]?
+        if let reservation { projects = try await client.get(.reservation(reservation)).projects }
         return try await DueCertificates(of: account, programme: programme, at: now, client).runs
-            .filter { projects.contains($0.series.project) }
+            .filter { projects?.contains($0.series.project) ?? true }
             .compactMap { DRECRange(series: $0.series, eacs: $0.eacs) }
             .map { ($0, try RegistryRequest($0, programme: programme).action()) }
     }

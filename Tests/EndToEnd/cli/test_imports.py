@@ -133,6 +133,22 @@ class ReadsAgainTests(RunningNetwork):
             told = self.drec("reads", "submit", path, *options, says="1 accepted (700 Wh)").stderr
             self.assertEqual("The 4 kWh since 2024-01-02T00:00:00Z are not recorded" in told, is_reported, told)
 
+    def test_energy_that_a_withdrawn_correction_leaves_out_is_reported(self):
+        self.device(self.developer, "corrected")
+
+        def submit(*counters, more=()):
+            rows = "".join(f"corrected,2024-01-0{day}T00:00:00Z,{wh}\n" for day, wh in counters)
+            return self.drec("reads", "submit", self.write("c.csv", "device,timestamp,counter\n" + rows), *more,
+                             "--json", "--kind", "aggregate", "--unit", "Wh", *self.developer)
+
+        self.assertEqual(submit((1, 1_000), (2, 5_000), (3, 9_000)).stderr, "")
+        corrected = submit((2, 5_000), (3, 8_000), more=["--replace"])
+        entry = json.loads(corrected.stdout.splitlines()[-2])["entry"]
+        self.drec("reads", "withdraw", str(entry), "--yes", *self.developer)
+        # The ledger counts on from the third day, which this file does not have.
+        self.assertIn("The 3 kWh since 2024-01-02T00:00:00Z are not recorded", submit((2, 5_000), (4, 12_000)).stderr)
+        self.assertEqual(submit((4, 12_000), (5, 13_000)).stderr, "")
+
     def test_a_counter_of_zero_comes_again(self):
         self.device(self.developer, "zero")
         text = self.PLATFORM + "zero,UTC,Aggregate,Wh,0,,2022-06-01T00:00:00Z\n"
@@ -333,7 +349,7 @@ class BusyNodeTests(RunningNetwork):
                       says="3 registered, 0 already registered, 0 refused")
             self.drec("reads", "submit", reads, *self.developer, environment=there,
                       says="3 accepted (3000 Wh), 0 already recorded, 0 refused")
-        for kind in (("GET", "/v1/devices"), ("POST", "/v1/dry-run"),
+        for kind in (("GET", "/v1/genesis"), ("POST", "/v1/devices/resolve"), ("POST", "/v1/dry-run"),
                      ("POST", "/v1/transactions")):
             self.assertGreater(told.count(kind), 1, kind)
 

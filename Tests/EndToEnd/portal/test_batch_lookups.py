@@ -29,8 +29,8 @@ class BatchLookupTests(PortalNetwork):
     def fleet(self, count):
         account, owner = self.register("developer")
         names = [f"home-{number}" for number in range(count)]
-        # Another year for each owner, or the devices would look like those of the previous test.
-        rows = "".join(f"{name},-1.28,36.8,KEN,2,{2005 + int(account[1:])}-01-01\n" for name in names)
+        # Another place for each owner, or the devices would look like those of the previous test.
+        rows = "".join(f"{name},-1.28,{36 + int(account[1:]) / 20:.2f},KEN,2,2015-01-01\n" for name in names)
         registered = self.rows("device", "import", self.write("devices.csv", DEVICES + rows), *owner)["registered"]
         return account, owner, names, [row["device"] for row in registered]
 

@@ -25,6 +25,20 @@ extension V1 {
         let index: [Int]
     }
 
+    /// Readings in columns. `index` is the position of a reading's entry in the request.
+    struct ResolvedEntries: Response {
+        /// Of each entry, from the first one on, whose readings fitted into the response.
+        let channel: [Int]
+        let index: [Int]
+        let device: [UInt64]
+        let start: [UInt64]
+        let end: [UInt64]
+        let wattHours: [UInt64]
+        let kind: [Int]
+
+        var columnLengths: [Int] { [device, start, end, wattHours].map(\.count) + [kind.count] }
+    }
+
     /// Readings in columns. `index` is the position of a reading's period in the request.
     struct ResolvedReads: Response {
         /// The number of periods, from the first one on, whose readings fitted into the response.

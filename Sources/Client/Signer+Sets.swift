@@ -1,0 +1,93 @@
+import Ledger
+import Localization
+import Primitives
+package import Wire
+
+/// The result for one member of a set. A refusal never stops the others.
+package enum BulkResult: Sendable {
+    case done(FinalReceipt)
+    case refused(FailureReason)
+}
+
+/// Work on a whole set, in as few requests as the limits permit.
+extension Signer {
+    /// Submits independent transactions in their order.
+    ///
+    /// - Parameter isMinimal: whether the receipts need no events.
+    /// - Throws: any failure that is no refusal, after reporting the others of its request.
+    package func submit<Subject>(
+        each items: [(subject: Subject, submission: Submission)], channel: ProtoChannel,
+        isMinimal: Bool = true, report: (Subject, BulkResult) -> Void
+    ) async throws {
+        var (open, width) = (items[...], Signer.atOnce)
+        while !open.isEmpty {
+            let next = open.prefix(width).map(\.submission)
+            let results: [Result<FinalReceipt, any Error>]
+            do {
+                results = try await submit(firstOf: next, channel: channel, isMinimal: isMinimal)
+            } catch  where next.count > 1 && Signer.refusal(error) != nil {
+                // The checks before signing do not say which one they mean.
+                width = next.count / 2
+                continue
+            }
+            width = min(Signer.atOnce, 2 * width)
+            var failure: (any Error)?
+            for result in results {
+                let subject = open.removeFirst().subject
+                do {
+                    report(subject, .done(try result.get()))
+                } catch {
+                    guard let reason = Signer.refusal(error) else {
+                        failure = failure ?? error
+                        continue
+                    }
+                    report(subject, .refused(reason))
+                }
+            }
+            if let failure { throw failure }
+        }
+    }
+
+    /// Submits each list as one transaction, and again without an item that is refused (L9).
+    ///
+    /// - Parameters:
+    ///   - field: the name of the list in its action.
+    ///   - report: is told of accepted lists and of refused items, request by request.
+    /// - Throws: a failure of a whole transaction, after reporting the others of its request.
+    func submit<Item>(
+        lists: [[Item]], in field: String, channel: ProtoChannel, isMinimal: Bool = true,
+        as action: ([Item]) -> ProtoTransactionBody.OneOf_Action,
+        report: ([(items: [Item], result: BulkResult)]) async throws -> Void
+    ) async throws {
+        var open = lists.filter { !$0.isEmpty }.map { (items: $0, refusals: 0) }
+        while !open.isEmpty {
+            let results = try await submit(
+                firstOf: open.prefix(Signer.atOnce).map { Submission(action: action($0.items)) },
+                channel: channel, isMinimal: isMinimal, itemsOf: field)
+            var (decided, again) = ([(items: [Item], result: BulkResult)](), open.prefix(0))
+            var failure: (any Error)?
+            for ((items, refusals), result) in zip(open, results) {
+                switch result {
+                case .success(let receipt): decided.append((items, .done(receipt)))
+                case .failure(let refused as ItemRefused) where refused.index < items.count:
+                    var others = items
+                    decided.append(([others.remove(at: refused.index)], .refused(refused.reason)))
+                    again += others.batched(upTo: refusals < Signer.resends ? .max : 1)
+                        .map { ($0, refusals + 1) }
+                case .failure(let error): failure = failure ?? error
+                }
+            }
+            open.replaceSubrange(..<results.count, with: again)
+            try await report(decided)
+            if let failure { throw failure }
+        }
+    }
+
+    private static func refusal(_ error: any Error) -> FailureReason? {
+        if let doubt = error as? Unconfirmed {
+            return FailureReason(doubt.phrase, advice: "Give --yes to do it.")
+        }
+        if case ClientFailure.refused(let reason) = error { return reason }
+        return nil
+    }
+}

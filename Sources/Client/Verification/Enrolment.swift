@@ -1,0 +1,143 @@
+import Catalogue
+package import Intake
+import Ledger
+import Localization
+package import Primitives
+import Wire
+
+/// Enrols a table of devices in a programme: opens a project for each facility that has none, and
+/// assigns the devices to them. Repeating it does only what is missing.
+package struct Enrolment {
+    /// One line of the table.
+    package struct Row: Sendable {
+        package let line: Int
+        /// The owner's name of the device, or its number.
+        package let device: String
+        let facility: String
+        let region: String
+    }
+
+    /// What became of a row.
+    package enum Outcome {
+        case enrolled(ProjectID, entry: LogIndex)
+        case known(ProjectID)
+        case refused(FailureReason)
+    }
+
+    private struct Member {
+        let row: Row
+        let device: DeviceID
+    }
+
+    package let rows: [Row]
+    private let programme: UInt64
+    private let from: Timestamp
+
+    /// - Parameter region: of the rows that name none.
+    /// - Throws: ``Intake/IntakeError``, ``Intake/RowProblem``.
+    package init(_ table: TableFile, programme: UInt64, region: String, from: Timestamp) throws {
+        (self.programme, self.from) = (programme, from)
+        rows = try NamedTable.rows(of: table, requiring: ["device", "facility"]).map { row in
+            Row(
+                line: row.line, device: row["device"] ?? "", facility: row["facility"] ?? "",
+                region: row["region"].flatMap { $0.isEmpty ? nil : $0 } ?? region)
+        }
+    }
+
+    package func run(_ signer: Signer, report: (Row, Outcome) -> Void) async throws {
+        let signer = try await signer.forManyTransactions()
+        let members = try await members(signer, report)
+        let facilities = Dictionary(grouping: members) {
+            ProjectRecord.hash(ofFacility: $0.row.facility)
+        }.values.sorted { $0[0].row.line < $1[0].row.line }
+        let lists = try await projects(of: facilities, signer, report).flatMap { project, members in
+            members.sorted { $0.device < $1.device }.map { (project: project, member: $0) }
+                .batched(upTo: LedgerLimits.devicesPerTransaction)
+        }
+        try await signer.submit(lists: lists, in: "devices", channel: .csv) { items in
+            .assignDevices(.init(items.map(\.member.device), to: items[0].project, from: from))
+        } report: { results in
+            for (items, result) in results {
+                for (project, member) in items {
+                    switch result {
+                    case .done(let receipt):
+                        report(member.row, .enrolled(project, entry: receipt.index))
+                    case .refused(let reason):
+                        report(
+                            member.row,
+                            reason.code == .alreadySo ? .known(project) : .refused(reason))
+                    }
+                }
+            }
+        }
+    }
+
+    /// The rows that name a registered device for the first time; the others are reported.
+    private func members(_ signer: Signer, _ report: (Row, Outcome) -> Void) async throws
+        -> [Member]
+    {
+        var recorded = RecordedReads(client: signer.client, owner: signer.account)
+        try await recorded.resolve(rows.compactMap { ExternalID(written: $0.device) })
+        var lines: [DeviceID: Int] = [:]
+        var members: [Member] = []
+        for row in rows {
+            var device = row.device.hasPrefix("D") ? DeviceID(argument: row.device) : nil
+            if let name = ExternalID(written: row.device) {
+                device = try await recorded.device(name)?.id ?? device
+            }
+            guard let device, lines[device] == nil else {
+                let problem =
+                    device.flatMap { lines[$0] }.map {
+                        Phrase("Line {line} has the same device.", ["line": $0])
+                    } ?? Phrase("No device with this ID is registered.")
+                report(row, .refused(FailureReason(problem)))
+                continue
+            }
+            lines[device] = row.line
+            members.append(Member(row: row, device: device))
+        }
+        return members
+    }
+
+    /// Each facility's project. The rows of one that cannot be opened are reported.
+    private func projects(
+        of facilities: [[Member]], _ signer: Signer, _ report: (Row, Outcome) -> Void
+    ) async throws -> [(ProjectID, [Member])] {
+        let own = try await signer.client.all(.projects(owner: signer.account, kind: .attested))
+        let known = Dictionary(
+            own.filter { $0.programme == programme }.map {
+                (ProjectRecord.hash(ofFacility: $0.facility ?? ""), $0.id)
+            }, uniquingKeysWith: max)
+        var projects: [(ProjectID, [Member])] = []
+        var new: [(subject: [Member], submission: Signer.Submission)] = []
+        for members in facilities {
+            let row = members[0].row
+            if let project = known[ProjectRecord.hash(ofFacility: row.facility)] {
+                projects.append((project, members))
+                continue
+            }
+            var action = ProtoOpenProject()
+            (action.programme, action.region, action.facility) = (
+                programme, row.region, row.facility
+            )
+            new.append((members, Signer.Submission(action: .openProject(action))))
+        }
+        var isComplete = true
+        try await signer.submit(each: new, channel: .csv, isMinimal: false) { members, result in
+            switch result {
+            case .done(let receipt):
+                guard let created = receipt.events.first(V1.ProjectCreated.self) else {
+                    isComplete = false
+                    return
+                }
+                projects.append((created.project, members))
+            case .refused(let reason):
+                for member in members { report(member.row, .refused(reason)) }
+            }
+        }
+        guard isComplete else {
+            throw ClientFailure.failed(Phrase("The node's response is incomplete."))
+        }
+        return projects
+    }
+}

@@ -1,0 +1,131 @@
+import Client
+import Foundation
+import Ledger
+import Primitives
+import Synchronization
+
+/// Four authorities on this machine, each a process of its own, and commands that use the first.
+final class BenchCluster: Sendable {
+    /// The way from a client to the first node.
+    struct Link {
+        let publicPort: Int
+        let memberPort: Int
+        /// Round-trip time in milliseconds.
+        var delay = 0
+    }
+
+    private static let programmes = """
+        number,code,title,registry,country,attested,price_mode,cadence
+        1,BENCH,Benchmark,Benchmark,USA,true,spot,monthly
+
+        """
+
+    let folder: String
+    let link: Link
+    private let nodes: [LocalNode]
+    private let processes = Mutex<[Process]>([])
+
+    var initiative: [String] { ["--account", "A1", "--key", folder + "/net/keys/initiative.key"] }
+
+    /// Those of the nodes that still run.
+    var nodeProcesses: [Int32] {
+        processes.withLock { $0.filter(\.isRunning).map(\.processIdentifier) }
+    }
+
+    init(in folder: String, firstPort port: Int) throws {
+        self.folder = folder
+        link = Link(publicPort: port, memberPort: port + 4)
+        try Data(BenchCluster.programmes.utf8).write(
+            to: URL(fileURLWithPath: folder + "/table.csv"))
+        var plan = LocalNetwork.Plan(
+            name: "bench", authorities: 4, publicPort: link.publicPort, memberPort: link.memberPort,
+            peerPort: port + 8)
+        plan.routes = GenesisDocument.Routes()
+        plan.routes?.programmes = try ProgrammeTable(folder + "/table.csv").programmes
+        _ = try LocalNetwork.found(plan, in: folder + "/net", at: SystemClock.now)
+        nodes = try LocalNetwork(directory: folder + "/net").nodes()
+    }
+
+    /// Starts the nodes, and stops them however `body` ends.
+    func running(_ body: () async throws -> Void) async throws {
+        defer {
+            processes.withLock { processes in
+                for process in processes where process.isRunning { process.terminate() }
+                for process in processes { while process.isRunning { usleep(10_000) } }
+            }
+        }
+        for node in nodes {
+            let process = try start(["node", "run", "--config", node.configuration], log: node.log)
+            processes.withLock { $0.append(process) }
+        }
+        for node in nodes {
+            let client = NodeClient(publicURL: try node.addresses().publicURL, memberURL: "")
+            while (try? await client.network()) == nil { try await pause() }
+        }
+        try await body()
+    }
+
+    /// A link through proxies that last as long as this process.
+    func link(delayedBy milliseconds: Int) async throws -> Link {
+        Link(
+            publicPort: try await DelayProxy.start(to: link.publicPort, delay: milliseconds),
+            memberPort: try await DelayProxy.start(to: link.memberPort, delay: milliseconds),
+            delay: milliseconds)
+    }
+
+    /// Registers an account, and returns the options that sign for it.
+    func account(_ kind: String) async throws -> [String] {
+        let key = "\(folder)/\(kind).key"
+        let line = try await run(
+            ["account", "register", "--kind", kind, "--name", kind, "--country", "USA"]
+                + ["--new-key", key] + initiative)
+        return ["--account", String(line.prefix { $0 != " " }), "--key", key]
+    }
+
+    /// Runs a command that is not measured, and returns its last lines.
+    @discardableResult
+    func run(_ arguments: [String]) async throws -> String {
+        var meter = BenchMeter(self)
+        return try await meter.run(arguments)
+    }
+
+    func measure(_ body: (inout BenchMeter) async throws -> Void) async throws -> BenchUsage {
+        var meter = BenchMeter(self)
+        try await body(&meter)
+        return meter.usage
+    }
+
+    /// Waits a moment.
+    ///
+    /// - Throws: if a node has ended, since whatever is waited for will then never happen.
+    func pause() async throws {
+        guard nodeProcesses.count == nodes.count else {
+            let logs = nodes.map { BenchMeter.end(of: $0.log) }.joined()
+            throw ClientFailure.failed("a node has ended; --port chooses other ports:\n\(logs)")
+        }
+        try await Task.sleep(for: .milliseconds(50))
+    }
+
+    func everyNodeHas(profiles count: Int) -> Bool {
+        nodes.reversed().allSatisfy {
+            BenchMachine.count("profile", in: $0.directory + "/registry.sqlite") ?? 0 >= count
+        }
+    }
+
+    /// Starts this program again, with both of its streams going to a file.
+    func start(_ arguments: [String], log: String, over link: Link? = nil) throws -> Process {
+        try Data().write(to: URL(fileURLWithPath: log))
+        let output = try FileHandle(forWritingTo: URL(fileURLWithPath: log))
+        defer { try? output.close() }
+        let process = Process()
+        (process.executableURL, process.arguments) = (Bundle.main.executableURL, arguments)
+        var environment = ProcessInfo.processInfo.environment.filter { !$0.key.hasPrefix("DREC_") }
+        environment["DREC_PUBLIC"] = "http://127.0.0.1:\((link ?? self.link).publicPort)"
+        environment["DREC_MEMBER"] = "http://127.0.0.1:\((link ?? self.link).memberPort)"
+        process.environment = environment
+        process.standardInput = FileHandle.nullDevice
+        (process.standardOutput, process.standardError) = (output, output)
+        try process.run()
+        return process
+    }
+}

@@ -1,0 +1,89 @@
+import ArgumentParser
+import Client
+import Foundation
+import Primitives
+
+/// A fleet's work, done by the users' own commands against four authorities.
+struct BenchFleetCommand: AsyncParsableCommand {
+    /// The jobs that follow the registration.
+    enum Job: String, CaseIterable, ExpressibleByArgument {
+        case daily, again, attest
+        case tenDays = "ten-days"
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "fleet", abstract: "Measure a fleet's imports on four authorities.",
+        discussion: """
+            Starts four nodes on this machine, and runs drec device import, drec readings submit \
+            and drec verification attest against them. Each rate is compared with L, the rate of \
+            the ledger alone for one reading of each device, and with plain SQLite inserting such \
+            rows. Memory is the largest sample of a process's own, without mapped files.
+
+            Example: drec bench fleet --devices 20000 --history 0
+            """)
+    @Option(help: "Number of devices.") var devices = 100_000
+    @Option(help: "Days of readings before the jobs are measured again; 0 for none.")
+    var history = 200
+    @Option(help: "Round-trip time of the distant client in milliseconds; 0 for none.")
+    var delay = 150
+    @Option(help: "Jobs to run (default: all).") var jobs: [Job] = Job.allCases
+    @Option(help: "The first of the 12 ports that the nodes use.") var port = 18_080
+    @Option(help: "Directory for the files.") var directory = NSTemporaryDirectory()
+    @Flag(help: "Do not remove the files afterwards.") var keep = false
+
+    func validate() throws {
+        guard (1...5_000_000).contains(devices), (0...700).contains(history),
+            (0...10_000).contains(delay), (1...65_000).contains(port)
+        else {
+            throw ValidationError(
+                "1 to 5000000 devices, up to 700 days, up to 10000 ms, and a port up to 65000")
+        }
+    }
+
+    func run() async throws {
+        let folder = directory + "/drec-bench-\(UUID().uuidString)"
+        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        defer {
+            if keep {
+                Output.line("The files are in \(folder)")
+            } else {
+                try? FileManager.default.removeItem(atPath: folder)
+            }
+        }
+        var ledger = try BenchNodeCommand.parse([])
+        ledger.devices = min(devices, 100_000)
+        let rates = BenchFleet.Baselines(
+            ledger: try await ledger.benchSparseReads(folder),
+            sqlite: try BenchMachine.insertsPerSecond(ledger.devices, in: folder))
+        Output.line("plain SQLite, the same rows   \(Int(rates.sqlite))/s")
+        let network = try BenchCluster(in: folder, firstPort: port)
+        try await network.running {
+            var fleet = try await BenchFleet(devices: devices, network, rates)
+            let distant = delay > 0 ? [try await network.link(delayedBy: delay)] : []
+            try await measure(&fleet, over: [network.link] + distant)
+        }
+    }
+
+    private func measure(_ fleet: inout BenchFleet, over links: [BenchCluster.Link]) async throws {
+        try await fleet.register("A", over: links[0])
+        try await submit(&fleet, over: links)
+        if history > 0 {
+            try await fleet.addHistory(days: history)
+            try await submit(&fleet, over: links)
+        }
+        if jobs.contains(.attest) { try await fleet.attest(over: links) }
+        for link in links.dropFirst() { try await fleet.register("B", over: link) }
+    }
+
+    private func submit(_ fleet: inout BenchFleet, over links: [BenchCluster.Link]) async throws {
+        for link in links {
+            if jobs.contains(.daily) || jobs.contains(.again) {
+                try await fleet.submit("daily file", days: 1, over: link)
+            }
+            if jobs.contains(.again) { try await fleet.submitAgain(over: link) }
+            if jobs.contains(.tenDays) {
+                try await fleet.submit("ten days in one file", days: 10, over: link)
+            }
+        }
+    }
+}

@@ -1,0 +1,206 @@
+"""Every role's step for a whole set in one command: enrol, attest, issue, request, anchor, offer, review, mint."""
+
+import collections
+import datetime
+
+from harness.attested_network import MONTHS, AttestedNetwork
+from harness.daily_readings import reads
+from harness.proxy import Proxy
+from harness.running_network import FAILED, REFUSED, USAGE, RunningNetwork
+
+DEVICES = "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,commissioningDate\n"
+NEXT_MONTH = str(datetime.date.today() + datetime.timedelta(30))
+
+
+class Rooftops(AttestedNetwork):
+    def fleet(self, prefix, count, owner=None, latitude=40):
+        """Registers rooftops in New Jersey, and returns their names and numbers."""
+        names = [f"{prefix}{number}" for number in range(count)]
+        table = DEVICES + "".join(f"{name},{latitude},-74.5,USA,ES100,TC120,9.9,2020-01-01\n" for name in names)
+        rows = self.rows("device", "import", self.write("devices.csv", table), "--accept-doubts", *(owner or self.owner))
+        return names, [row["device"] for row in rows["registered"]]
+
+    def enrol(self, pairs, *more, owner=None, code=0, **others):
+        table = self.write("enrol.csv", "Device,Facility\n" + "".join(f"{a},{b}\n" for a, b in pairs))
+        return self.rows("project", "enrol", table, "--programme", "3", "--region", "US-NJ", "--from", "2025-01-01",
+                         *more, *(owner or self.owner), code=code, **others)
+
+    def month(self, energies, month="june"):
+        lines = "".join(f"{name},{MONTHS[month]},{energy}\n" for name, energy in energies.items())
+        return self.write(f"{month}.csv", "device,start,end,wh\n" + lines)
+
+    def summary(self, *arguments, code=0, **others):
+        found = self.rows(*arguments, code=code, **others)["summary"][0]
+        return {name: count for name, count in found.items() if count and name != "status"}
+
+
+class MonthTests(Rooftops):
+    """One rooftop more than an attestation takes, each a facility of its own."""
+
+    count, route = 257, "/v1/submissions"
+
+    def test_a_month_takes_each_party_few_commands(self):
+        names, _ = self.fleet("roof ", self.count)
+        pairs = [(name, f"NJ {name}") for name in names]
+        self.assertEqual(len({row["project"] for row in self.enrol(pairs)["enrolled"]}), self.count)
+        before = self.last_entry()
+        self.assertEqual(len(self.enrol(pairs)["known"]), self.count)
+        self.assertEqual(self.last_entry(), before)
+
+        energies = dict.fromkeys(names, 1_100_000)
+        held = self.rows("reads", "submit", self.month(energies), *self.owner)["held"]
+        entries = {row["device"]: row["entry"] for row in held}
+        self.assertEqual(self.summary("verification", "issue", "--all", *self.owner), {"waiting": self.count})
+        with Proxy(self.network.member) as member:
+            found = self.summary("verification", "attest", "--from", self.path("june.csv"), *self.auditor,
+                                 environment={"DREC_MEMBER": member.url})
+        self.assertEqual(found, {"attested": self.count})
+        self.assertEqual([path for _, path in member.asked],
+                         ["/v1/devices/resolve", "/v1/entries/resolve", self.route])
+
+        del energies["roof 1"]
+        own = self.month({**energies, "roof 2": 1_099_001, "stranger": 5})
+        rows = self.rows("verification", "attest", "--from", own, *self.operator, code=REFUSED)
+        self.assertEqual([[row["verification"] for row in rows[status]] for status in ("absent", "differs")],
+                         [[entries["roof 1"]], [entries["roof 2"]]])
+        self.assertIn("1100000 Wh are recorded, you have 1099001", rows["differs"][0]["reason"])
+        done = self.count - 2
+        self.assertEqual(self.summary("verification", "issue", "--all", *self.owner), {"issued": done, "waiting": 2})
+        self.assertEqual(self.summary("verification", "issue", "--all", *self.owner), {"waiting": 2})
+
+        requested = self.rows("eac", "request", "--all", "--programme", "3", *self.owner)["requested"]
+        self.assertEqual(len(requested), done)
+        self.assertEqual(self.summary("eac", "request", "--all", "--programme", "3", *self.owner), {})
+        sell = ("market", "sell-all", "--programme", "3", "--price", "85", "--until", NEXT_MONTH, *self.owner)
+        self.assertEqual(self.summary(*sell), {})
+
+        # The last row repeats the first one's number.
+        table = "eacs,number\n" + "".join(
+            f"{row['eacs']},{1 + place % (done - 1)}\n" for place, row in enumerate(requested))
+        rows = self.rows("eac", "anchor-all", self.write("issued.csv", table), "--issued", "2025-08-31", "--document",
+                         self.programmes, *self.registrar, code=REFUSED)
+        self.assertEqual((len(rows["anchored"]), [row["line"] for row in rows["refused"]]), (done - 1, [done + 1]))
+        offered = self.rows(*sell)["offered"]
+        self.assertEqual({row["eacs"] for row in offered}, {row["eacs"] for row in requested[:-1]})
+        self.drec("market", "buy", str(offered[0]["entry"]), "--units", "1", "--at-most", "87", *self.buyer)
+
+
+class OldRulesMonthTests(MonthTests):
+    rules, count, route = 6, 5, "/v1/transactions"
+
+
+class SetTests(Rooftops):
+    def test_evidence_is_grouped_by_project_and_a_bad_row_stays_out(self):
+        owner = self.account("developer")
+        names, _ = self.fleet("g", 12, owner)
+        self.enrol([(name, f"park {place % 2}") for place, name in enumerate(names)], owner=owner)
+        rows = self.rows("reads", "submit", self.month({**dict.fromkeys(names, 900_000), "g4": 90_000_000}),
+                         "--group-evidence", *owner, code=REFUSED)
+        self.assertEqual([row["device"] for row in rows["refused"]], ["g4"])
+        groups = collections.defaultdict(set)
+        for row in rows["held"]:
+            groups[row["entry"]].add(row["device"])
+        self.assertCountEqual(groups.values(), [set(names[::2]) - {"g4"}, set(names[1::2])])
+
+        # A correction freezes issued energy, and waits with the other entries.
+        attest = ("verification", "attest", "--owner", owner[3], "--from")
+        for attestor in self.auditor, self.operator:
+            self.assertEqual(self.summary(*attest, self.path("june.csv"), *attestor), {"attested": 2})
+        self.assertEqual(self.summary("verification", "issue", "--all", "--owner", owner[3], *self.buyer), {"issued": 2})
+        entry = next(entry for entry, devices in groups.items() if "g1" in devices)
+        self.drec("reads", "submit", self.month({"g1": 800_000}), "--corrects", str(entry), *owner)
+        for attestor in self.auditor, self.operator:
+            self.assertEqual(self.summary(*attest, self.path("june.csv"), *attestor), {"attested": 1})
+        self.assertEqual(self.summary("verification", "issue", "--all", *owner), {"issued": 1})
+
+    def test_two_auditors_still_wait_for_an_operator(self):
+        owner, second = self.account("developer"), self.account("auditor")
+        self.drec("attestor", "allow", second[3], *self.initiative)
+        self.fleet("lone", 1, owner)
+        self.enrol([("lone0", "lone")], owner=owner)
+        file = self.month({"lone0": 900_000})
+        self.drec("reads", "submit", file, *owner)
+        for auditor in self.auditor, second:
+            self.drec("verification", "attest", "--from", file, *auditor, says="1 attested")
+        self.assertEqual(self.summary("verification", "issue", "--all", *owner), {"waiting": 1})
+
+    def test_a_name_of_two_owners_needs_the_owner(self):
+        owners = [self.account("developer") for _ in range(2)]
+        for owner in owners:
+            self.fleet("same", 1, owner)
+            self.enrol([("same0", f"site {owner[3]}")], owner=owner)
+            self.drec("reads", "submit", self.month({"same0": 900_000}), *owner)
+        attest = ("verification", "attest", "--from", self.path("june.csv"))
+        self.refused(*attest, *self.auditor, says=("Several owners have a device same0", "--owner"))
+        self.assertEqual(self.summary(*attest, "--owner", owners[1][3], *self.auditor), {"attested": 1})
+        # An account that is no attestor is refused as a whole.
+        self.refused(*attest, "--owner", owners[0][3], *self.buyer, says="attest")
+        with Proxy(self.network.member, lacks=["/v1/devices/resolve", "/v1/entries/resolve"]) as old:
+            self.assertEqual(self.summary(*attest, *self.auditor, environment={"DREC_MEMBER": old.url}), {"attested": 1})
+
+    def test_a_bad_row_of_an_enrolment_stops_no_other(self):
+        owner = self.account("developer")
+        names, numbers = self.fleet("e", 3, owner)
+        self.project("taken")
+        rows = self.enrol([("e0", "new"), (numbers[1], "NEW"), ("e0", "again"), ("nobody", "x"), ("e2", "taken")],
+                          owner=owner, code=REFUSED)
+        self.assertEqual([row["line"] for row in rows["enrolled"]], [2, 3])
+        self.assertEqual(len({row["project"] for row in rows["enrolled"]}), 1)
+        self.assertEqual([row["line"] for row in rows["refused"]], [4, 5, 6])
+        self.assertIn("Line 2 has the same device", rows["refused"][0]["reason"])
+        self.fleet("south", 1, owner, latitude=30)
+        self.assertFalse(self.enrol([("south0", "far")], owner=owner, code=USAGE))
+        self.assertEqual(len(self.enrol([("south0", "far")], "--yes", owner=owner)["enrolled"]), 1)
+        self.drec("project", "enrol", self.write("bad.csv", "device\ne0\n"), "--programme", "3", "--from", "2025-01-01",
+                  *owner, code=FAILED, says="facility")
+
+    def test_more_devices_than_a_transaction_takes_are_assigned(self):
+        owner = self.account("developer")
+        _, numbers = self.fleet("a", 1_001, owner)
+        project = self.enrol([("a500", "large")], owner=owner)["enrolled"][0]["project"]
+        assign = ("project", "assign", project, "--from", "2025-01-01", "--devices")
+        self.assertEqual(self.summary(*assign, f"{numbers[0]}..{int(numbers[-1][1:]) + 1}", *owner, code=REFUSED),
+                         {"assigned": 1_000, "known": 1, "refused": 1})
+        self.refused(*assign, "D1..9000000000", *owner, code=USAGE, says="at most")
+
+    def test_an_entry_and_all_exclude_each_other(self):
+        for command in (("verification", "issue"), ("issue",), ("eac", "request", "--programme", "3")):
+            self.refused(*command, *self.owner, code=USAGE, says="--all")
+        self.refused("verification", "issue", "5", "--all", *self.owner, code=USAGE, says="--all")
+        self.refused("readings", "review", "--all", "--release", *self.auditor, code=USAGE, says="--owner")
+
+
+class ReviewTests(RunningNetwork):
+    def issued(self, account):
+        return sum(int(series["issuedWattHours"]) for project in self.json("project", "list", "--owner", account)["items"]
+                   for series in project["series"])
+
+    def held(self, count):
+        """A new developer whose devices each have a day that is held for a review."""
+        account, owner = self.register("developer")
+        lines = []
+        for number in range(count):
+            self.device(owner, f"r{number}")
+            lines += reads(f"r{number}", range(62), 30_000) + reads(f"r{number}", range(62, 68), 45_000)
+            lines += reads(f"r{number}", [68], 150_000)
+        rows = self.rows("reads", "submit", self.write("days.csv", "device,start,end,wh\n" + "".join(lines)), *owner)
+        self.assertEqual(len(rows["held"]), count)
+        return account, owner
+
+    def test_one_owners_reviews_are_released_and_issued_together(self):
+        (account, owner), (other, other_owner) = self.held(3), self.held(2)
+        _, auditor = self.register("auditor")
+        deferred = "device,start,end,wh\n" + reads("r0", [100], 20_000)[0]
+        self.drec("reads", "submit", self.write("later.csv", deferred), "--defer", *owner)
+        before = self.issued(account)
+        self.drec("issue", "--all", *owner, says="1 issued, 0 refused, 3 waiting for a review")
+        review = ("readings", "review", "--all", "--owner", account, "--release")
+        self.drec(*review, *auditor, code=USAGE, says=f"3 readings of {account} in 3 reviews will be released")
+        self.assertEqual(len(self.rows(*review, "--yes", *owner, code=REFUSED)["refused"]), 3)
+        self.assertEqual(len(self.rows(*review, "--yes", *auditor)["released"]), 3)
+        self.drec("issue", "--all", *owner, says="3 issued, 0 refused")
+        self.drec("issue", "--all", *owner, says="0 issued, 0 refused")
+        self.assertEqual(self.issued(account) - before, 3 * 150_000 + 20_000)
+
+        self.drec("readings", "review", "--all", "--owner", other, "--reject", "--yes", *other_owner, says="2 rejected")
+        self.drec("issue", "--all", *other_owner, says="0 issued, 0 refused\n")

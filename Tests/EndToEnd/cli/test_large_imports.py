@@ -1,0 +1,143 @@
+"""Files of several batches: their requests, their fractions, kills, and two imports at once."""
+
+import collections
+import concurrent.futures
+import json
+import os
+import subprocess
+import threading
+
+from harness import processes
+from harness.daily_readings import reads
+from harness.processes import PATIENCE
+from harness.proxy import Proxy
+from harness.running_network import REFUSED, RunningNetwork
+from harness.settings import DREC
+
+DEVICES, DAYS = 2_100, 5
+NAMES = [f"roof {number}" for number in range(DEVICES)]
+
+
+class LargeImportTests(RunningNetwork):
+    """Five days of 2,100 devices are three batches, and more fractions than a carry file is rewritten for."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        with open(cls.path("fleet.csv"), "w", encoding="utf-8") as file:
+            file.write("externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,commissioningDate\n")
+            file.writelines(f"{name},-1.2,36.8,KEN,ES100,TC120,5,2021-03-01\n" for name in NAMES)
+        cls.network.run("device", "import", cls.path("fleet.csv"), *cls.developer)
+
+    def days(self, first, extra=""):
+        """Day after day, 1000.6 Wh each: five days are whole watt-hours."""
+        lines = [reads(name, [day], "1000.6")[0] for day in range(first, first + DAYS) for name in NAMES]
+        return self.write(f"days-{first}.csv", "device,start,end,wh\n" + "".join(lines) + extra)
+
+    def issued(self):
+        return sum(int(series["issuedWattHours"])
+                   for project in self.json("project", "list")["items"] for series in project["series"])
+
+    def counted(self, *arguments, code=0):
+        with Proxy(self.network.public) as public, Proxy(self.network.member) as member:
+            rows = self.rows(*arguments, *self.developer, code=code,
+                             environment={"DREC_PUBLIC": public.url, "DREC_MEMBER": member.url})
+        return rows, len(public.asked), collections.Counter(path for _, path in member.asked)
+
+    def test_a_batch_takes_three_requests_and_a_device_one_entry(self):
+        file = self.days(0)
+        rows, public, member = self.counted("reads", "submit", file)
+        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/dry-run": 3, "/v1/transactions": 3})
+        self.assertEqual(public, 3, "the network, the nonce and the account")
+        self.assertEqual(sorted(row["line"] for row in rows["accepted"]), list(range(2, DEVICES * DAYS + 2)))
+        self.assertEqual(len({(row["device"], row["entry"]) for row in rows["accepted"]}), DEVICES)
+        self.assertEqual(rows["summary"][0]["wattHours"], DEVICES * 5_003)
+
+        rows, public, member = self.counted("reads", "submit", file)
+        self.assertEqual(member, {"/v1/devices/resolve": 3, "/v1/dry-run": 3, "/v1/reads/resolve": 3})
+        self.assertEqual((public, len(rows["known"])), (4, DEVICES * DAYS))
+
+    def test_a_kill_with_batches_on_their_way_loses_and_repeats_nothing(self):
+        before, file = self.issued(), self.days(10)
+        answered, killed = threading.Event(), threading.Event()
+
+        def keeps(method, path, status):
+            if (path, status) != ("/v1/transactions", 200):
+                return False
+            answered.set()
+            return killed.wait(PATIENCE)
+
+        with Proxy(self.network.member, keeps=keeps) as proxy:
+            process = processes.start([DREC, "reads", "submit", file, *self.developer], stdout=subprocess.DEVNULL,
+                                      env={**self.network.environment(), "DREC_MEMBER": proxy.url})
+            self.assertTrue(answered.wait(PATIENCE))
+            process.kill()
+            process.wait()
+            killed.set()
+        summary = self.rows("reads", "submit", file, "--quiet", *self.developer)["summary"][0]
+        self.assertGreater(summary["known"], 0)
+        self.assertEqual(summary["known"] + summary["accepted"], DEVICES * DAYS)
+        self.assertEqual(self.issued() - before, DEVICES * 5_003)
+
+    def test_a_fleets_fractions_survive_a_kill_in_the_journal(self):
+        def day(number):
+            lines = [reads(name, [number], "1000.5")[0] for name in NAMES]
+            return self.write("day.csv", "device,start,end,wh\n" + "".join(lines))
+
+        carry, answered, killed = self.path("journal.carry"), threading.Event(), threading.Event()
+
+        def keeps(method, path, status):
+            return path == "/v1/transactions" and not answered.set() and killed.wait(PATIENCE)
+
+        with Proxy(self.network.member, keeps=keeps) as proxy:
+            process = processes.start([DREC, "reads", "submit", day(40), "--carry", carry, *self.developer],
+                                      env={**self.network.environment(), "DREC_MEMBER": proxy.url})
+            self.assertTrue(answered.wait(PATIENCE))
+            process.kill()
+            process.wait()
+            killed.set()
+        self.assertTrue(os.path.exists(carry + ".journal"))
+        summary = self.rows("reads", "submit", day(41), "--carry", carry, "--quiet", *self.developer)["summary"][0]
+        self.assertEqual(summary["wattHours"], DEVICES * 1_001)
+        self.assertFalse(os.path.exists(carry + ".journal"))
+        with open(carry, encoding="utf-8") as file:
+            self.assertEqual(list(json.load(file)["networks"].values()), [{}])
+
+    def test_two_imports_at_once_record_each_valid_row_once(self):
+        before = self.issued()
+        file = self.days(20, extra="stranger,2023-07-01,2023-07-02,5\nroof 7,2023-08-30,2023-08-31,much\n")
+
+        def submit(carry):
+            return self.rows("reads", "submit", file, "--quiet", "--carry", self.path(carry), *self.developer,
+                             code=REFUSED)
+
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            both = list(pool.map(submit, ("one.carry", "other.carry")))
+        for rows in both:
+            self.assertEqual(sorted(row["line"] - DEVICES * DAYS for row in rows["refused"]), [2, 3])
+        self.assertEqual(sum(rows["summary"][0]["accepted"] for rows in both), DEVICES * DAYS)
+        self.assertEqual(self.issued() - before, DEVICES * 5_003)
+
+    def test_rows_with_one_time_ask_for_their_length_together(self):
+        first = "".join(f"{name},2023-09-01T06:00:00Z,2023-09-01T12:00:00Z,500\n" for name in NAMES[:300])
+        self.drec("reads", "submit", self.write("first.csv", "device,start,end,wh\n" + first), *self.developer)
+        text = "device,timestamp,value,unit\n" + "".join(f"{name},2023-09-01T12:00:00Z,400,Wh\n" for name in NAMES[:300])
+        rows, public, member = self.counted("reads", "submit", self.write("single.csv", text))
+        self.assertEqual((len(rows["accepted"]), public, member["/v1/reads/latest"]), (300, 3, 1))
+        reading = json.loads(self.network.get("/v1/devices/D1/reads")[1])
+        self.assertEqual(reading["items"][0]["end"], "2023-09-01T18:00:00Z")
+
+
+class RefusedDeviceTests(RunningNetwork):
+    def test_many_refused_devices_do_not_each_resend_the_others(self):
+        rows = [f"d{number // 2},-1.2,36.8,KEN,ES100,TC120,5,2021-03-01\n" for number in range(200)]
+        file = self.write("twice.csv", "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
+                          "commissioningDate\n" + "".join(rows))
+        with Proxy(self.network.member) as member:
+            found = self.rows("device", "import", file, *self.developer, code=REFUSED,
+                              environment={"DREC_MEMBER": member.url})
+        self.assertEqual([(row["line"], row["device"]) for row in found["registered"]],
+                         [(2 * number, f"D{number}") for number in range(1, 101)])
+        self.assertEqual(sorted(row["line"] for row in found["refused"]), list(range(3, 202, 2)))
+        sent = [path for _, path in member.asked if path in ("/v1/transactions", "/v1/submissions")]
+        self.assertEqual(len(sent), 5)

@@ -1,0 +1,25 @@
+"""The fleet benchmark runs to its end, on a fleet that is too small for its rates to mean anything."""
+
+import os
+import shutil
+import unittest
+
+from harness import processes
+from harness.settings import DREC
+
+
+class FleetBenchmarkTests(unittest.TestCase):
+    def test_every_job_is_measured_and_nothing_is_left_behind(self):
+        folder = processes.folder("drec fleet ")
+        self.addCleanup(shutil.rmtree, folder, ignore_errors=True)
+        result = processes.run(
+            [DREC, "bench", "fleet", "--devices", "150", "--history", "2", "--delay", "20", "--directory", folder,
+             "--port", str(processes.consecutive_ports(12))], check=True)
+        titles = [line.partition("   ")[0] for line in result.stdout.splitlines() if " L  " in line]
+        files = [f"{job}{history}{delay}" for history in ("", ", 2 days of history") for delay in ("", ", at 20 ms")
+                 for job in ("daily file", "the same file again", "ten days in one file")]
+        self.assertEqual(titles[1:13], files)
+        self.assertEqual([title.partition(",")[0] for title in titles[:1] + titles[13:]],
+                         ["registration", "daily file as evidence", "attesting it", "attesting it", "issuing it",
+                          "registration"])
+        self.assertEqual(os.listdir(folder), [])
