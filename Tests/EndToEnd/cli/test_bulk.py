@@ -17,13 +17,28 @@ class Rooftops(AttestedNetwork):
         """Registers rooftops in New Jersey, and returns their names and numbers."""
         names = [f"{prefix}{number}" for number in range(count)]
         table = DEVICES + "".join(f"{name},{latitude},-74.5,USA,ES100,TC120,9.9,2020-01-01\n" for name in names)
-        rows = self.rows("device", "import", self.write("devices.csv", table), "--accept-doubts", *(owner or self.owner))
+        rows = self.rows(
+            "device", "import", self.write("devices.csv", table), "--accept-doubts", *(owner or self.owner)
+        )
         return names, [row["device"] for row in rows["registered"]]
 
     def enrol(self, pairs, *more, owner=None, code=0, **others):
         table = self.write("enrol.csv", "Device,Facility\n" + "".join(f"{a},{b}\n" for a, b in pairs))
-        return self.rows("project", "enrol", table, "--programme", "3", "--region", "US-NJ", "--from", "2025-01-01",
-                         *more, *(owner or self.owner), code=code, **others)
+        return self.rows(
+            "project",
+            "enrol",
+            table,
+            "--programme",
+            "3",
+            "--region",
+            "US-NJ",
+            "--from",
+            "2025-01-01",
+            *more,
+            *(owner or self.owner),
+            code=code,
+            **others,
+        )
 
     def month(self, energies, month="june"):
         lines = "".join(f"{name},{MONTHS[month]},{energy}\n" for name, energy in energies.items())
@@ -52,17 +67,24 @@ class MonthTests(Rooftops):
         entries = {row["device"]: row["entry"] for row in held}
         self.assertEqual(self.summary("verification", "issue", "--all", *self.owner), {"waiting": self.count})
         with Proxy(self.network.member) as member:
-            found = self.summary("verification", "attest", "--from", self.path("june.csv"), *self.auditor,
-                                 environment={"DREC_MEMBER": member.url})
+            found = self.summary(
+                "verification",
+                "attest",
+                "--from",
+                self.path("june.csv"),
+                *self.auditor,
+                environment={"DREC_MEMBER": member.url},
+            )
         self.assertEqual(found, {"attested": self.count})
-        self.assertEqual([path for _, path in member.asked],
-                         ["/v1/devices/resolve", "/v1/entries/resolve", self.route])
+        self.assertEqual([path for _, path in member.asked], ["/v1/devices/resolve", "/v1/entries/resolve", self.route])
 
         del energies["roof 1"]
         own = self.month({**energies, "roof 2": 1_099_001, "stranger": 5})
         rows = self.rows("verification", "attest", "--from", own, *self.operator, code=REFUSED)
-        self.assertEqual([[row["verification"] for row in rows[status]] for status in ("absent", "differs")],
-                         [[entries["roof 1"]], [entries["roof 2"]]])
+        self.assertEqual(
+            [[row["verification"] for row in rows[status]] for status in ("absent", "differs")],
+            [[entries["roof 1"]], [entries["roof 2"]]],
+        )
         self.assertIn("1100000 Wh are recorded, you have 1099001", rows["differs"][0]["reason"])
         done = self.count - 2
         self.assertEqual(self.summary("verification", "issue", "--all", *self.owner), {"issued": done, "waiting": 2})
@@ -76,9 +98,19 @@ class MonthTests(Rooftops):
 
         # The last row repeats the first one's number.
         table = "eacs,number\n" + "".join(
-            f"{row['eacs']},{1 + place % (done - 1)}\n" for place, row in enumerate(requested))
-        rows = self.rows("eac", "anchor-all", self.write("issued.csv", table), "--issued", "2025-08-31", "--document",
-                         self.programmes, *self.registrar, code=REFUSED)
+            f"{row['eacs']},{1 + place % (done - 1)}\n" for place, row in enumerate(requested)
+        )
+        rows = self.rows(
+            "eac",
+            "anchor-all",
+            self.write("issued.csv", table),
+            "--issued",
+            "2025-08-31",
+            "--document",
+            self.programmes,
+            *self.registrar,
+            code=REFUSED,
+        )
         self.assertEqual((len(rows["anchored"]), [row["line"] for row in rows["refused"]]), (done - 1, [done + 1]))
         offered = self.rows(*sell)["offered"]
         self.assertEqual({row["eacs"] for row in offered}, {row["eacs"] for row in requested[:-1]})
@@ -94,8 +126,14 @@ class SetTests(Rooftops):
         owner = self.account("developer")
         names, _ = self.fleet("g", 12, owner)
         self.enrol([(name, f"park {place % 2}") for place, name in enumerate(names)], owner=owner)
-        rows = self.rows("reads", "submit", self.month({**dict.fromkeys(names, 900_000), "g4": 90_000_000}),
-                         "--group-evidence", *owner, code=REFUSED)
+        rows = self.rows(
+            "reads",
+            "submit",
+            self.month({**dict.fromkeys(names, 900_000), "g4": 90_000_000}),
+            "--group-evidence",
+            *owner,
+            code=REFUSED,
+        )
         self.assertEqual([row["device"] for row in rows["refused"]], ["g4"])
         groups = collections.defaultdict(set)
         for row in rows["held"]:
@@ -106,7 +144,9 @@ class SetTests(Rooftops):
         attest = ("verification", "attest", "--owner", owner[3], "--from")
         for attestor in self.auditor, self.operator:
             self.assertEqual(self.summary(*attest, self.path("june.csv"), *attestor), {"attested": 2})
-        self.assertEqual(self.summary("verification", "issue", "--all", "--owner", owner[3], *self.buyer), {"issued": 2})
+        self.assertEqual(
+            self.summary("verification", "issue", "--all", "--owner", owner[3], *self.buyer), {"issued": 2}
+        )
         entry = next(entry for entry, devices in groups.items() if "g1" in devices)
         self.drec("reads", "submit", self.month({"g1": 800_000}), "--corrects", str(entry), *owner)
         for attestor in self.auditor, self.operator:
@@ -136,14 +176,19 @@ class SetTests(Rooftops):
         # An account that is no attestor is refused as a whole.
         self.refused(*attest, "--owner", owners[0][3], *self.buyer, says="attest")
         with Proxy(self.network.member, lacks=["/v1/devices/resolve", "/v1/entries/resolve"]) as old:
-            self.assertEqual(self.summary(*attest, *self.auditor, environment={"DREC_MEMBER": old.url}), {"attested": 1})
+            self.assertEqual(
+                self.summary(*attest, *self.auditor, environment={"DREC_MEMBER": old.url}), {"attested": 1}
+            )
 
     def test_a_bad_row_of_an_enrolment_stops_no_other(self):
         owner = self.account("developer")
         names, numbers = self.fleet("e", 3, owner)
         self.project("taken")
-        rows = self.enrol([("e0", "new"), (numbers[1], "NEW"), ("e0", "again"), ("nobody", "x"), ("e2", "taken")],
-                          owner=owner, code=REFUSED)
+        rows = self.enrol(
+            [("e0", "new"), (numbers[1], "NEW"), ("e0", "again"), ("nobody", "x"), ("e2", "taken")],
+            owner=owner,
+            code=REFUSED,
+        )
         self.assertEqual([row["line"] for row in rows["enrolled"]], [2, 3])
         self.assertEqual(len({row["project"] for row in rows["enrolled"]}), 1)
         self.assertEqual([row["line"] for row in rows["refused"]], [4, 5, 6])
@@ -151,16 +196,28 @@ class SetTests(Rooftops):
         self.fleet("south", 1, owner, latitude=30)
         self.assertFalse(self.enrol([("south0", "far")], owner=owner, code=USAGE))
         self.assertEqual(len(self.enrol([("south0", "far")], "--yes", owner=owner)["enrolled"]), 1)
-        self.drec("project", "enrol", self.write("bad.csv", "device\ne0\n"), "--programme", "3", "--from", "2025-01-01",
-                  *owner, code=FAILED, says="facility")
+        self.drec(
+            "project",
+            "enrol",
+            self.write("bad.csv", "device\ne0\n"),
+            "--programme",
+            "3",
+            "--from",
+            "2025-01-01",
+            *owner,
+            code=FAILED,
+            says="facility",
+        )
 
     def test_more_devices_than_a_transaction_takes_are_assigned(self):
         owner = self.account("developer")
         _, numbers = self.fleet("a", 1_001, owner)
         project = self.enrol([("a500", "large")], owner=owner)["enrolled"][0]["project"]
         assign = ("project", "assign", project, "--from", "2025-01-01", "--devices")
-        self.assertEqual(self.summary(*assign, f"{numbers[0]}..{int(numbers[-1][1:]) + 1}", *owner, code=REFUSED),
-                         {"assigned": 1_000, "known": 1, "refused": 1})
+        self.assertEqual(
+            self.summary(*assign, f"{numbers[0]}..{int(numbers[-1][1:]) + 1}", *owner, code=REFUSED),
+            {"assigned": 1_000, "known": 1, "refused": 1},
+        )
         self.refused(*assign, "D1..9000000000", *owner, code=USAGE, says="at most")
 
     def test_an_entry_and_all_exclude_each_other(self):
@@ -172,8 +229,11 @@ class SetTests(Rooftops):
 
 class ReviewTests(RunningNetwork):
     def issued(self, account):
-        return sum(int(series["issuedWattHours"]) for project in self.json("project", "list", "--owner", account)["items"]
-                   for series in project["series"])
+        return sum(
+            int(series["issuedWattHours"])
+            for project in self.json("project", "list", "--owner", account)["items"]
+            for series in project["series"]
+        )
 
     def held(self, count):
         """A new developer whose devices each have a day that is held for a review."""

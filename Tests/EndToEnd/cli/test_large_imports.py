@@ -35,13 +35,20 @@ class LargeImportTests(RunningNetwork):
         return self.write(f"days-{first}.csv", "device,start,end,wh\n" + "".join(lines) + extra)
 
     def issued(self):
-        return sum(int(series["issuedWattHours"])
-                   for project in self.json("project", "list")["items"] for series in project["series"])
+        return sum(
+            int(series["issuedWattHours"])
+            for project in self.json("project", "list")["items"]
+            for series in project["series"]
+        )
 
     def counted(self, *arguments, code=0):
         with Proxy(self.network.public) as public, Proxy(self.network.member) as member:
-            rows = self.rows(*arguments, *self.developer, code=code,
-                             environment={"DREC_PUBLIC": public.url, "DREC_MEMBER": member.url})
+            rows = self.rows(
+                *arguments,
+                *self.developer,
+                code=code,
+                environment={"DREC_PUBLIC": public.url, "DREC_MEMBER": member.url},
+            )
         return rows, len(public.asked), collections.Counter(path for _, path in member.asked)
 
     def test_a_batch_takes_three_requests_and_a_device_one_entry(self):
@@ -68,8 +75,11 @@ class LargeImportTests(RunningNetwork):
             return killed.wait(PATIENCE)
 
         with Proxy(self.network.member, keeps=keeps) as proxy:
-            process = processes.start([DREC, "reads", "submit", file, *self.developer], stdout=subprocess.DEVNULL,
-                                      env={**self.network.environment(), "DREC_MEMBER": proxy.url})
+            process = processes.start(
+                [DREC, "reads", "submit", file, *self.developer],
+                stdout=subprocess.DEVNULL,
+                env={**self.network.environment(), "DREC_MEMBER": proxy.url},
+            )
             self.assertTrue(answered.wait(PATIENCE))
             process.kill()
             process.wait()
@@ -90,8 +100,10 @@ class LargeImportTests(RunningNetwork):
             return path == "/v1/transactions" and not answered.set() and killed.wait(PATIENCE)
 
         with Proxy(self.network.member, keeps=keeps) as proxy:
-            process = processes.start([DREC, "reads", "submit", day(40), "--carry", carry, *self.developer],
-                                      env={**self.network.environment(), "DREC_MEMBER": proxy.url})
+            process = processes.start(
+                [DREC, "reads", "submit", day(40), "--carry", carry, *self.developer],
+                env={**self.network.environment(), "DREC_MEMBER": proxy.url},
+            )
             self.assertTrue(answered.wait(PATIENCE))
             process.kill()
             process.wait()
@@ -108,8 +120,9 @@ class LargeImportTests(RunningNetwork):
         file = self.days(20, extra="stranger,2023-07-01,2023-07-02,5\nroof 7,2023-08-30,2023-08-31,much\n")
 
         def submit(carry):
-            return self.rows("reads", "submit", file, "--quiet", "--carry", self.path(carry), *self.developer,
-                             code=REFUSED)
+            return self.rows(
+                "reads", "submit", file, "--quiet", "--carry", self.path(carry), *self.developer, code=REFUSED
+            )
 
         with concurrent.futures.ThreadPoolExecutor() as pool:
             both = list(pool.map(submit, ("one.carry", "other.carry")))
@@ -121,7 +134,9 @@ class LargeImportTests(RunningNetwork):
     def test_rows_with_one_time_ask_for_their_length_together(self):
         first = "".join(f"{name},2023-09-01T06:00:00Z,2023-09-01T12:00:00Z,500\n" for name in NAMES[:300])
         self.drec("reads", "submit", self.write("first.csv", "device,start,end,wh\n" + first), *self.developer)
-        text = "device,timestamp,value,unit\n" + "".join(f"{name},2023-09-01T12:00:00Z,400,Wh\n" for name in NAMES[:300])
+        text = "device,timestamp,value,unit\n" + "".join(
+            f"{name},2023-09-01T12:00:00Z,400,Wh\n" for name in NAMES[:300]
+        )
         rows, public, member = self.counted("reads", "submit", self.write("single.csv", text))
         self.assertEqual((len(rows["accepted"]), public, member["/v1/reads/latest"]), (300, 3, 1))
         reading = json.loads(self.network.get("/v1/devices/D1/reads")[1])
@@ -131,13 +146,19 @@ class LargeImportTests(RunningNetwork):
 class RefusedDeviceTests(RunningNetwork):
     def test_many_refused_devices_do_not_each_resend_the_others(self):
         rows = [f"d{number // 2},-1.2,36.8,KEN,ES100,TC120,5,2021-03-01\n" for number in range(200)]
-        file = self.write("twice.csv", "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
-                          "commissioningDate\n" + "".join(rows))
+        file = self.write(
+            "twice.csv",
+            "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
+            "commissioningDate\n" + "".join(rows),
+        )
         with Proxy(self.network.member) as member:
-            found = self.rows("device", "import", file, *self.developer, code=REFUSED,
-                              environment={"DREC_MEMBER": member.url})
-        self.assertEqual([(row["line"], row["device"]) for row in found["registered"]],
-                         [(2 * number, f"D{number}") for number in range(1, 101)])
+            found = self.rows(
+                "device", "import", file, *self.developer, code=REFUSED, environment={"DREC_MEMBER": member.url}
+            )
+        self.assertEqual(
+            [(row["line"], row["device"]) for row in found["registered"]],
+            [(2 * number, f"D{number}") for number in range(1, 101)],
+        )
         self.assertEqual(sorted(row["line"] for row in found["refused"]), list(range(3, 202, 2)))
         sent = [path for _, path in member.asked if path in ("/v1/transactions", "/v1/submissions")]
         self.assertEqual(len(sent), 5)

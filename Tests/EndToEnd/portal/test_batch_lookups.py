@@ -29,8 +29,9 @@ class BatchLookupTests(PortalNetwork):
     def fleet(self, count):
         account, owner = self.register("developer")
         names = [f"home-{number}" for number in range(count)]
-        # Another place for each owner, or the devices would look like those of the previous test.
-        rows = "".join(f"{name},-1.28,{36 + int(account[1:]) / 20:.2f},KEN,2,2015-01-01\n" for name in names)
+        # Another day for each owner, or the devices would look like those of the previous test.
+        day = datetime.date(2015, 1, 1) + datetime.timedelta(int(account[1:]))
+        rows = "".join(f"{name},-1.28,36.8,KEN,2,{day}\n" for name in names)
         registered = self.rows("device", "import", self.write("devices.csv", DEVICES + rows), *owner)["registered"]
         return account, owner, names, [row["device"] for row in registered]
 

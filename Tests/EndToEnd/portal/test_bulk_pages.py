@@ -12,8 +12,9 @@ HEADER = "device,start,end,wh\n"
 
 
 def fields(page, action):
-    form = re.search(rf'(?s)<form [^>]*action="{action}" method="post">((?:(?!</form>).)*?name="(?:entries|sure)".*?)</form>',
-                     page).group(1)
+    form = re.search(
+        rf'(?s)<form [^>]*action="{action}" method="post">((?:(?!</form>).)*?name="(?:entries|sure)".*?)</form>', page
+    ).group(1)
     return {name: html.unescape(value) for name, value in re.findall(r'name="([^"]+)" value="([^"]*)"', form)}
 
 
@@ -22,8 +23,10 @@ class BulkPageTests(PortalNetwork):
         account, school = self.register("developer")
         _, people = self.attested_project(school)
         days = [reads("ROOF", [day], 400_000)[0] for day in range(4)]
-        entries = [self.rows("reads", "submit", self.write("day.csv", HEADER + day), *school)["held"][0]["entry"]
-                   for day in days[:3]]
+        entries = [
+            self.rows("reads", "submit", self.write("day.csv", HEADER + day), *school)["held"][0]["entry"]
+            for day in days[:3]
+        ]
         auditor = self.member("auditor", people["auditor"][1])
         self.assertIn("Compare all at once", auditor.ask("GET", "/my/attestations")[2])
         self.assertIn("This file is empty", auditor.upload("", kind="comparison")[2])
@@ -41,7 +44,9 @@ class BulkPageTests(PortalNetwork):
 
         operator = self.member("operator", people["metering-operator"][1])
         job = operator.upload(HEADER + "".join(days), kind="comparison")[1]
-        self.assertIn("You have attested 4 entries", operator.ask("POST", job, fields(operator.ask("GET", job)[2], job))[2])
+        self.assertIn(
+            "You have attested 4 entries", operator.ask("POST", job, fields(operator.ask("GET", job)[2], job))[2]
+        )
         self.assertEqual(operator.ask("GET", job)[:2], (303, "/my/attestations"))
 
         owner = self.member("school", school)
@@ -69,7 +74,9 @@ class BulkPageTests(PortalNetwork):
         question = judge.ask("POST", "/my/reviews", {"do": "release", "owner": account})[2]
         self.assertIn("You release 2 entries of", question)
         hold("c")
-        self.assertIn("You have released 2 entries", judge.ask("POST", "/my/reviews", fields(question, "/my/reviews"))[2])
+        self.assertIn(
+            "You have released 2 entries", judge.ask("POST", "/my/reviews", fields(question, "/my/reviews"))[2]
+        )
         owner = self.member("owner", developer)
         self.assertIn("Issue all released readings", owner.ask("GET", "/my/reviews")[2])
         self.assertIn("The certificates of 2 entries are issued", owner.ask("POST", "/my/reviews", {"do": "mint"})[2])

@@ -15,9 +15,11 @@ class LargeStatementTests(PortalNetwork):
             *self.developer)
         # Every other device joins on the last day, far beyond the first 10,000 readings.
         rows = [(number, day) for day in range(290) for number in range(devices) if number % 2 == 0 or day == 289]
-        self.drec("reads", "submit", self.write("reads.csv", "device,start,end,wh\n" + "".join(
-            f"H{number},{first + datetime.timedelta(day)},{first + datetime.timedelta(day + 1)},1000\n"
-            for number, day in rows)), *self.developer)
+        # Two files, since the batches of one may arrive in any order.
+        for part in rows[:-devices], rows[-devices:]:
+            self.drec("reads", "submit", self.write("reads.csv", "device,start,end,wh\n" + "".join(
+                f"H{number},{first + datetime.timedelta(day)},{first + datetime.timedelta(day + 1)},1000\n"
+                for number, day in part)), *self.developer)
         series = self.json("lot", "list", "--limit", "1")["items"][0]["range"].rsplit("-", 1)[0]
         names = [f"{series}-{serial}" for serial in range(1, 41, 2)] + [f"{series}-41..{len(rows)}"]
         result = self.drec("redeem", *names, "--beneficiary", "Acme", "--location", "DEU", "--purpose", "Report",
