@@ -16,7 +16,7 @@ extension ProjectCommand {
 
                 Example: drec project enrol rooftops.csv --programme 3 --region US-NJ \
                 --from 2026-06-01 --key developer.key --account A2
-                """, aliases: ["enroll"])
+                """)
         @OptionGroup var signing: SigningOptions
         @Argument(help: "The table, CSV or .xlsx.") var file: String
         @Option(help: "The programme's number; drec programme list has them.") var programme: UInt64

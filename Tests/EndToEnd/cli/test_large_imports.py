@@ -121,14 +121,17 @@ class LargeImportTests(RunningNetwork):
 
         def submit(carry):
             return self.rows(
-                "reads", "submit", file, "--quiet", "--carry", self.path(carry), *self.developer, code=REFUSED
+                "reads", "submit", file, "--carry", self.path(carry), *self.developer, code=REFUSED
             )
 
         with concurrent.futures.ThreadPoolExecutor() as pool:
             both = list(pool.map(submit, ("one.carry", "other.carry")))
         for rows in both:
             self.assertEqual(sorted(row["line"] - DEVICES * DAYS for row in rows["refused"]), [2, 3])
-        self.assertEqual(sum(rows["summary"][0]["accepted"] for rows in both), DEVICES * DAYS)
+        # Both may sign the very same transaction, and then both report it as accepted.
+        entries = [{row["line"]: row["entry"] for row in rows["accepted"] + rows["known"]} for rows in both]
+        self.assertEqual(len(entries[0]), DEVICES * DAYS)
+        self.assertTrue(entries[0] == entries[1], "each row is in one entry")
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
     def test_rows_with_one_time_ask_for_their_length_together(self):

@@ -360,7 +360,7 @@ class PortalAccountTests(PortalNetwork):
             self.assertEqual(ivo.ask("POST", "/my/readings", {**values, **changes})[0], 422, changes)
         status, job, _ = ivo.ask("POST", "/my/readings", values)
         self.assertEqual(status, 303)
-        self.assertIn("812.5 kWh", ivo.ask("GET", job)[2])
+        self.assertIn("812.5\u00a0kWh", ivo.ask("GET", job)[2])
         ivo.ask("POST", job, {})
         processes.poll("it is recorded", lambda: "<h2>Done" in ivo.ask("GET", job)[2])
         self.assertIn("1 recorded", ivo.ask("GET", job)[2])

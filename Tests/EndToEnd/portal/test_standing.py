@@ -43,7 +43,8 @@ class AfterFirstRequest:
         self.requests = 0
 
     def __contains__(self, path):
-        self.requests += path.startswith("/v1/transactions")
+        # The proxy also asks for pairs of a method and a path.
+        self.requests += isinstance(path, str) and path.startswith("/v1/transactions")
         return self.requests > 1
 
 
