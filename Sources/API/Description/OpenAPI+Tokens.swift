@@ -148,6 +148,8 @@ extension OpenAPI {
     }
 
     private static let readingOptions: KeyValuePairs<String, Shape> = [
+        "groupEvidence": .described(
+            .words(["no", "yes"]), "Whether attested devices share entries."),
         "device": .text("The owner's id of the device, if the rows name none."),
         "unit": .described(
             .words(["Wh", "kWh", "MWh", "GWh"]), "The unit, if the rows have none."),

@@ -135,7 +135,9 @@ enum Output {
                 throw ClientFailure.failed("the output cannot be written: \(reason)")
             }
         } catch ClientFailure.refused(let reason) {
-            note("drec: \(reason)")
+            // Scripts written for earlier releases look for the number between blanks.
+            let help = reason.number.map { " Look up \($0) under Refusals in the manual." }
+            note("drec: \(reason)\(help ?? "")")
             throw ExitCode(1)
         } catch let invalid as InvalidRequest {
             for line in invalid.lines { note("drec: \(line)") }

@@ -63,8 +63,6 @@ class BatchLookupTests(PortalNetwork):
     def test_the_requests_of_an_import_do_not_grow_with_its_devices(self):
         results, requests = self.imports(2)
         self.assertEqual([results[index] for index in (0, 1, 3, 4)], [(1, 0, 0), (1, 1, 0), (1, 0, 0), (1, 1, 0)])
-        # A correction also reads the entry that it replaces, in pages of 200 rows.
-        requests[2] += 1
         self.assertEqual(self.imports(201), (results, requests))
 
     def test_a_node_without_the_routes_gives_the_same_results(self):
