@@ -23,6 +23,11 @@ package enum DeviceNaming {
         return Digest.tagged(.meterSerial, Array(shown.uppercased().utf8))
     }
 
+    /// The device that a cell names by its number, such as D5. Digits alone are an owner's name.
+    static func number(in text: String) -> DeviceID? {
+        text.hasPrefix("D") ? DeviceID(argument: text) : nil
+    }
+
     /// Those of some accounts that have a device of this name; none at a node of 0.6.0.
     package static func owners(
         of id: ExternalID, among accounts: [AccountID], _ client: NodeClient

@@ -16,7 +16,7 @@ package struct KeptProfiles {
     private static let suffix = ".profiles-"
     private static let byteLimit = 1_024 * 1_024 * 1_024
     /// Profiles that are on their way to a node together.
-    static let atOnce = 64
+    private static let atOnce = 64
 
     private struct Content: Decodable {
         let format: String

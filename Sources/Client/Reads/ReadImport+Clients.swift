@@ -26,7 +26,7 @@ extension ReadImport {
     }
 
     private static func unknown(_ id: ExternalID) -> ImportProblem {
-        let isNumber = id.text.hasPrefix("D") && DeviceID(argument: id.text) != nil
+        let isNumber = DeviceNaming.number(in: id.text) != nil
         return ImportProblem(
             Phrase("No device with this ID is registered."),
             isNumber ? Phrase("Use the name that you registered it with, not its number.") : nil)

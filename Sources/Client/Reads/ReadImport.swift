@@ -57,7 +57,8 @@ package struct ReadImport: Sendable {
     var exceptional: [Intake.ReadRecord] = []
     /// Records of devices that an attested project has.
     var evidence: [Intake.ReadRecord] = []
-    /// The node's sentence about each of their devices' projects, which is the same for the same.
+    /// For each attested device, the dry run's sentence that names its project and start date.
+    /// Devices with equal sentences can share an entry.
     var assignments: [ExternalID: String] = [:]
     /// Whether rows of this batch were recorded as evidence before.
     var hasKnownEvidence = false

@@ -29,7 +29,7 @@ struct AttestorFile {
             guard let position = file.series.position(of: name), devices[position] == nil else {
                 continue
             }
-            let number = name.text.hasPrefix("D") ? DeviceID(argument: name.text) : nil
+            let number = DeviceNaming.number(in: name.text)
             devices[position] = (unknown(name) ?? number).map { Device(id: $0) }
         }
         table = try ReadingTable()

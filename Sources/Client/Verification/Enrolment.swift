@@ -81,7 +81,7 @@ package struct Enrolment {
         var lines: [DeviceID: Int] = [:]
         var members: [Member] = []
         for row in rows {
-            var device = row.device.hasPrefix("D") ? DeviceID(argument: row.device) : nil
+            var device = DeviceNaming.number(in: row.device)
             if let name = ExternalID(written: row.device) {
                 device = try await recorded.device(name)?.id ?? device
             }
