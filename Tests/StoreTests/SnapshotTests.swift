@@ -98,7 +98,7 @@ struct SnapshotTests {
         #expect(
             try other.store.differences(from: directory.file()) == [
                 "log_tile", "entry", "block", "read", "placement", "account_entry",
-                "device_total", "total", "posting", "source_run", "tally",
+                "device_total", "total", "posting", "source_run", "tally", "read_period",
             ])
         let (totals, before) = try (
             other.store.readNow { try $0.totals(height: Height(0)) },
@@ -199,7 +199,7 @@ struct SnapshotTests {
         #expect(
             try other.store.differences(from: directory.file()) == [
                 "log_tile", "entry", "block", "read", "placement", "account_entry",
-                "device_total", "total", "posting", "source_run", "tally",
+                "device_total", "total", "posting", "source_run", "tally", "read_period",
             ])
         try chain.store.close()
         try other.store.close()

@@ -70,15 +70,10 @@ extension ChainAccess {
     package func reads(
         of device: DeviceID, before: Timestamp?, limit: Int
     ) throws -> [ReadRecord] {
-        try Row.fetchAll(
-            db,
-            sql: """
-                SELECT device, start, end, wh, kind, entry, row FROM read
-                WHERE device = ? AND start < ? ORDER BY start DESC LIMIT ?
-                """,
-            arguments: [
-                device.sql, before.map { min($0.rawValue, maximumRow) } ?? maximumRow, limit,
-            ]
+        let end = Int64(before.map { min($0.rawValue, maximumRow) } ?? maximumRow)
+        return try Row.fetchAll(
+            db.cachedStatement(sql: ReadTable.startedBy + " LIMIT ?3"),
+            arguments: [device.sql, end - 1, limit]
         ).map { readRecord($0) }
     }
 

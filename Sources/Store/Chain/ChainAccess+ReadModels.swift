@@ -66,6 +66,8 @@ extension ChainAccess {
     ) throws {
         var devices: [DeviceID: (wh: UInt64, reads: UInt64)] = [:]
         var rows = RowInserts(try direct(.insertRead), try direct(.insertReads))
+        let insertPeriod = try direct(.insertReadPeriod)
+        var latest: (device: UInt64, period: UInt64) = (0, 0)
         var count: UInt64 = 0
         for (row, window) in applied.windows.enumerated() {
             // A baseline has no window, and so nothing that a query could ask for.
@@ -75,6 +77,13 @@ extension ChainAccess {
                 window.energy.rawValue, UInt64(window.kind.rawValue), applied.index.rawValue,
                 UInt64(row),
             ])
+            let place = (window.device.rawValue, window.start.rawValue / ReadTable.periodSeconds)
+            if place != latest {
+                latest = place
+                insertPeriod.bind(1, latest.device)
+                insertPeriod.bind(2, latest.period)
+                try insertPeriod.run()
+            }
             let sum = devices[window.device] ?? (0, 0)
             devices[window.device] = (sum.wh + window.energy.rawValue, sum.reads + 1)
             count += 1

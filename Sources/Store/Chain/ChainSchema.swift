@@ -13,6 +13,8 @@ enum ChainSchema {
             db in
             for statement in second { try db.execute(sql: statement) }
         }
+        // Newer than those that follow, but they use today's queries of readings.
+        migrator.registerMigration("readings by period", migrate: ReadTable.migrate)
         migrator.registerMigration("totals by status") { db in
             try sumSeries(ChainAccess(db), [.active, .redeemed, .retired])
         }
@@ -203,7 +205,7 @@ enum ChainSchema {
         "read", "placement", "account_entry", "lot_owner", "lot_status", "account_device",
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
         "name", "standing", "registry_retirement", "suspect", "serial", "double_claim",
-        "freeze", "cancellation", "footprint", "account_sum", "device_summary",
+        "freeze", "cancellation", "footprint", "account_sum", "device_summary", "read_period",
     ]
 
     private static let tables = [

@@ -60,11 +60,15 @@ enum DirectSQL: Int, CaseIterable {
     case stateValue, lastLeaf, firstLeaf, leavesUp, leavesDown, setLeaf, removeLeaf
     case bucket, setBucket, removeBucket, bucketRoots
     case entryIndex, entries, insertEntry, recordedRead
-    case insertRead, insertReads, insertPlacement, insertPlacements
+    case insertRead, insertReads, insertReadPeriod, insertPlacement, insertPlacements
     case insertBlock, tile, setTile, lineageEntry
     case insertAccountEntry, addDeviceTotal, addTotal
     case addOwned, takeOwned, forgetOwned, addInStatus, takeInStatus, forgetInStatus
     case addAccountSum, forgetAccountSum, accountSums, deviceSummary, setDeviceSummary
+
+    private static let oneRead = "INSERT INTO read VALUES \(ReadTable.values(ofRows: 1))"
+    private static let manyReads =
+        "INSERT OR FAIL INTO read VALUES \(ReadTable.values(ofRows: RowInserts.rowsAtOnce))"
 
     var text: String {
         switch self {
@@ -95,9 +99,10 @@ enum DirectSQL: Int, CaseIterable {
             INSERT INTO total VALUES (?1, ?2)
             ON CONFLICT (name) DO UPDATE SET value = value + excluded.value
             """
-        case .insertRead: "INSERT INTO read VALUES \(RowInserts.row)"
-        case .insertReads: "INSERT OR FAIL INTO read VALUES \(RowInserts.rows)"
-        case .recordedRead: "SELECT end, wh, entry FROM read WHERE device = ?1 AND start = ?2"
+        case .insertRead: DirectSQL.oneRead
+        case .insertReads: DirectSQL.manyReads
+        case .insertReadPeriod: "INSERT OR IGNORE INTO read_period VALUES (?1, ?2)"
+        case .recordedRead: "SELECT end, wh, entry FROM read WHERE \(ReadTable.key)"
         case .bucketRoots: "SELECT place, root, length(entries) FROM bucket ORDER BY place"
         case .insertPlacement: "INSERT INTO placement VALUES \(RowInserts.row)"
         case .insertPlacements: "INSERT OR FAIL INTO placement VALUES \(RowInserts.rows)"

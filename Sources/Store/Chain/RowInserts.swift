@@ -7,7 +7,7 @@ struct RowInserts {
     static let row = "(?, ?, ?, ?, ?, ?, ?)"
     static let rows = Array(repeating: row, count: rowsAtOnce).joined(separator: ", ")
     private static let columns = 7
-    private static let rowsAtOnce = 25
+    static let rowsAtOnce = 25
 
     private let one: DirectStatement
     private let many: DirectStatement

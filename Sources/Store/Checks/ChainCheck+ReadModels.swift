@@ -19,7 +19,7 @@ extension ChainAccess {
         let device: Int64 = row[0]
         let total = (energy: unsigned(row[1]), reads: unsigned(row[2]))
         let reads = try db.cachedStatement(
-            sql: "SELECT start, end, wh FROM read WHERE device = ? ORDER BY start")
+            sql: "SELECT start, end, wh FROM \(ReadTable.ofDevice) \(ReadTable.oldestFirst)")
         var sum = (energy: UInt64(0), reads: UInt64(0))
         var end: Int64 = 0
         let rows = try Row.fetchCursor(reads, arguments: [device])

@@ -208,15 +208,16 @@ extension ChainAccess {
     private func readings(
         of device: DeviceID, overlapping time: Range<UInt64>, _ seen: inout Footprint
     ) throws -> [ReadRecord] {
+        let first = try reading(of: device, at: time.lowerBound)?.window.start.rawValue
         let statement = try db.cachedStatement(
             sql: """
-                SELECT device, start, end, wh, kind, entry, row FROM read
-                WHERE device = ?1 AND start < ?3 AND end > ?2 AND wh > 0
-                AND start >= ifnull(
-                    (SELECT max(start) FROM read WHERE device = ?1 AND start <= ?2), 0)
+                SELECT \(ReadTable.columns) FROM \(ReadTable.ofDevice) AND wh > 0
+                AND \(ReadTable.starts(from: "?2")) AND \(ReadTable.starts(by: "?3 - 1"))
+                \(ReadTable.oldestFirst)
                 """)
         let found = try Row.fetchAll(
-            statement, arguments: [device.sql, Int64(time.lowerBound), Int64(time.upperBound)]
+            statement,
+            arguments: [device.sql, Int64(first ?? time.lowerBound), Int64(time.upperBound)]
         ).map { readRecord($0) }
         seen.add(time, of: device)
         for read in found { seen.add(read.window) }

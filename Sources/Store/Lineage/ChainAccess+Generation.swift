@@ -62,11 +62,7 @@ extension ChainAccess {
 
     /// The current reading of a device that covers a moment.
     func reading(of device: DeviceID, at time: UInt64) throws -> ReadRecord? {
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT device, start, end, wh, kind, entry, row FROM read
-                WHERE device = ? AND start <= ? ORDER BY start DESC LIMIT 1
-                """)
+        let statement = try db.cachedStatement(sql: ReadTable.startedBy)
         statement.setUncheckedArguments([device.sql, Int64(bitPattern: time)])
         let record = try Row.fetchOne(statement).map { readRecord($0) }
         return record.flatMap { $0.window.end.rawValue > time ? $0 : nil }

@@ -99,8 +99,8 @@ extension ChainAccess {
     ) throws -> [Placement] {
         let reads = try db.cachedStatement(
             sql: """
-                SELECT end, row FROM read
-                WHERE device = ? AND start <= ? ORDER BY start DESC LIMIT 1
+                SELECT end, row FROM \(ReadTable.ofDevice) AND \(ReadTable.starts(by: "?2"))
+                \(ReadTable.latestFirst) LIMIT 1
                 """)
         return try Row.fetchAll(
             db,

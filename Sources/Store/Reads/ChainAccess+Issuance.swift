@@ -19,8 +19,8 @@ extension ChainAccess {
         let entries = try Int64.fetchAll(
             db,
             sql: """
-                SELECT DISTINCT entry FROM read WHERE device = ? AND end > ?
-                ORDER BY entry DESC LIMIT ?
+                SELECT DISTINCT entry FROM \(ReadTable.ofDevice) AND end > ?2
+                ORDER BY entry DESC LIMIT ?3
                 """, arguments: [device.sql, Int64(first.start.rawValue), limits.entries + 1]
         ).map { LogIndex(unsigned($0)) }
         var sum = IssuanceSum(isComplete: entries.count <= limits.entries)

@@ -8,11 +8,7 @@ extension ChainAccess {
     ///
     /// - Parameter limit: the result ends before the period whose readings would exceed this total.
     package func reads(touching periods: [DevicePeriod], limit: Int) throws -> [[ReadRecord]] {
-        let statement = try db.cachedStatement(
-            sql: """
-                SELECT device, start, end, wh, kind, entry, row FROM read
-                WHERE device = ? AND start <= ? ORDER BY start DESC
-                """)
+        let statement = try db.cachedStatement(sql: ReadTable.startedBy)
         var (result, remaining): ([[ReadRecord]], Int) = ([], limit)
         for period in periods {
             let rows = try Row.fetchCursor(

@@ -18,14 +18,18 @@ extension ChainAccess {
             ]
             try run(
                 """
-                INSERT INTO withdrawn SELECT device, start, end, wh, kind, entry, row, ?3 FROM read
-                WHERE device = ?1 AND start = ?2
+                INSERT INTO withdrawn SELECT \(ReadTable.columns), ?3 FROM read
+                WHERE \(ReadTable.key)
                 """, StatementArguments(place + [withdrawal.entry.sql]))
-            try run(
-                "DELETE FROM read WHERE device = ?1 AND start = ?2",
-                StatementArguments(place))
+            try run("DELETE FROM read WHERE \(ReadTable.key)", StatementArguments(place))
             // A read from before a snapshot is not here, its energy is counted all the same.
             let held = UInt64(db.changesCount)
+            try run(
+                """
+                DELETE FROM read_period
+                WHERE device = ?1 AND period = ?2 / \(ReadTable.periodSeconds) AND NOT EXISTS (
+                    SELECT 1 FROM read WHERE period = read_period.period AND device = ?1)
+                """, StatementArguments(place))
             let sum = devices[window.device] ?? (0, 0)
             devices[window.device] = (sum.wh &- window.energy.rawValue, sum.reads &- held)
             count += held
@@ -89,14 +93,18 @@ extension ChainAccess {
     private func window(of row: ReadRow, by entry: LogIndex) throws -> ReadWindow {
         let isWhole = row.kind != .aggregate && row.start.rawValue > 0
         if !isWhole {
-            for table in ["read", "withdrawn"] {
+            let current = """
+                \(ReadTable.ofDevice) AND \(ReadTable.starts(by: "?2")) AND end = ?2 AND entry = ?3
+                \(ReadTable.latestFirst)
+                """
+            let withdrawn = """
+                withdrawn WHERE device = ?1 AND start < ?2 AND end = ?2 AND entry = ?3
+                ORDER BY start DESC
+                """
+            for source in [current, withdrawn] {
                 let found = try Row.fetchOne(
-                    db,
-                    sql: """
-                        SELECT device, start, end, wh, kind, entry, row FROM \(table)
-                        WHERE device = ? AND start < ? AND end = ? AND entry = ?
-                        ORDER BY start DESC LIMIT 1
-                        """, arguments: [row.device.sql, row.end.sql, row.end.sql, entry.sql])
+                    db, sql: "SELECT \(ReadTable.columns) FROM \(source) LIMIT 1",
+                    arguments: [row.device.sql, row.end.sql, entry.sql])
                 if let found { return readRecord(found).window }
             }
         }

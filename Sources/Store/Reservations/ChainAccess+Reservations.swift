@@ -145,6 +145,15 @@ extension ChainAccess {
         }
     }
 
+    package func openAssignment(of device: DeviceID) throws -> OpenAssignment? {
+        guard let (start, given) = try givenTimes(of: device).last,
+            given.end == Timestamp.maximum.rawValue,
+            try message(ProtoProjectValue.self, for: .project(ProjectID(given.project)))?.kind
+                == .attested
+        else { return nil }
+        return OpenAssignment(project: ProjectID(given.project), start: Timestamp(start))
+    }
+
     /// Devices that a reservation asks for, in ascending order; nil where there is no such
     /// reservation.
     ///
