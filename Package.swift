@@ -80,12 +80,13 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-system.git", exact: "1.8.1"),
         // Runs the programs that partners' databases are asked by.
         .package(url: "https://github.com/swiftlang/swift-subprocess.git", exact: "1.0.2"),
+        // An ordered set, which holds a million names in a third of a dictionary's memory.
+        .package(url: "https://github.com/apple/swift-collections.git", exact: "1.6.0"),
 
         // Used only through the packages above; see the target IndirectPackages.
         .package(url: "https://github.com/apple/swift-algorithms.git", exact: "1.2.1"),
         .package(url: "https://github.com/apple/swift-async-algorithms.git", exact: "1.1.4"),
         .package(url: "https://github.com/apple/swift-atomics.git", exact: "1.3.0"),
-        .package(url: "https://github.com/apple/swift-collections.git", exact: "1.6.0"),
         .package(url: "https://github.com/apple/swift-distributed-tracing.git", exact: "1.7.3"),
         .package(url: "https://github.com/apple/swift-http-structured-headers.git", exact: "1.7.0"),
         .package(url: "https://github.com/apple/swift-nio-http2.git", exact: "1.46.0"),
@@ -117,7 +118,6 @@ let package = Package(
                 .product(name: "Algorithms", package: "swift-algorithms"),
                 .product(name: "AsyncAlgorithms", package: "swift-async-algorithms"),
                 .product(name: "Atomics", package: "swift-atomics"),
-                .product(name: "DequeModule", package: "swift-collections"),
                 .product(name: "Tracing", package: "swift-distributed-tracing"),
                 .product(
                     name: "RawStructuredFieldValues", package: "swift-http-structured-headers"),
@@ -194,7 +194,10 @@ let package = Package(
             ], swiftSettings: house),
         .target(
             name: "Intake",
-            dependencies: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf],
+            dependencies: [
+                "Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf,
+                .product(name: "OrderedCollections", package: "swift-collections"),
+            ],
             swiftSettings: house),
         // HTML that is escaped by construction, and how it looks.
         .target(
@@ -425,7 +428,7 @@ let package = Package(
             name: "PortalTests",
             dependencies: [
                 "PageText", "Catalogue", "Ledger", "Markup", "Wire", httpTypes, "Localization",
-                "Portal", "Client", "Workflows", "Intake", "Primitives", grdb,
+                "Portal", "Client", "Workflows", "Intake", "Primitives", grdb, logging,
             ],
             swiftSettings: house),
         .testTarget(

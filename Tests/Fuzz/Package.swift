@@ -17,7 +17,8 @@ let protobuf = Target.Dependency.product(name: "SwiftProtobuf", package: "swift-
 let package = Package(
     name: "fuzz",
     dependencies: [
-        .package(url: "https://github.com/apple/swift-protobuf.git", exact: "1.39.0")
+        .package(url: "https://github.com/apple/swift-protobuf.git", exact: "1.39.0"),
+        .package(url: "https://github.com/apple/swift-collections.git", exact: "1.6.0"),
     ],
     targets: [
         .systemLibrary(name: "CSodium", path: "Sources/CSodium", pkgConfig: "libsodium"),
@@ -54,7 +55,10 @@ let package = Package(
             swiftSettings: fuzzed),
         .target(
             name: "Intake",
-            dependencies: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf],
+            dependencies: [
+                "Localization", "Primitives", "Wire", "CMinizip", "CExpat", protobuf,
+                .product(name: "OrderedCollections", package: "swift-collections"),
+            ],
             swiftSettings: fuzzed),
         .target(
             name: "SampleNetworks", dependencies: ["Ledger", "Primitives", "Wire", protobuf],

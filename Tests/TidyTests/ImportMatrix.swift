@@ -64,7 +64,8 @@ struct ImportMatrix {
             Row("Verifier", level: 3, own: toOne.union(["Merkle"])),
             Row(
                 "Intake", level: 3,
-                own: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat"]),
+                own: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat"],
+                others: ["OrderedCollections", "Synchronization", "Glibc"]),
             Row("Replica", level: 4, own: toThree),
             // Describes what is in the ledger; knows no store, no node and no face.
             Row("Catalogue", level: 4, own: toOne.union(["Localization", "Ledger"])),

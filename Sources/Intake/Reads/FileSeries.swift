@@ -1,60 +1,67 @@
+import OrderedCollections
+import Primitives
+
 /// What a file has of each of its devices.
 ///
-/// A survey takes some 600 bytes, and a fleet's daily file has a million devices with one row each.
-/// So a device's first rows are kept as they are, and surveyed whenever somebody asks.
+/// A survey takes about 1 kB, and a fleet's file has a million devices. So only the first devices
+/// have theirs in memory. The others' rows go to a ``RowLog``, and are surveyed when somebody asks.
 package struct FileSeries: Sendable {
-    private struct Row {
-        let energy: NanoWattHours
-        let time: WrittenTime
-        let end: Int?
+    /// What reading a device's single rows needs to know about all of them.
+    struct Quirks: Hashable {
+        /// The time of a counter's first value, if that is far above all later ones.
+        var tooHighAt: Int?
+        var beginsAsleep = false
+        var offsets: [Int: Int] = [:]
+        var staleDays: Set<Int> = []
     }
 
-    private enum Stored {
-        case rows([Row])
-        /// The place in `surveys`.
-        case surveyed(Int)
-    }
+    private static let surveyedDevices = 10_000
 
-    private static let keptRows = 4
-
-    private var positions: [ExternalID: Int] = [:]
-    private var stored: [Stored] = []
+    private var devices: OrderedSet<ExternalID> = []
     private var surveys: [SeriesSurvey] = []
+    private let log = RowLog()
+    /// Of the devices behind those in `surveys`.
+    private var chains: [RowLog.Chain] = []
+    /// By position, for the devices that have any.
+    private var quirks: [Int: Quirks] = [:]
     private var latestPosition = 0
     /// Rows with a value, of all devices.
     package private(set) var rows = 0
     /// Whether no device has rows on both sides of another device's.
     private(set) var areContiguous = true
+    /// Whether a device has a row that is older than the one before it.
+    private(set) var isUnordered = false
+    /// Devices with the very values of another one, which is the first by name.
+    private(set) var doubles: [ExternalID: ExternalID] = [:]
 
-    package var count: Int { stored.count }
+    package var count: Int { devices.count }
 
-    /// In no particular order.
-    package var keys: some Collection<ExternalID> { positions.keys }
+    /// In the order of their first rows.
+    package var keys: [ExternalID] { devices.elements }
 
     /// In the order of the devices' first rows.
-    package var values: some Collection<SeriesSurvey> { stored.indices.lazy.map { self[$0] } }
+    package var values: some Collection<SeriesSurvey> { (0..<count).lazy.map { self[$0] } }
 
-    /// In no particular order.
     var all: some Collection<(id: ExternalID, survey: SeriesSurvey)> {
-        positions.lazy.map { (id: $0.key, survey: self[$0.value]) }
+        devices.indices.lazy.map { (id: devices[$0], survey: self[$0]) }
     }
 
     /// In the order of the devices' names.
     package var byName: some Collection<(id: ExternalID, survey: SeriesSurvey)> {
-        positions.sorted { $0.key < $1.key }.lazy.map { (id: $0.key, survey: self[$0.value]) }
+        devices.indices.sorted { devices[$0] < devices[$1] }.lazy.map {
+            (id: devices[$0], survey: self[$0])
+        }
     }
 
     /// The number of devices whose first row comes before this one's.
-    package func position(of id: ExternalID) -> Int? { positions[id] }
+    package func position(of id: ExternalID) -> Int? { devices.firstIndex(of: id) }
 
-    subscript(id: ExternalID) -> SeriesSurvey? { positions[id].map { self[$0] } }
+    func quirks(of id: ExternalID) -> Quirks? {
+        quirks.isEmpty ? nil : position(of: id).flatMap { quirks[$0] }
+    }
 
     private subscript(position: Int) -> SeriesSurvey {
-        switch stored[position] {
-        case .surveyed(let place): surveys[place]
-        case .rows(let rows):
-            rows.reduce(into: SeriesSurvey()) { $0.add($1.time, $1.energy, until: $1.end) }
-        }
+        position < surveys.count ? surveys[position] : log.survey(chains[position - surveys.count])
     }
 
     /// - Parameter end: of the row's window, where it tells both.
@@ -62,22 +69,48 @@ package struct FileSeries: Sendable {
         _ id: ExternalID, _ time: WrittenTime, _ energy: NanoWattHours, until end: WrittenTime?
     ) {
         rows += 1
-        let row = Row(energy: energy, time: time, end: end?.axis)
-        guard let position = positions[id] else {
-            (positions[id], latestPosition) = (stored.count, stored.count)
-            return stored.append(.rows([row]))
-        }
-        if position != latestPosition { areContiguous = false }
+        let (isNew, position) = devices.append(id)
+        if !isNew, position != latestPosition { areContiguous = false }
         latestPosition = position
-        switch stored[position] {
-        case .rows(let rows) where rows.count < FileSeries.keptRows:
-            stored[position] = .rows(rows + [row])
-        case .rows:
-            var survey = self[position]
-            survey.add(time, energy, until: row.end)
-            stored[position] = .surveyed(surveys.count)
-            surveys.append(survey)
-        case .surveyed(let place): surveys[place].add(time, energy, until: row.end)
+        let place = position - FileSeries.surveyedDevices
+        guard place >= 0 else {
+            if isNew { surveys.append(SeriesSurvey()) }
+            return surveys[position].add(time, energy, until: end?.axis)
+        }
+        let row = RowLog.Row(energy: energy, time: time, end: end?.axis ?? .min)
+        if isNew {
+            chains.append(log.append(row, to: nil))
+        } else {
+            chains[place] = log.append(row, to: chains[place])
+        }
+    }
+
+    /// Call it after the last row.
+    mutating func finish() {
+        // A fleet's devices mostly have the same offsets, which then share their memory.
+        var distinct: Set<Quirks> = []
+        var likenesses: [(likeness: SeriesSurvey.Likeness, position: Int)] = []
+        for position in 0..<count {
+            let survey = self[position]
+            let found = Quirks(
+                tooHighAt: survey.beginsTooHigh ? survey.first : nil,
+                beginsAsleep: survey.beginsAsleep, offsets: survey.offsets,
+                staleDays: survey.staleDays)
+            if found != Quirks() { quirks[position] = distinct.insert(found).memberAfterInsert }
+            if let likeness = survey.likeness { likenesses.append((likeness, position)) }
+            isUnordered = isUnordered || survey.isUnordered
+        }
+        likenesses.sort { $0.likeness < $1.likeness }
+        var shared: [Int: SeriesSurvey.Likeness] = [:]
+        for (one, next) in zip(likenesses, likenesses.dropFirst())
+        where one.likeness == next.likeness {
+            (shared[one.position], shared[next.position]) = (one.likeness, one.likeness)
+        }
+        guard !shared.isEmpty else { return }
+        var first: [SeriesSurvey.Likeness: ExternalID] = [:]
+        let alike = shared.map { (devices[$0.key], $0.value) }
+        for (id, likeness) in alike.sorted(by: { $0.0 < $1.0 }) {
+            if let other = first[likeness] { doubles[id] = other } else { first[likeness] = id }
         }
     }
 }

@@ -14,7 +14,8 @@ package struct ReadFile: Sendable {
     /// By device, what the file has of it.
     package private(set) var series = FileSeries()
     /// Devices with the very values of another one, which most likely are one meter.
-    package private(set) var doubles: [ExternalID: ExternalID] = [:]
+    /// Lanterns of one size that are paid for alike are many lanterns all the same.
+    package var doubles: [ExternalID: ExternalID] { isDerived ? [:] : series.doubles }
     /// Rows without a value, and rows that are no reads.
     package private(set) var blankRows = 0
     package private(set) var skippedRows = 0
@@ -71,8 +72,6 @@ package struct ReadFile: Sendable {
         (assumedRows, failedRows, isDerived) = (payments.assumedRows, payments.failedRows, true)
         overlapDays = payments.overlapSeconds / Timestamp.secondsPerDay
         try survey(reader.options)
-        // Lanterns of one size that are paid for alike are many lanterns all the same.
-        doubles = [:]
     }
 
     /// Payments that count for the usual number of days, since they name none.
@@ -85,7 +84,7 @@ package struct ReadFile: Sendable {
 
     /// Whether the rows must be put in order first: a counter counts from the one before it, and
     /// portals like to begin with today.
-    var isSorted: Bool { kind != .energy && series.values.contains(where: \.isUnordered) }
+    var isSorted: Bool { kind != .energy && series.isUnordered }
 
     /// Whether ``ReadRows`` gives all rows of one device before those of the next.
     package var isByDevice: Bool { series.areContiguous && (series.count < 2 || !isSorted) }
@@ -243,13 +242,9 @@ package struct ReadFile: Sendable {
             }
             return true
         }
+        series.finish()
         self.firstProblem = firstProblem
         (self.series, blankRows, skippedRows, problemRows) = (series, blank, skipped, problems)
-        var seen: [SeriesSurvey.Likeness: ExternalID] = [:]
-        let likenesses = series.all.compactMap { id, survey in survey.likeness.map { (id, $0) } }
-        for (id, likeness) in likenesses.sorted(by: { $0.0 < $1.0 }) {
-            if let other = seen[likeness] { doubles[id] = other } else { seen[likeness] = id }
-        }
         guard meters.count < 2 else {
             let name = columns.name(columns.device) ?? "device"
             throw .question(.severalDevices(column: name, names: meters.sorted()))

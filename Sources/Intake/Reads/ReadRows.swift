@@ -102,8 +102,8 @@ package struct ReadRows {
         let columns = file.columns
         if columns.hasWindows || columns.kind != nil || file.kind == .counter {
             guard let read = try windowed(value, record) else { return nil }
-            if file.kind == .counter, let series = file.series[value.device], series.beginsTooHigh,
-                value.key?.time == series.first
+            if file.kind == .counter, let time = file.series.quirks(of: value.device)?.tooHighAt,
+                value.key?.time == time
             {
                 throw file.reader.problem(
                     columns.energies.first?.column, record,
@@ -112,7 +112,7 @@ package struct ReadRows {
             // An inverter that sleeps shows 0, from which nothing is counted.
             let isAsleep =
                 file.kind == .counter && read.nanoWattHours.rawValue == 0
-                && file.series[value.device]?.beginsAsleep == true
+                && file.series.quirks(of: value.device)?.beginsAsleep == true
             return isAsleep && counters[value.device] == nil ? nil : read
         }
         guard let stamp = value.start else {
@@ -140,7 +140,7 @@ package struct ReadRows {
                 // The neighbouring row or the time zone knows whether the clocks change.
                 let isZone = value.zone.offset(at: stamp.axis) == offset
                 let zoned = isZone ? value.zone.offset(at: wall - offset) : offset
-                seconds = wall - (file.series[value.device]?.offsets[wall] ?? zoned)
+                seconds = wall - (file.series.quirks(of: value.device)?.offsets[wall] ?? zoned)
             }
             do {
                 shifted = try WrittenTime.timestamp(seconds)
@@ -237,7 +237,8 @@ package struct ReadRows {
             return record.read(value, last.time, moment, gain)
         }
         let isFirstOfDay = counters[value.device].map { $0.time < start } ?? true
-        let isStale = file.series[value.device]?.staleDays.contains(stamp.dayNumber) == true
+        let isStale =
+            file.series.quirks(of: value.device)?.staleDays.contains(stamp.dayNumber) == true
         guard start < moment, !(isFirstOfDay && isStale) else { return nil }
         let from = counters[value.device].map { max($0.time, start) } ?? start
         return from < moment ? record.read(value, from, moment, value.energy) : nil

@@ -21,9 +21,13 @@ package struct SeriesSurvey: Sendable {
     private(set) var isUnordered = false
 
     /// What two devices have in common whose rows are the same, in whatever order.
-    struct Likeness: Hashable {
+    struct Likeness: Hashable, Comparable {
         fileprivate let rows: Int
         fileprivate let digest: UInt64
+
+        static func < (one: Likeness, other: Likeness) -> Bool {
+            (one.digest, one.rows) < (other.digest, other.rows)
+        }
     }
 
     /// A sum over all rows with energy, in which each time and value leaves its mark.

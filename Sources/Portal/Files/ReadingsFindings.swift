@@ -104,7 +104,7 @@ extension ReadingsFindings {
     private mutating func findDevices(_ forecast: ReadForecast) async throws -> [Device] {
         var all: [Device] = []
         var recorded = forecast.recorded
-        try await recorded.clients?.prepare(for: Array(forecast.file.series.keys))
+        try await recorded.clients?.prepare(for: forecast.file.series.keys)
         for (id, survey) in forecast.file.series.byName {
             let checked = forecast.series[id]
             let preview = DevicePreview(id, survey, in: forecast.file, device: checked?.device)
