@@ -74,7 +74,9 @@ extension Signer {
                     decided.append(([others.remove(at: refused.index)], .refused(refused.reason)))
                     again += others.batched(upTo: refusals < Signer.resends ? .max : 1)
                         .map { ($0, refusals + 1) }
-                case .failure(let error): failure = failure ?? error
+                case .failure(let error):
+                    // Callers take a refusal to mean that nothing can still become final.
+                    if failure.map({ Signer.refusal($0) != nil }) ?? true { failure = error }
                 }
             }
             open.replaceSubrange(..<results.count, with: again)
@@ -83,7 +85,7 @@ extension Signer {
         }
     }
 
-    private static func refusal(_ error: any Error) -> FailureReason? {
+    static func refusal(_ error: any Error) -> FailureReason? {
         if let doubt = error as? Unconfirmed {
             return FailureReason(doubt.phrase, advice: "Give --yes to do it.")
         }

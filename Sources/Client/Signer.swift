@@ -49,8 +49,9 @@ package struct Signer: Sendable {
     /// transaction. It asks again only where another program has taken a nonce.
     package func forManyTransactions() async throws -> Signer {
         var signer = self
-        signer.knownGenesis = try await genesis()
+        async let network = genesis()
         for key in keys { signer.knownNonces[key.publicKey] = try await nextNonce(of: key) }
+        signer.knownGenesis = try await network
         return signer
     }
 

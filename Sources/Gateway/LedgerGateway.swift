@@ -68,6 +68,8 @@ package protocol LedgerGateway: Sendable {
     func key(_ key: PublicKey) async throws -> KeyRecord?
     /// The device of each hash of an external id.
     func devices(externalIDs hashes: [Digest]) async throws -> [DeviceRecord?]
+    /// For each device the attested project that it feeds without an end date.
+    func openAssignments(of devices: [DeviceID]) async throws -> [OpenAssignment?]
     /// Each period's readings, newest first, for as many periods as fit into `limit` readings.
     func reads(touching periods: [DevicePeriod], limit: Int) async throws -> [[ReadRecord]]
     /// The latest months first.

@@ -28,6 +28,10 @@ package protocol ListedGateway: LedgerGateway {
 extension ListedGateway {
     package var toldCount: ListCount? { nil }
 
+    package func openAssignments(of devices: [DeviceID]) async throws -> [OpenAssignment?] {
+        devices.map { _ in nil }
+    }
+
     package func reads(
         touching periods: [DevicePeriod], limit: Int
     ) async throws -> [[ReadRecord]] {

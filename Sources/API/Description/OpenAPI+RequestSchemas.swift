@@ -25,7 +25,16 @@ extension OpenAPI {
             "effective": seconds, "meterClaimedUntil": seconds,
         ]),
         "Likenesses": .object(["likenesses": .list(.hash)]),
-        "ResolvedLikenesses": .object(["index": requestIndices]),
+        "ResolvedLikenesses": .object([
+            "resolved": .described(.small, "The likenesses that fitted; request the others again."),
+            "index": requestIndices, "device": .list(.number), "owner": .list(.number),
+            "buyer": .described(.list(.number), "0 unless the device was sold."),
+            "status": .described(.list(.small), "DeviceStatus of state.proto."),
+        ]),
+        "ResolvedAssignments": .object([
+            "resolved": .small, "index": requestIndices, "project": .list(.number),
+            "start": seconds,
+        ]),
         "DevicePeriods": .object(["device": .list(.natural), "start": seconds, "end": seconds]),
         "ResolvedReads": .object([
             "resolved": .described(.small, "The periods that fitted; request the others again."),

@@ -4,13 +4,12 @@ import Localization
 import Primitives
 import Wire
 
-/// Look-ups of 5,000 items per request, on the member port. Each returns nil for a node of 0.6.0.
+/// Look-ups of 5,000 items per request, on the member port. A node of 0.6.0 answers none.
 extension NodeClient {
     /// The devices that have these hashes of external ids. Unknown hashes are omitted.
     func resolve(_ hashes: [Digest]) async throws -> [Digest: ResolvedDevice]? {
         var devices: [Digest: ResolvedDevice] = [:]
-        for offset in stride(from: 0, to: hashes.count, by: DevicePeriod.requestLimit) {
-            let batch = hashes[offset...].prefix(DevicePeriod.requestLimit)
+        for batch in hashes.batched(upTo: DevicePeriod.requestLimit) {
             let body: CanonicalJSON = ["externalIdHashes": .array(batch.map { .string($0.hex) })]
             guard let found = try await post(body, to: MemberResource.resolvedDevices) else {
                 return nil
@@ -18,7 +17,7 @@ extension NodeClient {
             try Self.check(found.index, below: batch.count, columns: found.columnLengths)
             for (row, index) in found.index.enumerated() {
                 let claimed = found.meterClaimedUntil[row]
-                devices[batch[offset + index]] = ResolvedDevice(
+                devices[batch[index]] = ResolvedDevice(
                     id: DeviceID(found.device[row]), owner: AccountID(found.owner[row]),
                     country: found.country[row], capacityWatts: found.capacityWatts[row],
                     longitudeHundredths: found.longitudeHundredths[row],
@@ -31,19 +30,47 @@ extension NodeClient {
         return devices
     }
 
-    /// The likenesses that no registered device has.
-    func unregistered(among likenesses: [PlantLikeness]) async throws -> Set<PlantLikeness>? {
-        var absent = Set(likenesses)
-        for offset in stride(from: 0, to: likenesses.count, by: DevicePeriod.requestLimit) {
-            let batch = likenesses[offset...].prefix(DevicePeriod.requestLimit)
+    /// The devices of each likeness. One with more devices than a response takes is omitted.
+    func resolve(_ likenesses: [PlantLikeness]) async throws -> [PlantLikeness: [DeviceTwins.Twin]]?
+    {
+        var (devices, open) = ([PlantLikeness: [DeviceTwins.Twin]](), likenesses[...])
+        while !open.isEmpty {
+            let batch = Array(open.prefix(DevicePeriod.requestLimit))
             let body: CanonicalJSON = ["likenesses": .array(batch.map { .string($0.hash.hex) })]
             guard let found = try await post(body, to: MemberResource.resolvedLikenesses) else {
                 return nil
             }
-            try Self.check(found.index, below: batch.count, columns: [])
-            for index in found.index { absent.remove(batch[offset + index]) }
+            try Self.check([found.resolved], below: batch.count + 1, columns: [])
+            try Self.check(found.index, below: found.resolved, columns: found.columnLengths)
+            for likeness in batch.prefix(found.resolved) { devices[likeness] = [] }
+            for (row, index) in found.index.enumerated() {
+                devices[batch[index]]?.append(
+                    DeviceTwins.Twin(
+                        id: DeviceID(found.device[row]), owner: AccountID(found.owner[row]),
+                        isActive: found.status[row] == ProtoDeviceStatus.active.rawValue,
+                        isSold: found.buyer[row] > 0))
+            }
+            open.removeFirst(max(1, found.resolved))
         }
-        return absent
+        return devices
+    }
+
+    /// The attested project of each device that feeds one without an end date.
+    func openAssignments(of devices: [DeviceID]) async throws -> [DeviceID: OpenAssignment] {
+        var assignments: [DeviceID: OpenAssignment] = [:]
+        try await forEachAhead(devices.batched(upTo: DevicePeriod.requestLimit)) { batch in
+            let body: CanonicalJSON = ["device": .array(batch.map { .unsigned($0.rawValue) })]
+            return try await post(body, to: MemberResource.resolvedAssignments)
+        } take: { batch, found in
+            guard let found else { return }
+            try Self.check(
+                found.index, below: batch.count, columns: [found.project.count, found.start.count])
+            for (row, index) in found.index.enumerated() {
+                assignments[batch[index]] = OpenAssignment(
+                    project: ProjectID(found.project[row]), start: Timestamp(found.start[row]))
+            }
+        }
+        return assignments
     }
 
     /// For each period the readings that overlap or touch it, latest first.

@@ -33,6 +33,8 @@ package struct DeviceImport {
     private var changes: [(row: DeviceRow, comparison: DeviceComparison)] = []
     /// The batch's devices as they were before it, with nil for new ones. Each serves one row.
     private var resolved: [ExternalID: V1.Device?] = [:]
+    /// What was found for the next batch.
+    private var ahead: DeviceLookup.Found?
 
     package init(
         _ signer: Signer, channel: ProtoChannel, acceptsDoubts: Bool = false,
@@ -52,8 +54,12 @@ package struct DeviceImport {
         let registration: ProtoDeviceRegistration
     }
 
-    package mutating func register(_ items: [Result<DeviceRow, RowProblem>]) async throws {
-        try await resolve(items.compactMap { try? $0.get() })
+    /// - Parameter next: the following call's items, which are looked up while these are submitted.
+    package mutating func register(
+        _ items: [Result<DeviceRow, RowProblem>], before next: [Result<DeviceRow, RowProblem>] = []
+    ) async throws {
+        let found = if let ahead { ahead } else { try await lookup(items).run() }
+        (resolved, twins.prepared, ahead) = (found.devices, found.twins, nil)
         var candidates: [Candidate] = []
         for item in items {
             switch item {
@@ -64,26 +70,20 @@ package struct DeviceImport {
         }
         try await submitChanges()
         guard !candidates.isEmpty else { return }
+        // A look-up of a name that is being registered would be out of date when it is used.
+        let isIndependent = Set(candidates.map(\.row.externalID))
+            .isDisjoint(with: next.compactMap { try? $0.get().externalID })
+        let following = isIndependent && !next.isEmpty ? lookup(next) : nil
+        async let foundAhead = following?.run()
         let profiles = candidates.compactMap(\.profile)
         try await KeptProfiles.keeping(profiles, signer) { try await submit(candidates, $0) }
+        ahead = try await foundAhead
     }
 
-    /// Looks the rows' devices and twins up together. With a node of 0.6.0 each row asks by itself.
-    private mutating func resolve(_ rows: [DeviceRow]) async throws {
-        resolved = [:]
-        let hashes = rows.map { DeviceNaming.hash(of: $0.externalID, owner: signer.account) }
-        guard let found = try await signer.client.resolve(hashes) else { return }
-        let devices = try await signer.client.devices(found.values.map(\.id))
-        var new: [ProtoDeviceDetails] = []
-        for (row, hash) in zip(rows, hashes) {
-            if let id = found[hash]?.id {
-                if let device = devices[id] { resolved[row.externalID] = device }
-            } else {
-                resolved[row.externalID] = .some(nil)
-                new.append(row.details)
-            }
+    private func lookup(_ items: [Result<DeviceRow, RowProblem>]) -> DeviceLookup {
+        DeviceLookup(items.compactMap { try? $0.get() }, signer) {
+            !acceptsDoubts && !twins.isChecked($0)
         }
-        if !acceptsDoubts { try await twins.prepare(for: new) }
     }
 
     private mutating func device(_ id: ExternalID, _ hash: Digest) async throws -> V1.Device? {
@@ -137,7 +137,7 @@ package struct DeviceImport {
                     """,
                     ["device": twin.id.description, "owner": twin.owner.description]))
         }
-        let wasSold = twin?.buyer != nil
+        let wasSold = twin?.isSold == true
         if wasSold { doubts.append(Phrase("It was sold, and its buyer can take it over.")) }
         if twins.isRepeated(row.details) {
             signer.client.note(

@@ -4,21 +4,29 @@ import Wire
 
 /// Finds registered devices that look like the same plant, which could be certified twice.
 struct DeviceTwins {
+    /// A registered device of a likeness.
+    struct Twin {
+        let id: DeviceID
+        let owner: AccountID
+        let isActive: Bool
+        let isSold: Bool
+    }
+
     private let client: NodeClient
     private let owner: AccountID
     /// The device that makes a likeness doubtful.
-    private var twins: [PlantLikeness: V1.Device] = [:]
+    private var twins: [PlantLikeness: Twin] = [:]
     /// The likenesses that were looked up. A set, since most of a million have no twin.
     private var checked: Set<PlantLikeness> = []
     /// For a node without the index: devices by the list that they were read from.
-    private var lists: [String: [PlantLikeness: [V1.Device]]] = [:]
+    private var lists: [String: [PlantLikeness: [Twin]]] = [:]
     /// The number of rows of this import with each likeness.
     private var rows: [PlantLikeness: Int] = [:]
     /// Devices that rows of this import name. They are no twins, or a repeated import would refuse
     /// rows that an uninterrupted one registers.
     private var named: Set<DeviceID> = []
-    /// Likenesses of the current batch that no registered device has.
-    private var unregistered: Set<PlantLikeness> = []
+    /// The devices of the current batch's likenesses, so that its rows need no request.
+    var prepared: [PlantLikeness: [Twin]] = [:]
 
     init(_ client: NodeClient, owner: AccountID) {
         self.client = client
@@ -27,11 +35,7 @@ struct DeviceTwins {
 
     mutating func exempt(_ device: DeviceID) { named.insert(device) }
 
-    /// Looks a batch up together, so that only the rows that may have a twin cost a request.
-    mutating func prepare(for details: [ProtoDeviceDetails]) async throws {
-        let new = Set(details.compactMap(PlantLikeness.init).filter { !checked.contains($0) })
-        unregistered = try await client.unregistered(among: Array(new)) ?? []
-    }
+    func isChecked(_ likeness: PlantLikeness) -> Bool { checked.contains(likeness) }
 
     /// Counts a row, and returns whether it is the second one of a plant from 10 kW up.
     mutating func isRepeated(_ details: ProtoDeviceDetails) -> Bool {
@@ -43,15 +47,13 @@ struct DeviceTwins {
     }
 
     /// Another account's active device of the same likeness; from 10 kW up any such device.
-    mutating func twin(of details: ProtoDeviceDetails) async throws -> V1.Device? {
+    mutating func twin(of details: ProtoDeviceDetails) async throws -> Twin? {
         guard let likeness = PlantLikeness(details) else { return nil }
         if checked.contains(likeness) { return twins[likeness] }
         let twin = try await devices(like: details, likeness).first { item in
-            guard item.details.flatMap(PlantLikeness.init) == likeness,
-                !named.contains(item.id)
-            else { return false }
+            guard !named.contains(item.id) else { return false }
             return details.capacityWatts >= PlantLikeness.distinctWatts
-                || item.owner != owner && item.status == .active
+                || item.owner != owner && item.isActive
         }
         checked.insert(likeness)
         twins[likeness] = twin
@@ -60,27 +62,36 @@ struct DeviceTwins {
 
     private mutating func devices(
         like details: ProtoDeviceDetails, _ likeness: PlantLikeness
-    ) async throws -> [V1.Device] {
-        guard !unregistered.contains(likeness) else { return [] }
+    ) async throws -> [Twin] {
+        if let found = prepared[likeness] { return found }
         if lists.isEmpty,
             let found = try await client.allIfSupported(.devices(likeness: likeness.hash))
         {
-            return found
+            return found.filter { $0.details.flatMap(PlantLikeness.init) == likeness }.map(
+                Twin.init)
         }
         let year = CivilDay(Timestamp(details.commissioned)).year
         let list = ListResource.devices(
             country: CountryCode(details.country), kind: details.kind,
             commissioned: UInt32(clamping: year))
         if lists[list.path] == nil {
-            var table: [PlantLikeness: [V1.Device]] = [:]
+            var table: [PlantLikeness: [Twin]] = [:]
             try await client.forEach(list) { item in
                 if let key = item.details.flatMap(PlantLikeness.init) {
-                    table[key, default: []].append(item)
+                    table[key, default: []].append(Twin(item))
                 }
                 return true
             }
             lists[list.path] = table
         }
         return lists[list.path]?[likeness] ?? []
+    }
+}
+
+extension DeviceTwins.Twin {
+    fileprivate init(_ device: V1.Device) {
+        self.init(
+            id: device.id, owner: device.owner, isActive: device.status == .active,
+            isSold: device.buyer != nil)
     }
 }

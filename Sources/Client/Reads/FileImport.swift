@@ -26,8 +26,10 @@ package struct FileImport {
 
     private typealias Group = TaskGroup<(number: Int, Finished)>
 
-    /// Each may have a quarter of a key's nonces in use; the last quarter is left to others.
-    private static let batchesAtOnce = 3
+    /// A batch takes three round trips, during which the others must keep the node busy.
+    private static let batchesAtOnce = 6
+    /// The nonces that all batches may have in use. A quarter of the key's is left to others.
+    private static let nonces = Int(LedgerLimits.nonceWindow) * 3 / 4
 
     private let file: ReadFile
     private let batchSize: Int
@@ -48,7 +50,10 @@ package struct FileImport {
         batchSize = LedgerLimits.readsPerTransaction * min(owners, 10)
         // Corrections ask the user, and only one account's carry file can be held at a time.
         let isSerial = importer.plan.replaces || importer.plan.corrects != nil || owners > 1
-        idle = Array(repeating: importer, count: isSerial ? 1 : FileImport.batchesAtOnce)
+        let width = isSerial ? 1 : min(FileImport.batchesAtOnce, file.rowCount / batchSize + 1)
+        var importer = importer
+        importer.transactionsAtOnce = min(Signer.atOnce, FileImport.nonces / width)
+        idle = Array(repeating: importer, count: width)
     }
 
     /// - Parameter report: is told of the batches in their order. After a failure it still hears

@@ -22,8 +22,9 @@ extension ReadImport {
         var open = parts.map { (records: $0, refusals: 0) }[...]
         let signer = signer
         while !open.isEmpty {
-            try await settleFractions(of: open.prefix(Signer.atOnce).flatMap(\.records))
-            let wholes = open.prefix(Signer.atOnce).map { whole($0.records) }
+            let next = open.prefix(transactionsAtOnce).map(\.records)
+            try await settleFractions(of: next.joined())
+            let wholes = next.map { whole($0) }
             var bytes: [Int: Data] = [:]
             let results = try await signer.submit(
                 firstOf: try wholes.map {

@@ -45,6 +45,8 @@ package struct ReadImport: Sendable {
     ]
 
     var signer: Signer
+    /// This copy's share of the key's nonces.
+    var transactionsAtOnce: Int = Signer.atOnce
     let plan: Plan
     let carryPath: (@Sendable (AccountID) -> String)?
     var carryFile: CarryFile?
@@ -80,13 +82,14 @@ package struct ReadImport: Sendable {
         _ signer: Signer, recorded: RecordedReads, plan: Plan,
         carries: (@Sendable (AccountID) -> String)?
     ) async throws {
+        async let account = signer.client.find(.account(signer.account))
         self.signer = plan.isDryRun ? signer : try await signer.forManyTransactions()
         self.plan = plan
         self.recorded = recorded
         carryPath = carries
         report = ReadReport(isQuiet: plan.isQuiet)
         // Check the account first, or every row would report an unknown device.
-        guard try await signer.client.find(.account(signer.account)) != nil else {
+        guard try await account != nil else {
             throw ClientFailure.refused(
                 FailureReason(
                     .accountUnknown,
@@ -112,7 +115,7 @@ package struct ReadImport: Sendable {
 
     mutating func submit(_ items: [ReadRows.Item]) async throws {
         (replaced, withKnownCounter, assignments) = ([], [], [:])
-        recorded.forgetDevices()
+        recorded.forgetDevices(exceptOf: Array(waiting.values.joined()))
         let known = try await ofKnownDevices(items)
         for (owner, records) in byOwner(known) {
             try await submit(records, of: owner, isLast: false)

@@ -28,8 +28,8 @@ package struct RecordedReads: Sendable {
         package let read: Read?
     }
 
-    /// Most devices that are remembered.
-    private static let deviceLimit = 20_000
+    /// Most devices that are remembered from one batch to the next.
+    private static let deviceLimit = 2_000
     /// Most entries whose rows are remembered: a batch may have a device's days of two months.
     private static let entryLimit = 64
 
@@ -61,9 +61,15 @@ package struct RecordedReads: Sendable {
 
     // MARK: Devices
 
-    /// Makes room where too many devices are remembered; none of a batch must be in use.
-    package mutating func forgetDevices() {
-        if devices.count > RecordedReads.deviceLimit { (devices, unclearOwners) = ([:], [:]) }
+    /// Frees memory between batches.
+    ///
+    /// - Parameter waiting: rows of earlier batches, whose devices are still needed.
+    package mutating func forgetDevices(exceptOf waiting: [Intake.ReadRecord] = []) {
+        if devices.count > RecordedReads.deviceLimit {
+            let needed = Set(waiting.map(\.externalID))
+            devices = needed.reduce(into: [:]) { $0[$1] = devices[$1] }
+            unclearOwners = [:]
+        }
         fileCounters = [:]
     }
 

@@ -50,24 +50,19 @@ package struct Enrolment {
         let facilities = Dictionary(grouping: members) {
             ProjectRecord.hash(ofFacility: $0.row.facility)
         }.values.sorted { $0[0].row.line < $1[0].row.line }
-        let lists = try await projects(of: facilities, signer, report).flatMap { project, members in
-            members.sorted { $0.device < $1.device }.map { (project: project, member: $0) }
-                .batched(upTo: LedgerLimits.devicesPerTransaction)
+        let projects = try await projects(of: facilities, signer, report)
+        var places: [DeviceID: (row: Row, project: ProjectID)] = [:]
+        for (project, members) in projects {
+            for member in members { places[member.device] = (member.row, project) }
         }
-        try await signer.submit(lists: lists, in: "devices", channel: .csv) { items in
-            .assignDevices(.init(items.map(\.member.device), to: items[0].project, from: from))
-        } report: { results in
-            for (items, result) in results {
-                for (project, member) in items {
-                    switch result {
-                    case .done(let receipt):
-                        report(member.row, .enrolled(project, entry: receipt.index))
-                    case .refused(let reason):
-                        report(
-                            member.row,
-                            reason.code == .alreadySo ? .known(project) : .refused(reason))
-                    }
-                }
+        try await signer.assign(
+            projects.map { ($0, $1.map(\.device)) }, from: from, channel: .csv
+        ) { device, result in
+            guard let (row, project) = places[device] else { return }
+            switch result {
+            case .assigned(let entry): report(row, .enrolled(project, entry: entry))
+            case .known: report(row, .known(project))
+            case .refused(let reason): report(row, .refused(reason))
             }
         }
     }

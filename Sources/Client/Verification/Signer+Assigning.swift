@@ -1,3 +1,4 @@
+import Catalogue
 import Ledger
 package import Primitives
 package import Wire
@@ -14,20 +15,85 @@ extension ProtoAssignDevices {
     }
 }
 
+/// What became of one device of a set that was to be assigned.
+package enum AssignmentResult {
+    case assigned(entry: LogIndex)
+    case known
+    case refused(FailureReason)
+}
+
 extension Signer {
     /// Assigns any number of devices. One that is refused does not stop the others.
+    ///
+    /// - Parameter groups: each device once; no project for devices that leave theirs.
     package func assign(
-        _ devices: [DeviceID], to project: ProjectID?, from: Timestamp,
-        report: (DeviceID, BulkResult) -> Void
+        _ groups: [(project: ProjectID?, devices: [DeviceID])], from: Timestamp,
+        channel: ProtoChannel, report: (DeviceID, AssignmentResult) -> Void
     ) async throws {
-        try await forManyTransactions().submit(
-            lists: devices.sorted().batched(upTo: LedgerLimits.devicesPerTransaction),
-            in: "devices", channel: .cli
-        ) { devices in
-            .assignDevices(ProtoAssignDevices(devices, to: project, from: from))
-        } report: { results in
-            for (devices, result) in results {
-                for device in devices { report(device, result) }
+        // The ledger would refuse them one by one, and for their date once they have readings.
+        let current = try await client.openAssignments(of: groups.flatMap(\.devices))
+        var settled: Set<DeviceID> = []
+        func settle(_ device: DeviceID, _ result: AssignmentResult) {
+            settled.insert(device)
+            report(device, result)
+        }
+        for (project, devices) in groups {
+            for device in devices {
+                guard let open = current[device], open.project == project, open.start <= from
+                else { continue }
+                settle(device, .known)
+            }
+        }
+        func lists() -> [[Assigned]] {
+            groups.flatMap { project, devices in
+                devices.filter { !settled.contains($0) }.sorted().map { (project, $0) }
+                    .batched(upTo: LedgerLimits.devicesPerTransaction)
+            }
+        }
+        do {
+            try await assign(lists(), from: from, channel, report: settle)
+        } catch is Unconfirmed {
+            let check = ClaimGuard(signer: self, genesis: try await genesis(), channel: channel)
+            for actions in lists().map({ Signer.action($0, from) })
+                .batched(upTo: Signer.checkedDevices, weight: \.devices.count)
+            {
+                for (project, devices) in try await check.outsideRegions(actions) {
+                    for device in devices {
+                        let doubt = Unconfirmed(phrase: ClaimGuard.outside([device], of: project))
+                        if let reason = Signer.refusal(doubt) { settle(device, .refused(reason)) }
+                    }
+                }
+            }
+            try await assign(lists(), from: from, channel, report: settle)
+        }
+    }
+
+    private typealias Assigned = (project: ProjectID?, device: DeviceID)
+
+    /// Bounds the memory that the devices' records take.
+    private static let checkedDevices = 50_000
+
+    private static func action(_ list: [Assigned], _ from: Timestamp) -> ProtoAssignDevices {
+        ProtoAssignDevices(list.map(\.device), to: list[0].project, from: from)
+    }
+
+    private func assign(
+        _ lists: [[Assigned]], from: Timestamp, _ channel: ProtoChannel,
+        report: (DeviceID, AssignmentResult) -> Void
+    ) async throws {
+        for part in lists.batched(upTo: Signer.checkedDevices, weight: \.count) {
+            try await submit(lists: part, in: "devices", channel: channel) {
+                .assignDevices(Signer.action($0, from))
+            } report: { results in
+                for (items, result) in results {
+                    let outcome: AssignmentResult =
+                        switch result {
+                        case .done(let receipt): .assigned(entry: receipt.index)
+                        case .refused(let reason):
+                            reason.code == .alreadySo ? .known : .refused(reason)
+                        }
+                    for item in items { report(item.device, outcome) }
+                }
             }
         }
     }

@@ -126,9 +126,12 @@ struct DeviceCommand: AsyncParsableCommand {
                 Output.note("Columns not read: \(rows.unusedColumns.joined(separator: ", "))")
             }
             while let items = batch {
-                try await importer.register(items)
-                bar.show(rows.position, of: table.byteCount)
-                batch = try rows.nextBatch()
+                let position = rows.position
+                // What cannot be read further on does not hold up these rows.
+                let next = Result { try rows.nextBatch() }
+                try await importer.register(items, before: (try? next.get()) ?? [])
+                bar.show(position, of: table.byteCount)
+                batch = try next.get()
             }
             bar.finish()
             guard printer.finish() else { throw ExitCode(1) }

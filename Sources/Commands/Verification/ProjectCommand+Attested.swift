@@ -85,11 +85,16 @@ extension ProjectCommand {
             var printer = BulkPrinter(
                 "assigned", by: "device", of: devices.count, isJSON: signing.node.json)
             try await signing.withSigner(confirmed: question.yes) { signer in
-                try await signer.assign(devices, to: id, from: from) { device, result in
-                    if case .refused(let reason) = result, reason.code == .alreadySo {
-                        printer.show(.string("\(device)"), as: "known")
-                    } else {
-                        printer.show(.string("\(device)"), called: "\(device)", result)
+                try await signer.forManyTransactions().assign(
+                    [(id, devices)], from: from, channel: .cli
+                ) { device, result in
+                    let name = CanonicalJSON.string("\(device)")
+                    switch result {
+                    case .assigned(let entry):
+                        printer.show(name, as: "assigned", ["entry": .unsigned(entry.rawValue)])
+                    case .known: printer.show(name, as: "known")
+                    case .refused(let reason):
+                        printer.show(name, called: "\(device)", .refused(reason))
                     }
                 }
             }

@@ -66,6 +66,7 @@ extension VerificationCommand {
                 Output.note("No readings are waiting for your attestation.")
                 return try printer.finish()
             }
+            async let ready = signer.forManyTransactions()
             var seen = RecordedReads(client: signer.client, owner: first)
             var bar = ProgressBar("compared", isShown: !signing.node.json)
             var findings: [(entry: V1.Verification, finding: WaitingEvidence.Finding)] = []
@@ -86,7 +87,7 @@ extension VerificationCommand {
                     printer.fail(number, called: "\(entry.entry)", as: "differs", reason)
                 }
             }
-            try await signer.attest(agreeing, channel: .cli) { printer.show($0.entry, $1) }
+            try await ready.attest(agreeing, channel: .cli) { printer.show($0.entry, $1) }
             try printer.finish(["absent": "not in your file", "differs": "with differences"])
         }
     }

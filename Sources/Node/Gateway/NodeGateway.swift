@@ -183,6 +183,10 @@ extension NodeGateway {
         }
     }
 
+    package func openAssignments(of devices: [DeviceID]) async throws -> [OpenAssignment?] {
+        try await read { try devices.map($0.openAssignment) }
+    }
+
     package func reads(
         touching periods: [DevicePeriod], limit: Int
     ) async throws -> [[ReadRecord]] {

@@ -58,12 +58,12 @@ class MonthTests(Rooftops):
         names, _ = self.fleet("roof ", self.count)
         pairs = [(name, f"NJ {name}") for name in names]
         self.assertEqual(len({row["project"] for row in self.enrol(pairs)["enrolled"]}), self.count)
-        before = self.last_entry()
-        self.assertEqual(len(self.enrol(pairs)["known"]), self.count)
-        self.assertEqual(self.last_entry(), before)
 
         energies = dict.fromkeys(names, 1_100_000)
         held = self.rows("reads", "submit", self.month(energies), *self.owner)["held"]
+        before = self.last_entry()
+        self.assertEqual(len(self.enrol(pairs)["known"]), self.count)
+        self.assertEqual(self.last_entry(), before)
         entries = {row["device"]: row["entry"] for row in held}
         self.assertEqual(self.summary("verification", "issue", "--all", *self.owner), {"waiting": self.count})
         with Proxy(self.network.member) as member:
@@ -153,6 +153,25 @@ class SetTests(Rooftops):
             self.assertEqual(self.summary(*attest, self.path("june.csv"), *attestor), {"attested": 1})
         self.assertEqual(self.summary("verification", "issue", "--all", *owner), {"issued": 1})
 
+    def test_a_set_goes_on_around_a_suspension_a_freeze_and_a_restart(self):
+        owner = self.account("developer")
+        names, _ = self.fleet("s", 3, owner)
+        self.enrol([(name, f"site {name}") for name in names], owner=owner)
+        file = self.month(dict.fromkeys(names, 1_100_000))
+        entries = [row["entry"] for row in self.rows("reads", "submit", file, *owner)["held"]]
+        for attestor in self.auditor, self.operator:
+            self.drec("verification", "attest", "--owner", owner[3], "--from", file, *attestor, says="3 attested")
+        issue = ("verification", "issue", "--all", "--owner", owner[3], *self.buyer)
+        self.drec("account", "suspend", owner[3], *self.initiative)
+        self.assertEqual(self.summary(*issue, code=REFUSED), {"refused": 3})
+        self.drec("account", "approve", owner[3], *self.initiative)
+        self.network.kill()
+        self.network.start()
+        self.assertEqual(self.summary(*issue), {"issued": 3})
+        self.drec("verification", "revoke", str(entries[1]), "--reason", "fraud", "--yes", *self.auditor)
+        self.assertEqual(self.summary("eac", "request", "--all", "--programme", "3", *owner), {"requested": 2})
+        self.assertNotIn("issued", self.summary(*issue))
+
     def test_two_auditors_still_wait_for_an_operator(self):
         owner, second = self.account("developer"), self.account("auditor")
         self.drec("attestor", "allow", second[3], *self.initiative)
@@ -194,8 +213,12 @@ class SetTests(Rooftops):
         self.assertEqual([row["line"] for row in rows["refused"]], [4, 5, 6])
         self.assertIn("Line 2 has the same device", rows["refused"][0]["reason"])
         self.fleet("south", 1, owner, latitude=30)
-        self.assertFalse(self.enrol([("south0", "far")], owner=owner, code=USAGE))
-        self.assertEqual(len(self.enrol([("south0", "far")], "--yes", owner=owner)["enrolled"]), 1)
+        pairs = [("south0", "far"), ("e2", "far")]
+        rows = self.enrol(pairs, owner=owner, code=REFUSED)
+        self.assertEqual([[row["line"] for row in rows[status]] for status in ("refused", "enrolled")], [[2], [3]])
+        self.assertRegex(rows["refused"][0]["reason"], "outside it.*--yes")
+        rows = self.enrol(pairs, "--yes", owner=owner)
+        self.assertEqual([[row["line"] for row in rows[status]] for status in ("enrolled", "known")], [[2], [3]])
         self.drec(
             "project",
             "enrol",
@@ -218,6 +241,12 @@ class SetTests(Rooftops):
             self.summary(*assign, f"{numbers[0]}..{int(numbers[-1][1:]) + 1}", *owner, code=REFUSED),
             {"assigned": 1_000, "known": 1, "refused": 1},
         )
+        self.drec("reads", "submit", self.month({"a7": 900_000}), *owner)
+        with Proxy(self.network.member) as member:
+            again = self.summary(
+                *assign, f"{numbers[0]}..{numbers[-1][1:]}", *owner, environment={"DREC_MEMBER": member.url}
+            )
+        self.assertEqual((again, member.asked), ({"known": 1_001}, [("POST", "/v1/assignments/resolve")]))
         self.refused(*assign, "D1..9000000000", *owner, code=USAGE, says="at most")
 
     def test_an_entry_and_all_exclude_each_other(self):

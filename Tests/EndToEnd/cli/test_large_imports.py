@@ -11,9 +11,10 @@ from harness import processes
 from harness.daily_readings import reads
 from harness.processes import PATIENCE
 from harness.proxy import Proxy
-from harness.running_network import REFUSED, RunningNetwork
+from harness.running_network import FAILED, REFUSED, RunningNetwork
 from harness.settings import DREC
 
+HEADER = "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,commissioningDate\n"
 DEVICES, DAYS = 2_100, 5
 NAMES = [f"roof {number}" for number in range(DEVICES)]
 
@@ -25,7 +26,7 @@ class LargeImportTests(RunningNetwork):
     def setUpClass(cls):
         super().setUpClass()
         with open(cls.path("fleet.csv"), "w", encoding="utf-8") as file:
-            file.write("externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,commissioningDate\n")
+            file.write(HEADER)
             file.writelines(f"{name},-1.2,36.8,KEN,ES100,TC120,5,2021-03-01\n" for name in NAMES)
         cls.network.run("device", "import", cls.path("fleet.csv"), *cls.developer)
 
@@ -89,6 +90,25 @@ class LargeImportTests(RunningNetwork):
         self.assertEqual(summary["known"] + summary["accepted"], DEVICES * DAYS)
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
+    def test_a_kill_of_the_node_with_batches_on_their_way_loses_and_repeats_nothing(self):
+        before, file = self.issued(), self.days(50)
+        first = threading.Lock()
+
+        def keeps(method, path, status):
+            if (path, status) != ("/v1/transactions", 200):
+                return False
+            if first.acquire(blocking=False):
+                self.network.kill()
+            return True
+
+        with Proxy(self.network.member, keeps=keeps) as proxy:
+            self.drec("reads", "submit", file, *self.developer, code=FAILED, environment={"DREC_MEMBER": proxy.url})
+        self.network.start()
+        summary = self.rows("reads", "submit", file, "--quiet", *self.developer)["summary"][0]
+        self.assertGreater(summary["known"], 0)
+        self.assertEqual(summary["known"] + summary["accepted"], DEVICES * DAYS)
+        self.assertEqual(self.issued() - before, DEVICES * 5_003)
+
     def test_a_fleets_fractions_survive_a_kill_in_the_journal(self):
         def day(number):
             lines = [reads(name, [number], "1000.5")[0] for name in NAMES]
@@ -134,6 +154,18 @@ class LargeImportTests(RunningNetwork):
         self.assertTrue(entries[0] == entries[1], "each row is in one entry")
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
+    def test_a_partial_correction_waits_through_later_batches_and_keeps_its_reason(self):
+        file = self.days(30)
+        self.drec("reads", "submit", file, "--quiet", *self.developer)
+        before = self.issued()
+        rest = [reads(name, [day], "1000")[0] for name in NAMES[1:] for day in range(35, 40)]
+        text = "device,start,end,wh\nroof 0,2023-07-31T06:00:00Z,2023-07-31T12:00:00Z,300\n"
+        replace = ("--replace", "--yes", *self.developer)
+        alone = self.rows("reads", "submit", self.write("part.csv", text), *replace, code=REFUSED)
+        among = self.rows("reads", "submit", self.write("part.csv", text + "".join(rest)), *replace, code=REFUSED)
+        self.assertEqual(among["refused"], alone["refused"])
+        self.assertEqual(self.issued() - before, len(rest) * 1_000)
+
     def test_rows_with_one_time_ask_for_their_length_together(self):
         first = "".join(f"{name},2023-09-01T06:00:00Z,2023-09-01T12:00:00Z,500\n" for name in NAMES[:300])
         self.drec("reads", "submit", self.write("first.csv", "device,start,end,wh\n" + first), *self.developer)
@@ -146,14 +178,40 @@ class LargeImportTests(RunningNetwork):
         self.assertEqual(reading["items"][0]["end"], "2023-09-01T18:00:00Z")
 
 
+class TwinTests(RunningNetwork):
+    def test_twins_are_looked_up_together(self):
+        def table(prefix):
+            rows = [f"{prefix}{number},-1.2,36.8,KEN,ES100,TC120,7.{number:02},2021-04-01\n" for number in range(60)]
+            return self.write(f"{prefix}.csv", HEADER + "".join(rows))
+
+        owner, other = self.register("developer")[1], self.register("developer")[1]
+        originals = self.rows("device", "import", table("a"), *owner)["registered"]
+        self.drec("device", "import", table("b"), *owner, says="60 registered")
+        with Proxy(self.network.public) as public, Proxy(self.network.member) as member:
+            environment = {"DREC_PUBLIC": public.url, "DREC_MEMBER": member.url}
+            found = self.rows("device", "import", table("c"), *other, code=REFUSED, environment=environment)
+        for original, row in zip(originals, found["refused"], strict=True):
+            self.assertIn(f"{original['device']} of {owner[3]} has the same place", row["reason"])
+        self.assertLess(len(public.asked) + len(member.asked), 6)
+
+
+class DeviceBatchTests(RunningNetwork):
+    def test_a_batch_that_is_looked_up_ahead_sees_the_one_before(self):
+        """The second batch begins with a name of the first, or with a plant like one of the first."""
+        for prefix, last, counts in (("a", "a0", (5_000, 1)), ("b", "b-last", (5_001, 0))):
+            capacity = 11 if prefix == "a" else 12
+            rows = [f"{prefix}{number},-1.2,36.8,KEN,ES100,TC120,{5 if number else capacity},2021-03-01\n"
+                    for number in range(5_000)]
+            rows.append(f"{last},-1.2,36.8,KEN,ES100,TC120,{capacity},2021-03-01\n")
+            file = self.write("devices.csv", HEADER + "".join(rows))
+            summary = self.rows("device", "import", file, *self.developer)["summary"][0]
+            self.assertEqual((summary["registered"], summary["known"]), counts)
+
+
 class RefusedDeviceTests(RunningNetwork):
     def test_many_refused_devices_do_not_each_resend_the_others(self):
         rows = [f"d{number // 2},-1.2,36.8,KEN,ES100,TC120,5,2021-03-01\n" for number in range(200)]
-        file = self.write(
-            "twice.csv",
-            "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
-            "commissioningDate\n" + "".join(rows),
-        )
+        file = self.write("twice.csv", HEADER + "".join(rows))
         with Proxy(self.network.member) as member:
             found = self.rows(
                 "device", "import", file, *self.developer, code=REFUSED, environment={"DREC_MEMBER": member.url}

@@ -20,6 +20,18 @@ extension MemberRoutes {
         "meterClaimedUntil": { .unsigned($0.meterClaimedUntil) },
     ]
 
+    private static let twinColumns: [String: @Sendable (DeviceRecord) -> CanonicalJSON] = [
+        "device": { .unsigned($0.id.rawValue) },
+        "owner": { .unsigned($0.value.owner) },
+        "buyer": { .unsigned($0.value.buyer) },
+        "status": { .integer(Int64($0.value.status.rawValue)) },
+    ]
+
+    private static let assignmentColumns: [String: @Sendable (OpenAssignment) -> CanonicalJSON] = [
+        "project": { .unsigned($0.project.rawValue) },
+        "start": { .unsigned($0.start.rawValue) },
+    ]
+
     private static let readColumns: [String: @Sendable (ReadRecord) -> CanonicalJSON] = [
         "start": { .unsigned($0.window.start.rawValue) },
         "end": { .unsigned($0.window.end.rawValue) },
@@ -44,20 +56,24 @@ extension MemberRoutes {
         table.add(
             .post, "/v1/likenesses/resolve",
             OpenAPI.Operation(
-                summary: "Which of up to 5,000 likenesses a registered device may have.",
+                summary: "The devices that have up to 5,000 likenesses.",
                 answer: .json(.ref("ResolvedLikenesses")),
                 takes: ["application/json": .ref("Likenesses")])
         ) { request, _ in
-            var indices: [CanonicalJSON] = []
-            for (index, hash) in try await Self.hashes("likenesses", in: request).enumerated() {
-                var query = ListQuery<DeviceRecord>()
-                query[.deviceLikeness] = .number(hash.word0)
-                let page = try await gateway.list(query, behind: nil, limit: 1)
-                if !page.items.isEmpty || page.next != nil {
-                    indices.append(.integer(Int64(index)))
-                }
-            }
-            return Answer(["index": .array(indices)], .none).response(to: request)
+            let found = try await devices(ofLikenesses: Self.hashes("likenesses", in: request))
+            return Answer(Self.columns(Self.twinColumns, of: found), .none).response(to: request)
+        }
+        table.add(
+            .post, "/v1/assignments/resolve",
+            OpenAPI.Operation(
+                summary: "The attested projects that up to 5,000 devices feed without an end date.",
+                answer: .json(.ref("ResolvedAssignments")),
+                takes: ["application/json": .ref("DeviceNumbers")])
+        ) { request, _ in
+            let devices = try await Self.numbers("device", in: request).map { DeviceID($0) }
+            let found = try await gateway.openAssignments(of: devices).map { $0.map { [$0] } ?? [] }
+            return Answer(Self.columns(Self.assignmentColumns, of: found), .none)
+                .response(to: request)
         }
         addReadings(to: &table)
     }
@@ -99,6 +115,21 @@ extension MemberRoutes {
             let found = try await readings(ofEntries: Self.numbers("entry", in: request))
             return Answer(found, .none).response(to: request)
         }
+    }
+
+    /// The devices of the first likenesses, as far as a response has room for all of them.
+    private func devices(ofLikenesses hashes: [Digest]) async throws -> [[DeviceRecord]] {
+        var (found, room): ([[DeviceRecord]], Int) = ([], DevicePeriod.readingLimit)
+        for hash in hashes where room > 0 {
+            var query = ListQuery<DeviceRecord>()
+            query[.deviceLikeness] = .number(hash.word0)
+            let page = try await gateway.list(query, behind: nil, limit: room)
+            guard page.next == nil else { break }
+            room -= page.items.count
+            // The index also has the likenesses of earlier revisions.
+            found.append(page.items.filter { PlantLikeness($0.value.details)?.hash == hash })
+        }
+        return found
     }
 
     private func readings(ofEntries entries: [UInt64]) async throws -> CanonicalJSON {

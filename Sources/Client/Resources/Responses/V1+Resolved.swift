@@ -20,9 +20,24 @@ extension V1 {
         }
     }
 
+    /// Devices in columns. `index` is the position of a device's likeness in the request.
     struct ResolvedLikenesses: Response {
-        /// The positions in the request of those that a device may have.
+        /// The likenesses, from the first one on, whose devices fitted into the response.
+        let resolved: Int
         let index: [Int]
+        let device: [UInt64]
+        let owner: [UInt64]
+        let buyer: [UInt64]
+        let status: [Int]
+
+        var columnLengths: [Int] { [device.count, owner.count, buyer.count, status.count] }
+    }
+
+    /// Attested projects in columns. `index` is the position of a device in the request.
+    struct ResolvedAssignments: Response {
+        let index: [Int]
+        let project: [UInt64]
+        let start: [UInt64]
     }
 
     /// Readings in columns. `index` is the position of a reading's entry in the request.
