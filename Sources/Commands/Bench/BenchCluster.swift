@@ -27,6 +27,8 @@ final class BenchCluster: Sendable {
 
     var initiative: [String] { ["--account", "A1", "--key", folder + "/net/keys/initiative.key"] }
 
+    var firstDirectory: String { nodes[0].directory }
+
     /// Those of the nodes that still run.
     var nodeProcesses: [Int32] {
         processes.withLock { $0.filter(\.isRunning).map(\.processIdentifier) }
@@ -100,7 +102,7 @@ final class BenchCluster: Sendable {
     /// - Throws: if a node has ended, since whatever is waited for will then never happen.
     func pause() async throws {
         guard nodeProcesses.count == nodes.count else {
-            let logs = nodes.map { BenchMeter.end(of: $0.log) }.joined()
+            let logs = nodes.map { LogFile.end(of: $0.log) }.joined()
             throw ClientFailure.failed("a node has ended; --port chooses other ports:\n\(logs)")
         }
         try await Task.sleep(for: .milliseconds(50))

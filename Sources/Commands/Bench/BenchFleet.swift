@@ -12,13 +12,13 @@ struct BenchFleet {
 
     /// 1 January 2023.
     private static let firstDay: UInt64 = 1_672_531_200
+    private static let registration = "registration, profiles on all nodes"
 
     private let devices: Int
     private let cluster: BenchCluster
     private let baselines: Baselines
     private let owner: [String]
     private let attestors: [[String]]
-    private var registered = 0
     /// The days that have readings.
     private var days = 0
     private var remark = ""
@@ -33,26 +33,45 @@ struct BenchFleet {
         ]
     }
 
-    /// Registers as many devices as the fleet has, and waits for their profiles on every node.
-    mutating func register(_ prefix: String, over link: BenchCluster.Link) async throws {
-        registered += devices
+    /// Registers the fleet. With a distant link its middle half goes over that, so that both links
+    /// meet a state of the same mean size.
+    func register(over links: [BenchCluster.Link]) async throws {
+        let (near, quarter) = (links[0], devices / 4)
+        let middle = quarter..<devices - quarter
+        guard let distant = links.dropFirst().first, quarter > 0 else {
+            return report(
+                Self.registration, rows: devices, try await register(0..<devices, near), near)
+        }
+        var usage = try await register(0..<quarter, near)
+        let far = try await register(middle, distant)
+        usage.add(try await register(middle.upperBound..<devices, near))
+        report(Self.registration, rows: 2 * quarter, usage, near)
+        report(Self.registration, rows: middle.count, far, distant)
+    }
+
+    /// Includes the wait for their profiles on every node.
+    private func register(_ numbers: Range<Int>, _ link: BenchCluster.Link) async throws
+        -> BenchUsage
+    {
+        let registered = numbers.upperBound
         let header =
             "externalId,latitude,longitude,countryCode,fuelCode,deviceTypeCode,capacity,"
             + "commissioningDate,projectName"
-        try write(header, rows: devices) { number in
-            let (north, west) = (390_000 + number % 997 * 20, 740_000 + number / 997 % 991 * 20)
-            return "\(prefix)-\(number),\(north / 10_000).\(north % 10_000 + 10_000),"
-                + "-\(west / 10_000).\(west % 10_000 + 10_000),USA,ES100,TC120,5,2020-01-01,"
-                + "Roof \(number)"
+        try write(header, rows: numbers.count) { row in
+            let number = numbers.lowerBound + row
+            // Ten rooftops in each hundredth of a degree.
+            let place = number / 10
+            let (north, west) = (3_300 + place % 997, 7_900 + place / 997)
+            return "A-\(number),\(BenchFleet.degrees(north)),-\(BenchFleet.degrees(west)),"
+                + "USA,ES100,TC120,\(3 + number % 7),2020-01-01,Roof \(number)"
         }
-        let usage = try await cluster.measure {
+        return try await cluster.measure {
             try await $0.run(["device", "import", file] + owner, over: link)
             while !cluster.everyNodeHas(profiles: registered) {
                 // Counting reads the whole registry, which must not slow the nodes down.
                 for _ in 0...registered / 10_000 { try await $0.pause() }
             }
         }
-        report("registration, profiles on all nodes", rows: devices, usage, link)
     }
 
     mutating func submit(_ title: String, days count: Int, over link: BenchCluster.Link)
@@ -67,6 +86,55 @@ struct BenchFleet {
     func submitAgain(over link: BenchCluster.Link) async throws {
         let usage = try await submit(expecting: "\(devices) already recorded", link)
         report("the same file again", rows: devices, usage, link)
+    }
+
+    /// Submits the latest day with other values. Each row needs a look-up to be explained.
+    mutating func submitRefused(over link: BenchCluster.Link) async throws {
+        days -= 1
+        try writeReadings(days: 1, adding: 1_000)
+        let usage = try await cluster.measure {
+            try await $0.run(
+                ["reads", "submit", file] + owner, over: link, expecting: "\(devices) refused",
+                code: 1)
+        }
+        report("every row refused", rows: devices, usage, link)
+    }
+
+    /// Transfers up to 100 MWh to a buyer, who redeems them and verifies the proof.
+    func redeem() async throws {
+        let buyer = try await cluster.account("buyer")
+        let (amount, proof) = ("\(min(100_000, devices))kWh", cluster.folder + "/proof.json")
+        func step(_ title: String, _ arguments: [String]) async throws -> String {
+            var meter = BenchMeter(cluster)
+            let output = try await meter.run(arguments)
+            let usage = meter.usage
+            Output.line(
+                "\(title)   \(Int(usage.seconds * 1_000)) ms  client \(usage.clientMegabytes) MB  "
+                    + "nodes \(usage.nodeMegabytes) MB each")
+            return output
+        }
+        _ = try await step("transfer of \(amount)", ["transfer", amount, "--to", buyer[1]] + owner)
+        let redeemed = try await step(
+            "redemption",
+            ["redeem", amount, "--beneficiary", "Bench", "--location", "USA"]
+                + ["--purpose", "Benchmark", "--year", "2023"] + buyer)
+        let entry = redeemed.firstMatch(of: /\(entry #?(\d+)/)?.1 ?? ""
+        _ = try await step("its proof", ["provenance", "#\(entry)", "--proof", proof])
+        _ = try await step(
+            "verifying its \(BenchFleet.size(of: proof) / 1_000) kB",
+            ["verify", proof, "--genesis", cluster.folder + "/net/genesis.json"])
+    }
+
+    func reportDisk() {
+        let sizes = ["chain.sqlite", "registry.sqlite"].map { name in
+            "\(name) \(BenchFleet.size(of: "\(cluster.firstDirectory)/\(name)") / 1_000_000) MB"
+        }
+        Output.line(
+            "one node's disk after \(days.counted("day"))   \(sizes.joined(separator: "  "))")
+    }
+
+    private static func size(of path: String) -> Int {
+        (try? FileManager.default.attributesOfItem(atPath: path)[.size] as? Int) ?? 0
     }
 
     mutating func addHistory(days count: Int) async throws {
@@ -113,14 +181,19 @@ struct BenchFleet {
     }
 
     /// Day after day, as a platform exports them, and with fractions of a watt-hour.
-    private mutating func writeReadings(days count: Int) throws {
+    private mutating func writeReadings(days count: Int, adding more: Int = 0) throws {
         let (first, dates) = (days, (days...days + count).map(day))
         try write("device,start,end,wh", rows: count * devices) { row in
             let (offset, number) = row.quotientAndRemainder(dividingBy: devices)
-            let tenths = 60_000 + (number * 7_919 + (first + offset) * 104_729) % 40_000
+            let step = 104_729 + number / 40_000
+            let tenths = 60_000 + more + (number * 7_919 + (first + offset) * step) % 40_000
             return "A-\(number),\(dates[offset]),\(dates[offset + 1]),\(tenths / 10).\(tenths % 10)"
         }
         days += count
+    }
+
+    private static func degrees(_ hundredths: Int) -> String {
+        "\(hundredths / 100).\(String(100 + hundredths % 100).dropFirst())"
     }
 
     private func day(_ number: Int) -> String {

@@ -7,23 +7,25 @@ import Primitives
 struct BenchFleetCommand: AsyncParsableCommand {
     /// The jobs that follow the registration.
     enum Job: String, CaseIterable, ExpressibleByArgument {
-        case daily, again, attest
+        case daily, again, refused, redeem, attest
         case tenDays = "ten-days"
     }
 
     static let configuration = CommandConfiguration(
         commandName: "fleet", abstract: "Measure a fleet's imports on four authorities.",
         discussion: """
-            Starts four nodes on this machine, and runs drec device import, drec readings submit \
-            and drec verification attest against them. Each rate is compared with L, the rate of \
-            the ledger alone for one reading of each device, and with plain SQLite inserting such \
-            rows. Memory is the largest sample of a process's own, without mapped files.
+            Starts four nodes on this machine, and runs drec device import, drec readings submit, \
+            drec redeem and drec verification attest against them. Each rate is compared with L, \
+            the rate of the ledger alone for one reading of each device, and with plain SQLite \
+            inserting such rows. Memory is the largest sample of a process's own, without mapped \
+            files.
 
             Example: drec bench fleet --devices 20000 --history 0
             """)
     @Option(help: "Number of devices.") var devices = 100_000
     @Option(help: "Days of readings before the jobs are measured again; 0 for none.")
     var history = 200
+    @Option(help: "Number of daily files that are measured.") var days = 1
     @Option(help: "Round-trip time of the distant client in milliseconds; 0 for none.")
     var delay = 150
     @Option(help: "Jobs to run (default: all).") var jobs: [Job] = Job.allCases
@@ -33,10 +35,12 @@ struct BenchFleetCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard (1...5_000_000).contains(devices), (0...700).contains(history),
+            (1...30).contains(days),
             (0...10_000).contains(delay), (1...65_000).contains(port)
         else {
             throw ValidationError(
-                "1 to 5000000 devices, up to 700 days, up to 10000 ms, and a port up to 65000")
+                "1 to 5000000 devices, up to 700 days of history, 1 to 30 daily files, "
+                    + "up to 10000 ms, and a port up to 65000")
         }
     }
 
@@ -65,22 +69,24 @@ struct BenchFleetCommand: AsyncParsableCommand {
     }
 
     private func measure(_ fleet: inout BenchFleet, over links: [BenchCluster.Link]) async throws {
-        try await fleet.register("A", over: links[0])
+        try await fleet.register(over: links)
         try await submit(&fleet, over: links)
         if history > 0 {
             try await fleet.addHistory(days: history)
             try await submit(&fleet, over: links)
         }
+        if jobs.contains(.redeem) { try await fleet.redeem() }
+        fleet.reportDisk()
         if jobs.contains(.attest) { try await fleet.attest(over: links) }
-        for link in links.dropFirst() { try await fleet.register("B", over: link) }
     }
 
     private func submit(_ fleet: inout BenchFleet, over links: [BenchCluster.Link]) async throws {
         for link in links {
-            if jobs.contains(.daily) || jobs.contains(.again) {
+            for _ in 0..<days where jobs.contains(where: { $0 != .attest && $0 != .tenDays }) {
                 try await fleet.submit("daily file", days: 1, over: link)
             }
             if jobs.contains(.again) { try await fleet.submitAgain(over: link) }
+            if jobs.contains(.refused) { try await fleet.submitRefused(over: link) }
             if jobs.contains(.tenDays) {
                 try await fleet.submit("ten days in one file", days: 10, over: link)
             }

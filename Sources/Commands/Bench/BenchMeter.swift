@@ -10,6 +10,14 @@ struct BenchUsage {
     /// The largest sample of one process.
     var clientMegabytes = 0
     var nodeMegabytes = 0
+
+    mutating func add(_ other: BenchUsage) {
+        seconds += other.seconds
+        clientSeconds += other.clientSeconds
+        nodeSeconds += other.nodeSeconds
+        clientMegabytes = max(clientMegabytes, other.clientMegabytes)
+        nodeMegabytes = max(nodeMegabytes, other.nodeMegabytes)
+    }
 }
 
 /// Runs commands on a ``BenchCluster``, and samples what they and the nodes use.
@@ -36,7 +44,8 @@ struct BenchMeter {
     /// - Returns: the end of the output.
     @discardableResult
     mutating func run(
-        _ arguments: [String], over link: BenchCluster.Link? = nil, expecting text: String = ""
+        _ arguments: [String], over link: BenchCluster.Link? = nil, expecting text: String = "",
+        code: Int32 = 0
     ) async throws -> String {
         let log = cluster.folder + "/command.log"
         let process = try cluster.start(arguments, log: log, over: link)
@@ -46,8 +55,8 @@ struct BenchMeter {
             peaks.clientMegabytes = max(peaks.clientMegabytes, memory)
             try await pause()
         }
-        let output = BenchMeter.end(of: log)
-        guard process.terminationStatus == 0, text.isEmpty || output.contains(text) else {
+        let output = LogFile.end(of: log)
+        guard process.terminationStatus == code, text.isEmpty || output.contains(text) else {
             throw ClientFailure.failed("drec \(arguments.joined(separator: " ")):\n\(output)")
         }
         return output
@@ -57,15 +66,6 @@ struct BenchMeter {
         let memory = cluster.nodeProcesses.map(BenchMachine.ownMegabytes).max() ?? 0
         peaks.nodeMegabytes = max(peaks.nodeMegabytes, memory)
         try await cluster.pause()
-    }
-
-    /// The last kilobyte of a file.
-    static func end(of path: String) -> String {
-        guard let file = FileHandle(forReadingAtPath: path) else { return "" }
-        defer { try? file.close() }
-        let size = (try? file.seekToEnd()) ?? 0
-        try? file.seek(toOffset: size - min(size, 1_000))
-        return String(decoding: (try? file.readToEnd()) ?? Data(), as: UTF8.self)
     }
 
     /// Children count once they have ended, so these are the commands without the nodes.

@@ -82,13 +82,7 @@ struct NodeProcesses {
 
     /// What a node said last, which is mostly why it ended.
     private func lastLine(of path: String) -> String? {
-        guard let file = FileHandle(forReadingAtPath: path) else { return nil }
-        defer { try? file.close() }
-        let end = (try? file.seekToEnd()) ?? 0
-        try? file.seek(toOffset: end - min(end, 4_096))
-        let bytes = (try? file.readToEnd()) ?? Data()
-        return String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline).last
-            .map(String.init)
+        LogFile.end(of: path).split(whereSeparator: \.isNewline).last.map(String.init)
     }
 
     private func ending(of process: Process) -> String {

@@ -17,9 +17,10 @@ class FleetBenchmarkTests(unittest.TestCase):
              "--port", str(processes.consecutive_ports(12))], check=True)
         titles = [line.partition("   ")[0] for line in result.stdout.splitlines() if " L  " in line]
         files = [f"{job}{history}{delay}" for history in ("", ", 2 days of history") for delay in ("", ", at 20 ms")
-                 for job in ("daily file", "the same file again", "ten days in one file")]
-        self.assertEqual(titles[1:13], files)
-        self.assertEqual([title.partition(",")[0] for title in titles[:1] + titles[13:]],
-                         ["registration", "daily file as evidence", "attesting it", "attesting it", "issuing it",
-                          "registration"])
+                 for job in ("daily file", "the same file again", "every row refused", "ten days in one file")]
+        self.assertEqual(titles[2:18], files)
+        self.assertEqual([title.partition(",")[0] for title in titles[:2] + titles[18:]],
+                         ["registration", "registration", "daily file as evidence", "attesting it", "attesting it",
+                          "issuing it"])
+        self.assertRegex(result.stdout, r"(?s)transfer of 150kWh.*verifying its [1-9]\d* kB.*chain.sqlite \d+ MB")
         self.assertEqual(os.listdir(folder), [])
