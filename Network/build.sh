@@ -9,23 +9,30 @@
 build() {
     local configuration=$1 flags=() log reporter status=0
     shift
-    # Line tables are enough for backtraces and profiles, and are quicker to write and to link.
-    if [ "$configuration" = debug ]; then flags=(-Xswiftc -gline-tables-only -Xcc -gline-tables-only); fi
+    if [ "$configuration" = debug ]; then
+        # Line tables are enough for backtraces and profiles, and are quicker to write and to link.
+        flags=(-Xswiftc -gline-tables-only -Xcc -gline-tables-only)
+        # One compiler process for each module does half the work of SwiftPM's batches, each of which reads
+        # the whole module again. The code stays unoptimised. SwiftPM needs an object for each file, which the
+        # compiler writes only if it is given threads.
+        flags+=(-Xswiftc -whole-module-optimization -Xswiftc -disable-batch-mode
+            -Xswiftc -no-emit-module-separately-wmo -Xswiftc -num-threads -Xswiftc 2)
+    fi
     mkdir -p -- "$root/.build"
     log=$root/.build/build.log
     : >"$log"
     report_progress "$log" &
     reporter=$!
     # SwiftPM passes the traits of packages on in a random order, and another order recompiles them and all
-    # their dependents. Deterministic hashing fixes the order.
-    run_interruptible env SWIFT_DETERMINISTIC_HASHING=1 swift build -c "$configuration" "${flags[@]}" "$@" \
-        >"$log" 2>&1 || status=$?
+    # their dependents. Deterministic hashing fixes the order. Huge pages save the compiler a tenth of its time.
+    run_interruptible env SWIFT_DETERMINISTIC_HASHING=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1 \
+        swift build -c "$configuration" "${flags[@]}" "$@" >"$log" 2>&1 || status=$?
     kill "$reporter" 2>/dev/null || true
     wait "$reporter" 2>/dev/null || true
     if [ $status -eq 0 ]; then
         tail -n 1 -- "$log"
     else
-        grep -vE '^\[[0-9]+/[0-9]+\]' -- "$log" | tail -n 200 >&2 || true
+        grep -vE '^\[[0-9]+/[0-9]+\]|^remark: Incremental' -- "$log" | tail -n 200 >&2 || true
         if grep -q 'Failed to clone repository' -- "$log"; then
             echo "SwiftPM could not fetch its packages: check the connection to github.com, then start again." >&2
         fi
