@@ -1,5 +1,6 @@
 import Catalogue
 import Foundation
+import GRDB
 import Ledger
 import Primitives
 import SampleNetworks
@@ -46,6 +47,20 @@ struct ReadTableTests {
         }
         let found = try chain.store.readNow { try $0.reads(touching: periods, limit: 9) }
         #expect(found.map { $0.map(\.window.energy.rawValue) } == [[9_000], [], [3_000, 2_000]])
+    }
+
+    @Test("New tables begin with their keys, as the integrity check of SQLite 3.40 assumes")
+    func integrity() throws {
+        try chain.store.copy(to: directory.file("copy"))
+        let misordered = """
+            SELECT DISTINCT t.name FROM pragma_table_list t, pragma_table_info(t.name) c
+            WHERE t.wr AND c.pk NOT IN (0, c.cid + 1)
+            """
+        let answers = try DatabaseQueue(path: directory.file("copy")).read { db in
+            try [misordered, "PRAGMA integrity_check"].map { try String.fetchAll(db, sql: $0) }
+        }
+        // Backups make an exception for this released table.
+        #expect(answers == [["withdrawn"], ["ok"]])
     }
 
     @Test("The table of 0.6.0 becomes what a replay makes, after withdrawals too")

@@ -11,14 +11,18 @@ enum DatabaseCopy {
         let file = try BackupFile.create(target)
         _ = try run("VACUUM INTO '\(target.replacing("'", with: "''"))'", on: source)
         try file.synchronize()
-        let verdict = try run("PRAGMA integrity_check(1)", on: target)
-        guard verdict == "ok" else {
-            throw ClientFailure.failed("the copy of \(source) is damaged: \(verdict ?? "")")
+        let fault = try run("PRAGMA integrity_check(\(Int32.max))", on: target) { line in
+            // SQLite 3.40 reports NULL in every row of a table whose key is not its first
+            // columns. Released files have one such table.
+            line != "ok" && !line.hasPrefix("NULL value in withdrawn.")
         }
+        if let fault { throw ClientFailure.failed("the copy of \(source) is damaged: \(fault)") }
     }
 
-    /// - Returns: the first value of the statement's result.
-    private static func run(_ sql: String, on path: String) throws -> String? {
+    /// - Returns: the first line of the statement's result that is wanted.
+    private static func run(
+        _ sql: String, on path: String, isWanted: (String) -> Bool = { _ in true }
+    ) throws -> String? {
         var (database, statement): (OpaquePointer?, OpaquePointer?) = (nil, nil)
         defer {
             sqlite3_finalize(statement)
@@ -31,11 +35,13 @@ enum DatabaseCopy {
             sqlite3_busy_timeout(database, busyMilliseconds) == SQLITE_OK,
             sqlite3_prepare_v2(database, sql, -1, &statement, nil) == SQLITE_OK
         {
-            switch sqlite3_step(statement) {
-            case SQLITE_ROW: return sqlite3_column_text(statement, 0).map { String(cString: $0) }
-            case SQLITE_DONE: return nil
-            default: break
+            var status = sqlite3_step(statement)
+            while status == SQLITE_ROW {
+                let line = sqlite3_column_text(statement, 0).map { String(cString: $0) } ?? ""
+                if isWanted(line) { return line }
+                status = sqlite3_step(statement)
             }
+            if status == SQLITE_DONE { return nil }
         }
         throw ClientFailure.failed(
             "cannot back up \(path): \(String(cString: sqlite3_errmsg(database)))")

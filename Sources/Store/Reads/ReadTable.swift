@@ -37,26 +37,28 @@ enum ReadTable {
     static func values(ofRows count: Int) -> String {
         (0..<count).map { row in
             let bound = (1...7).map { "?\(7 * row + $0)" }
-            return "(\(bound.joined(separator: ", ")), \(bound[1]) / \(periodSeconds))"
+            return "(\(bound[1]) / \(periodSeconds), \(bound.joined(separator: ", ")))"
         }.joined(separator: ", ")
     }
 
     /// Replaces the table of 0.6.0, whose key begins with the device.
     static func migrate(_ db: Database) throws {
+        // The key's columns come first: otherwise the integrity check of SQLite 3.40 reports NULL
+        // values that are not there, and every backup fails.
         // No ORDER BY: SQLite would sort all rows in memory. Each period is appended to anyway.
         try db.execute(
             sql: """
                 ALTER TABLE read RENAME TO read_by_device;
                 CREATE TABLE read (
-                    device INTEGER NOT NULL, start INTEGER NOT NULL, end INTEGER NOT NULL,
-                    wh INTEGER NOT NULL, kind INTEGER NOT NULL, entry INTEGER NOT NULL,
-                    row INTEGER NOT NULL, period INTEGER NOT NULL,
+                    period INTEGER NOT NULL, device INTEGER NOT NULL, start INTEGER NOT NULL,
+                    end INTEGER NOT NULL, wh INTEGER NOT NULL, kind INTEGER NOT NULL,
+                    entry INTEGER NOT NULL, row INTEGER NOT NULL,
                     PRIMARY KEY (period, device, start)) STRICT, WITHOUT ROWID;
                 CREATE TABLE read_period (
                     device INTEGER NOT NULL, period INTEGER NOT NULL,
                     PRIMARY KEY (device, period)) STRICT, WITHOUT ROWID;
                 INSERT OR FAIL INTO read
-                    SELECT \(columns), start / \(periodSeconds) FROM read_by_device;
+                    SELECT start / \(periodSeconds), \(columns) FROM read_by_device;
                 INSERT OR IGNORE INTO read_period
                     SELECT device, start / \(periodSeconds) FROM read_by_device;
                 DROP TABLE read_by_device

@@ -71,7 +71,8 @@ class OldRulesTests(AttestedNetwork):
                 self.drec("reads", "submit", self.readings(name, june=9_000_000), "--public", proxy.url, *self.owner)
             return [path.split("/")[2].split("=")[0] for _, path in proxy.asked]
 
-        self.assertEqual(routes("WITH", "--meter", "SN-9"), routes("WITHOUT"))
+        # The requests are sent side by side, so they have no order.
+        self.assertCountEqual(routes("WITH", "--meter", "SN-9"), routes("WITHOUT"))
 
     def test_a_correction_and_a_revoked_month_return_in_the_order_of_their_places(self):
         self.project("ORDER")

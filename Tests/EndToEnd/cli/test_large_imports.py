@@ -4,6 +4,7 @@ import collections
 import concurrent.futures
 import json
 import os
+import shutil
 import subprocess
 import threading
 
@@ -109,6 +110,25 @@ class LargeImportTests(RunningNetwork):
         self.assertEqual(summary["known"] + summary["accepted"], DEVICES * DAYS)
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
+    def test_a_file_over_new_year_that_a_restore_lost_is_recorded_again(self):
+        # The backup has a withdrawn reading, which SQLite's own check mistakes for damage.
+        for energy in 3_000, 2_000:
+            one = self.write("one.csv", "device,start,end,wh\n" + reads(NAMES[-1], [-190], energy)[0])
+            self.drec("reads", "submit", one, "--replace", "--yes", *self.developer)
+        before, file = self.issued(), self.days(-183)
+        data, configuration = self.path("net/node-0"), ("--config", self.path("net/node-0/node.json"))
+        backup = (self.path("backup"), "--keys", self.path("backup keys"))
+        self.drec("node", "backup", *backup, *configuration)
+        self.drec("reads", "submit", file, "--quiet", *self.developer)
+        self.network.kill()
+        shutil.rmtree(data)
+        self.drec("node", "restore", *backup, "--to", data)
+        self.network.start("node", "run", *configuration, "--resume-signing", "--give-up-lost-blocks")
+        self.assertEqual(self.issued(), before)
+        summary = self.rows("reads", "submit", file, "--quiet", *self.developer)["summary"][0]
+        self.assertEqual(summary["accepted"], DEVICES * DAYS)
+        self.assertEqual(self.issued() - before, DEVICES * 5_003)
+
     def test_a_fleets_fractions_survive_a_kill_in_the_journal(self):
         def day(number):
             lines = [reads(name, [number], "1000.5")[0] for name in NAMES]
@@ -154,17 +174,17 @@ class LargeImportTests(RunningNetwork):
         self.assertTrue(entries[0] == entries[1], "each row is in one entry")
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
-    def test_a_partial_correction_waits_through_later_batches_and_keeps_its_reason(self):
-        file = self.days(30)
-        self.drec("reads", "submit", file, "--quiet", *self.developer)
+    def test_a_partial_correction_waits_through_later_batches(self):
+        header = "device,start,end,wh\n"
+        self.drec("reads", "submit", self.write("old.csv", header + reads("roof 0", [30], 1_000)[0]), *self.developer)
         before = self.issued()
-        rest = [reads(name, [day], "1000")[0] for name in NAMES[1:] for day in range(35, 40)]
-        text = "device,start,end,wh\nroof 0,2023-07-31T06:00:00Z,2023-07-31T12:00:00Z,300\n"
-        replace = ("--replace", "--yes", *self.developer)
-        alone = self.rows("reads", "submit", self.write("part.csv", text), *replace, code=REFUSED)
-        among = self.rows("reads", "submit", self.write("part.csv", text + "".join(rest)), *replace, code=REFUSED)
-        self.assertEqual(among["refused"], alone["refused"])
-        self.assertEqual(self.issued() - before, len(rest) * 1_000)
+        rest = [reads(name, [day], 1_000)[0] for name in NAMES[1:] for day in range(35, 40)]
+        file = self.write("part.csv", header + "roof 0,2023-07-31T06:00:00Z,2023-07-31T12:00:00Z,300\n" + "".join(rest))
+        rows = self.rows("reads", "submit", file, "--replace", "--yes", *self.developer)
+        self.assertEqual([row["lostWattHours"] for row in rows["withdrawn"]], ["1000"])
+        self.assertEqual((rows["accepted"][-1]["line"], len(rows["accepted"])), (2, len(rest) + 1))
+        # Withdrawn D-RECs stay issued.
+        self.assertEqual(self.issued() - before, len(rest) * 1_000 + 300)
 
     def test_rows_with_one_time_ask_for_their_length_together(self):
         first = "".join(f"{name},2023-09-01T06:00:00Z,2023-09-01T12:00:00Z,500\n" for name in NAMES[:300])

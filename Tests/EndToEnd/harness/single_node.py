@@ -31,11 +31,10 @@ class Network:
             raise AssertionError(f"{arguments}: {result.returncode} {result.stdout}{result.stderr}")
         return result
 
-    def start(self):
+    def start(self, *command):
+        command = command or ("network", "up", self.directory, "--log-level", "warning")
         self.log = open(os.path.join(self.directory, "log"), "ab")
-        self.process = processes.start(
-            [DREC, "network", "up", self.directory, "--log-level", "warning"],
-            stdout=self.log, stderr=self.log)
+        self.process = processes.start([DREC, *command], stdout=self.log, stderr=self.log)
         poll(lambda: "the node is ready: " + self.text("log"), self.is_ready)
 
     def is_ready(self):
