@@ -53,6 +53,7 @@ extension AccountCommand {
             let roles = try KeyRoles(naming: roles, "--roles")
             var action = ProtoChangeKeys()
             action.remove = try remove.map { try $0.bytes("--remove") }
+            for file in files { try KeyFile.refusePublicKey(file, option: "FILE") }
             _ = (try signing.account(), try signing.signingKey())
             let keys = try files.map { try KeyFile.loadOrCreate($0, option: "FILE") }
             action.add = keys.map { ProtoKeyGrant($0.publicKey, roles) }
@@ -100,6 +101,7 @@ extension AccountCommand {
         var nextTakeoverKey: PublicKeyArgument?
 
         func run() async throws {
+            try KeyFile.refusePublicKey(newKey, option: "--new-key")
             var action = ProtoTakeOver()
             if let nextTakeoverKey {
                 action.takeoverKey = try nextTakeoverKey.bytes("--next-takeover-key")

@@ -49,6 +49,7 @@ struct AccountCommand: AsyncParsableCommand {
         var profile: [String] = []
 
         func run() async throws {
+            try KeyFile.refusePublicKey(newKey, option: "--new-key")
             var action = ProtoRegisterAccount()
             action.kind = try Choice.named(kind, "--kind", leavingOut: ["initiative"])
             action.legalName = name

@@ -73,6 +73,10 @@ extension GenesisCommand {
             for (authority, account) in members {
                 Output.line("\(account)  \(authority.name)  \(addresses[authority.name] ?? "")")
             }
+            let count: Int = document.authorities.count
+            if Quorum.size(among: count) == count {
+                Output.line("the network stops if one authority fails; four tolerate one failure")
+            }
         }
     }
 }

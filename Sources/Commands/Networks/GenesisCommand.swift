@@ -116,6 +116,10 @@ struct GenesisCommand: AsyncParsableCommand {
             }
             if json { return Output.json(.object(answer)) }
             Output.line("valid  \(document.hash)")
+            for (authority, account) in zip(document.authorities, document.authorityAccounts) {
+                let name: String = (authority.operatedBy ?? document.initiative).legalName
+                Output.line("member  \(account)  \(authority.name)  \(name)")
+            }
             for (authority, account) in members {
                 Output.line("as asked  \(account)  \(authority.name)")
             }

@@ -1,6 +1,8 @@
 import ArgumentParser
 import Client
+import Ledger
 import Node
+import Peering
 import Primitives
 import Store
 
@@ -45,7 +47,8 @@ struct NodeCommand: AsyncParsableCommand {
         @Flag(help: "Create an observer, which has no vote.") var observer = false
         @Option(help: "Port of the public endpoint.") var publicPort = 8080
         @Option(help: "Port of the member endpoint.") var memberPort = 8081
-        @Option(help: "Port for peers, where there is a TLS key.") var peerPort = 7600
+        @Option(help: "Port for peers; if omitted, this authority's port in --peers, or 7600.")
+        var peerPort: Int?
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
@@ -66,9 +69,19 @@ struct NodeCommand: AsyncParsableCommand {
                     directory: directory, genesis: genesis, voteKey: voteKey,
                     hasVoted: hasVoted, isNewcomer: newcomer, tlsKey: tlsKey,
                     logKey: logKey, peers: peers, publicPort: publicPort,
-                    memberPort: memberPort, peerPort: peerPort))
+                    memberPort: memberPort, peerPort: peerPort ?? announcedPort ?? 7600))
             let answer: CanonicalJSON = ["configuration": .string("\(directory)/node.json")]
             Output.line(json ? Output.escaped(answer) : "created \(directory)/node.json")
+        }
+
+        /// The port of this authority's join request. Faults of the files are reported later.
+        private var announcedPort: Int? {
+            guard let peers, let voteKey, let key = try? KeyFile.load(voteKey).publicKey,
+                let own = try? GenesisFile.load(genesis).authorities.first(where: {
+                    $0.voteKey == key
+                })
+            else { return nil }
+            return try? PeersFile.load(peers).addresses[own.name]?.port
         }
     }
 

@@ -183,6 +183,26 @@ class FoundingTests(unittest.TestCase):
         self.drec("genesis", "compose", "again.json", *requests, "--peers", "again-peers.json")
         self.assertEqual(json.loads(self.read("again-peers.json")), addresses)
 
+    def test_founders_see_the_members_the_risk_and_their_own_port(self):
+        self.join("first", "--initiative")
+        self.join("south")
+        self.drec("genesis", "compose", "genesis.json", "first/join.json", "south/join.json",
+                  says="stops if one authority fails")
+        self.drec("genesis", "verify", "genesis.json", says="member  A2  south")
+        for name, options, port in (("announced", (), 8082), ("chosen", ("--peer-port", "7601"), 7601)):
+            self.drec("node", "init", name, "--genesis", "genesis.json", "--peers", "peers.json",
+                      "--vote-key", "south/keys/vote.key", "--tls-key", "south/keys/tls.key", *options)
+            self.assertEqual(json.loads(self.read(f"{name}/node.json"))["node"]["peer"]["port"], port)
+
+    def test_a_public_key_is_not_taken_for_a_new_key_file(self):
+        self.drec("key", "new", "own.key")
+        public = self.drec("key", "show", "own.key").stdout.strip()
+        for command in (("register", "--kind", "buyer", "--name", "B", "--country", "KEN", "--new-key"),
+                        ("take-over", "--new-key"), ("keys", "add", "--roles", "admin")):
+            self.drec("account", *command, public, "--key", "own.key", "--account", "A1", code=USAGE,
+                      says="this is a public key")
+        self.assertFalse(os.path.exists(self.path(public)))
+
     def test_a_node_of_several_authorities_has_the_keys_of_its_own(self):
         self.join("first", "--initiative")
         self.join("south")
