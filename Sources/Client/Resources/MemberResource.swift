@@ -6,6 +6,7 @@ enum MemberResource {
     static let dryRun = Resource<V1.RefusedRows>("/v1/dry-run")
     static let resolvedDevices = Resource<V1.ResolvedDevices>("/v1/devices/resolve")
     static let resolvedLikenesses = Resource<V1.ResolvedLikenesses>("/v1/likenesses/resolve")
+    static let resolvedAssignments = Resource<V1.ResolvedAssignments>("/v1/assignments/resolve")
     static let resolvedReads = Resource<V1.ResolvedReads>("/v1/reads/resolve")
     static let latestReads = Resource<V1.ResolvedReads>("/v1/reads/latest")
     static let resolvedEntries = Resource<V1.ResolvedEntries>("/v1/entries/resolve")

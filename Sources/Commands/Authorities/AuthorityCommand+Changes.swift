@@ -6,6 +6,7 @@ import Ledger
 import Primitives
 import SwiftProtobuf
 import Wire
+import Workflows
 
 extension AuthorityCommand {
     struct Propose: AsyncParsableCommand {
@@ -76,36 +77,8 @@ extension AuthorityCommand {
         @Argument(help: "The change, as authority list shows it.") var change: LogIndex
 
         func run() async throws {
-            let client = signing.client
-            let found = try await client.get(.authorityChange(change.rawValue))
-            guard AuthorityCommand.isOpen(found) else {
-                throw ClientFailure.refused(
-                    "the change \(change) is \(found.status): it needs no approval")
-            }
-            let shown = try await ShownSeats(client)
-            for seat in found.changes.compactMap(\.to) {
-                try await check(seat, shown, client)
-            }
-            try await signing.submit(
-                .approveAuthorityChange(.with { $0.change = change.rawValue }), reporting: progress)
-        }
-
-        private func check(
-            _ seat: V1.Seat, _ shown: ShownSeats, _ client: NodeClient
-        ) async throws {
-            let name = seat.name
-            guard let join = shown.join(of: seat) else {
-                throw ClientFailure.failed(
-                    "\(name) no longer presents these keys; it has since joined again")
-            }
-            let height = join.height
-            let hash =
-                try await height.rawValue == 0 ? client.network() : client.get(.block(height)).hash
-            guard hash == join.blockHash else {
-                throw ClientFailure.failed(
-                    "\(name) has not caught up: block \(height) that it names is not the one of "
-                        + "\(client.publicURL)")
-            }
+            let approval = try await AuthorityApproval(of: change.rawValue, signing.client)
+            try await signing.submit(approval.action, reporting: progress)
         }
     }
 
@@ -165,11 +138,6 @@ struct ShownSeats {
             throw ClientFailure.failed("several have shown keys for \(name): \(accounts)")
         }
         return ProtoAuthorityValue(seat)
-    }
-
-    /// The request in which an account presented exactly these keys.
-    func join(of seat: V1.Seat) -> V1.Join? {
-        joins.first { ProtoAuthorityValue($0.seat) == ProtoAuthorityValue(seat) }
     }
 }
 

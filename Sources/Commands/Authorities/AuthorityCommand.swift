@@ -4,6 +4,7 @@ import Foundation
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 struct AuthorityCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -49,7 +50,7 @@ struct AuthorityCommand: AsyncParsableCommand {
 
         func run() async throws {
             let isWanted: ((V1.AuthorityChange) -> Bool)? =
-                open ? { AuthorityCommand.isOpen($0) } : nil
+                open ? { $0.isOpen } : nil
             try await Listing.show(
                 .authorityChanges, options, where: isWanted,
                 line: { AuthorityCommand.line(change: $0) })
@@ -110,10 +111,6 @@ struct AuthorityCommand: AsyncParsableCommand {
     }
 
     // MARK: Output
-
-    static func isOpen(_ change: V1.AuthorityChange) -> Bool {
-        [.proposed, .approved, .fixed].contains(change.status)
-    }
 
     static func line(seat: V1.Seat) -> String {
         "\(seat.name)  \(seat.account)  vote key \(seat.voteKey)"

@@ -3,6 +3,7 @@ import Catalogue
 import Client
 import Primitives
 import Wire
+import Workflows
 
 struct PendingCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -44,7 +45,7 @@ struct PendingCommand: AsyncParsableCommand {
             let accounts = try await client.all(ListResource.accounts(status: .pending).withJSON)
             add("accounts", accounts) { "account  \($0.id)  \($0.kind)  \($0.legalName ?? "")" }
             let changes = try await client.all(ListResource.authorityChanges.withJSON)
-            add("authorities", changes.filter { AuthorityCommand.isOpen($0.value) }) {
+            add("authorities", changes.filter { $0.value.isOpen }) {
                 "authorities  \(AuthorityCommand.line(change: $0))"
             }
             if node.json { return Output.json(.object(members)) }

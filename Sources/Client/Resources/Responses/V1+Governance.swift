@@ -49,7 +49,7 @@ extension V1 {
     }
 
     /// An authority and its keys.
-    package struct Seat: Response {
+    package struct Seat: Response, Equatable {
         package let account: AccountID
         package let logKey: PublicKey
         package let name: String
