@@ -53,7 +53,8 @@ missing_browser() { missing_commands chromium:chromium; }
 missing_tools() {
     missing_browser
     missing_commands cc:gcc make:make curl:curl openssl:openssl sqlite3:sqlite3 protoc:protobuf-compiler \
-        pdftoppm:poppler-utils zbarimg:zbar-tools go:golang-go debootstrap:debootstrap ip:iproute2 iptables:iptables
+        pdftoppm:poppler-utils zbarimg:zbar-tools go:golang-go debootstrap:debootstrap ip:iproute2 iptables:iptables \
+        msmtp:msmtp
     [ -d "${DREC_GOPATH:-/usr/share/gocode}/src/golang.org/x/mod" ] || echo golang-golang-x-mod-dev
     compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing_commands initdb:postgresql
 }

@@ -1,6 +1,6 @@
 /// Small pictures beside words. They add no information, so screen readers skip them.
 package enum Icon: String, CaseIterable, Sendable {
-    case chart, check, clock, copy, cross, device, document, down, download, globe, help, home
+    case bell, chart, check, clock, copy, cross, device, document, down, download, globe, help, home
     case inbox, logOut, menu, money, people, plug, plus, scales, sliders, sort, sun, tag
     case transfer, upload, warning
 
@@ -16,6 +16,7 @@ package enum Icon: String, CaseIterable, Sendable {
 
     private var path: HTML {
         switch self {
+        case .bell: "M4 17h16l-2-3v-4a6 6 0 0 0 -12 0v4zM10 21h4"
         case .chart: "M4 4v16h16M8 15l4-5 3 3 5-6"
         case .check: "M5 12l5 5 9-10"
         case .clock: "M3 12a9 9 0 1 0 18 0a9 9 0 1 0 -18 0M12 7v5l3 2"

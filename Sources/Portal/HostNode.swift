@@ -7,6 +7,7 @@ package struct HostNode: Sendable {
 
     private static let pause = Duration.milliseconds(200)
 
+    let ledger: any HostLedger
     private let catchUp: @Sendable () async throws -> Void
     /// The roots of all erased profiles; nil if there are still as many as the argument says.
     let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
@@ -15,10 +16,11 @@ package struct HostNode: Sendable {
     /// - Parameter catchUp: returns when the node has every block that was final at the call, and
     ///   throws if too few authorities answer.
     package init(
-        catchUp: @escaping @Sendable () async throws -> Void,
+        ledger: any HostLedger, catchUp: @escaping @Sendable () async throws -> Void,
         erasedProfiles: @escaping @Sendable (Int?) async throws -> [Digest]?,
         devicesWithProfiles: @escaping @Sendable (Set<Digest>) async throws -> [Device]
     ) {
+        self.ledger = ledger
         self.catchUp = catchUp
         self.erasedProfiles = erasedProfiles
         self.devicesWithProfiles = devicesWithProfiles

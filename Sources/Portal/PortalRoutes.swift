@@ -12,7 +12,8 @@ package struct PortalRoutes: Sendable {
     let authenticator: Authenticator
     let jobs: JobService
     /// Where browsers reach the portal: `https://portal.example`.
-    let address: String
+    var address: String { channels.address }
+    let channels: NotificationChannels
     /// Who decides about accounts that people ask for; nil where nobody may ask.
     let sponsor: AccountID?
     /// How users reach the operator.
@@ -29,20 +30,20 @@ package struct PortalRoutes: Sendable {
     var client: NodeClient { authenticator.client }
 
     package init(
-        _ authenticator: Authenticator, jobs: JobService, address: String, sponsor: AccountID?,
-        contact: String?
+        _ authenticator: Authenticator, jobs: JobService, channels: NotificationChannels,
+        sponsor: AccountID?, contact: String?
     ) {
         self.authenticator = authenticator
         summaries = ReadSummaries(authenticator.client)
         self.sponsor = sponsor
         self.jobs = jobs
         self.contact = contact
-        self.address = address
+        self.channels = channels
     }
 
     package func add(to router: Router<some RequestContext>) {
         addLogins(to: router)
-        PartnerRoutes(authenticator: authenticator, jobs: jobs).add(to: router)
+        PartnerRoutes(authenticator: authenticator, jobs: jobs, address: address).add(to: router)
         addFleet(to: router)
         addUploads(to: router)
         router.post("/my/upload") { request, context in
@@ -54,6 +55,7 @@ package struct PortalRoutes: Sendable {
         addTrading(to: router)
         addReviews(to: router)
         addAccounts(to: router)
+        addNotifications(to: router)
         get("/my/**", router) { _ in
             .problem(
                 Phrase("No such page"), tr("Continue from the <a>overview</a>.", link: "/my"),
@@ -220,12 +222,14 @@ package struct PortalRoutes: Sendable {
                 ).response(for: nil, isSecure: isSecure)
             }
             let cookie = cookie(of: request)
-            let isAlwaysOpen = ["/my/leave", HelpView.path].contains(request.uri.path)
-            if let cookie { visitor = try await authenticator.visitor(cookie) }
+            let isAlwaysOpen = ["/my/leave", HelpView.path, EmailPage.confirmationPath]
+                .contains(request.uri.path)
+            if let cookie { visitor = try await self.visitor(cookie) }
             if visitor == nil, let cookie, !isAlwaysOpen,
                 let application = try await authenticator.application(cookie)
             {
-                answer = .page(ApplicationView.status(of: application))
+                let address: String? = try await unconfirmedAddress(of: application.publicKey)
+                answer = .page(ApplicationView.status(of: application, unconfirmed: address))
             } else if let visitor, visitor.needsSecond, !visitor.hasSecond,
                 !isAlwaysOpen, request.uri.path != SettingsModel.path
             {
@@ -248,6 +252,17 @@ package struct PortalRoutes: Sendable {
             answer = problem
         }
         return answer.response(for: visitor, isSecure: isSecure)
+    }
+
+    private func visitor(_ cookie: String) async throws -> Visitor? {
+        guard var visitor = try await authenticator.visitor(cookie) else { return nil }
+        // A busy node must not fail a page for the sake of its banner and menu.
+        visitor.isNetworkStalled = (try? await jobs.node.ledger.isStalled()) ?? false
+        if !visitor.isClient, visitor.roles.contains(.admin) {
+            visitor.isMember =
+                (try? await jobs.node.ledger.members())?.contains(visitor.own) == true
+        }
+        return visitor
     }
 
     /// Whether a form came from a page of this portal: another site could use the session.

@@ -68,6 +68,14 @@ package struct PortalStore: Sendable {
         migrator.registerMigration("11: column mappings, results of jobs and sources") { db in
             for change in uploadTables + sourceResultColumns { try db.execute(sql: change) }
         }
+        migrator.registerMigration("12: devices by name") { db in
+            for change in deviceNameIndexes { try db.execute(sql: change) }
+        }
+        migrator.registerMigration("13: notices, mailboxes, webhooks") { db in
+            for change in noticeTables + mailboxTables + [webhookTable] + deliveryTables {
+                try db.execute(sql: change)
+            }
+        }
         return migrator
     }
 

@@ -103,7 +103,7 @@ struct ConfigurationTests {
             "public.members": key, "portal.host": "0.0.0.0", "portal.port": "8082",
             "portal.address": "https://portal.example", "portal.sponsor": "A1",
             "portal.mail": key, "portal.mailFrom": "portal@south.example",
-            "portal.contact": "South, help@south.example",
+            "portal.contact": "South, help@south.example", "portal.webhooks": "public",
             "limits.proxies": "172.18.0.0/16, 10.0.0.1",
         ]
         #expect(Set(values.keys) == Set(NodeConfiguration.settings.keys))
@@ -125,7 +125,7 @@ struct ConfigurationTests {
         #expect(configuration.portal?.mailFrom == "portal@south.example")
         #expect(configuration.portal?.contact == "South, help@south.example")
         #expect(configuration.publicAddress == WebAddress("https://south.example"))
-        #expect(configuration.publicMembers == key)
+        #expect(configuration.publicMembers == key && configuration.portal?.webhooks == .public)
     }
 
     @Test("A relative path in the file is relative to it, one in a flag is not")

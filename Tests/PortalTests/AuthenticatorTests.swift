@@ -48,10 +48,10 @@ final class AuthenticatorTests {
                 code, as: Credentials(login: "ann", name: "Ann", password: "any"))
         }
         try await authenticator.hasher.stop()
-        #expect(try await store.language(of: "ann") == .pseudo)
+        #expect(try await store.mailbox(of: key).language == Language.pseudo.code)
         #expect(try await authenticator.visitor(cookie)?.roles == [.metering, .trading])
         #expect(node.takeCount() == 2)
-        #expect(try await store.language(of: "ann") == .english)
+        #expect(try await store.mailbox(of: key).language == "en")
 
         let session = try #require(try await authenticator.open(cookie))
         try await store.act(for: Sample.other, session.id)

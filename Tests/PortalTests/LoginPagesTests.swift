@@ -100,7 +100,7 @@ struct LoginPagesTests {
 
     @Test func `an interrupted form shows its input, except for passwords`() throws {
         let values = FormValues(encoded: "beneficiary=Lake&new=secret&number=1f")
-        try expectPage(has: ["Beneficiary Lake", "secret"], lacks: ["1f"]) {
+        try expectPage(has: ["Beneficiary Lake"], lacks: ["1f", "secret"]) {
             KeptForm(values, to: "/my/orders").page
         }
         try expectPage(has: ["not been submitted"], lacks: ["secret"]) {

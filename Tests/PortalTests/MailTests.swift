@@ -9,8 +9,10 @@ import Testing
 struct MailTests {
     private func message(_ subject: Phrase, in language: Language) -> String {
         MailMessage(
-            sender: "drec@north.example", recipient: "ann@hill.example", language: language,
-            subject: subject, url: "https://north.example/my", time: AccessSamples.june(5)
+            id: "1", sender: "drec@north.example", recipient: "ann@hill.example",
+            language: language,
+            subject: subject, lead: Phrase("Details are in the portal:"),
+            url: "https://north.example/my", time: AccessSamples.june(5)
         ).text
     }
 
@@ -30,7 +32,7 @@ struct MailTests {
 
     @Test(arguments: [
         Phrase("Your account is ready"), Phrase(verbatim: String(repeating: "prêt 太陽🌞", count: 12)),
-        Phrase(verbatim: "two\nlines"),
+        Phrase(verbatim: "two\nlines"), Phrase(verbatim: "=?utf-8?B?QQ==?="),
     ])
     func `other text becomes short ASCII lines that decode one by one`(subject: Phrase) throws {
         let text = message(subject, in: .pseudo)

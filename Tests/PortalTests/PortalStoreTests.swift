@@ -184,4 +184,22 @@ struct PortalStoreTests {
             #expect(try await store.suggestions(for: AccountID(3)) == [])
         }
     }
+
+    @Test("A search for a name ignores case, and has no wildcards")
+    func searchedNames() async throws {
+        try await withStore { store in
+            let names = ["Roof_1", "roofs1", "100% sun", "a\\b", "École"]
+            let ids = try names.indices.map { try #require(ExternalID("id\($0)")) }
+            try await store.remember(Array(zip(ids, names)), of: AccountID(2))
+            let hashes = ids.map { DeviceNaming.hash(of: $0, owner: AccountID(2)) }
+            let searches: [(String, [Int])] = [
+                ("ROOF", [0, 1]), ("f_1", [0]), ("%", [2]), ("\\", [3]), ("éc", [4]), ("\0", []),
+                (String(repeating: "a", count: 60_000), []),
+            ]
+            for (text, places) in searches {
+                let found = try await store.devices(named: text, of: [AccountID(2)])
+                #expect(found == places.map { hashes[$0] })
+            }
+        }
+    }
 }

@@ -21,6 +21,16 @@ extension OpenAPI {
         ]),
         "PendingRequest": .object(["transaction": .text("The URL to poll.")]),
         "Job": job,
+        "NotificationPage": .object([
+            "items": .list(.ref("Notification")), "next": .orNull(.text("The next page's cursor.")),
+        ]),
+        "Notification": .object([
+            "id": .text("The same as its `webhook-id`."), "kind": .word, "topic": .word,
+            "account": .account, "party": .orNull(.account), "client": .orNull(.account),
+            "amount": .form("^[0-9]+$", example: "5000"), "entry": .orNull(.natural),
+            "time": .time, "text": .text("The headline in English."),
+            "url": .text("The portal's page with the details."),
+        ]),
         "RefusedRow": .object([
             "line": .described(.small, "The line of the file. The first row of JSON is line 2."),
             "reason": .text("Why the row was refused."),

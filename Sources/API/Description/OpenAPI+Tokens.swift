@@ -29,6 +29,7 @@ extension OpenAPI {
         return [
             "\(acting)/devices": ["post": devices.json],
             "\(acting)/devices/{externalId}": ["get": deviceLookup.json],
+            "\(acting)/notifications": ["get": notifications.json],
             "\(acting)/readings": ["post": readings.json],
             "\(acting)/reads": ["post": readings.alias("submitReads").json],
             "\(acting)/transfers": ["post": transfers.json],
@@ -102,6 +103,14 @@ extension OpenAPI {
                 "externalId", in: "path", .text("The id given at registration, in any case."),
                 isRequired: true),
         ], responses: ["200": response("The device.", .ref("Device"))])
+
+    private static let notifications: TokenOperation = TokenOperation(
+        id: "listNotifications", summary: "The notifications for the token's roles, newest first.",
+        parameters: [
+            actingAccount,
+            parameter(
+                "cursor", in: "query", .text("The previous page's `next`."), isRequired: false),
+        ], responses: ["200": response("Up to 200 notifications.", .ref("NotificationPage"))])
 
     private static let jobResponses = [
         "200": response("The job has ended.", .ref("Job")),

@@ -51,6 +51,11 @@ package struct NodeConfiguration: Equatable, Sendable {
     /// is given for one start and has no place in a file.
     package var signingWord: ResumeConfirmation?
 
+    /// The servers to which accounts may add webhooks.
+    package enum WebhookReach: String, Sendable {
+        case off, `public`, any
+    }
+
     /// The portal's settings.
     package struct Portal: Equatable, Sendable {
         package var host: String
@@ -65,6 +70,7 @@ package struct NodeConfiguration: Equatable, Sendable {
         package var mailFrom: String?
         /// How users reach the operator, shown on the help page.
         package var contact: String?
+        package var webhooks: WebhookReach = .off
 
         /// As links have it.
         package var link: String {
@@ -96,6 +102,7 @@ package struct NodeConfiguration: Equatable, Sendable {
         "portal.sponsor": "DREC_NODE_PORTAL_SPONSOR", "portal.mail": "DREC_NODE_PORTAL_MAIL",
         "portal.mailFrom": "DREC_NODE_PORTAL_MAIL_FROM",
         "portal.contact": "DREC_NODE_PORTAL_CONTACT",
+        "portal.webhooks": "DREC_NODE_PORTAL_WEBHOOKS",
     ]
 
     /// Reads flags, then environment (`DREC_NODE_…`), file and defaults, once.

@@ -118,20 +118,28 @@ struct SettingReader {
         return account
     }
 
+    private mutating func webhookReach(_ key: String) -> NodeConfiguration.WebhookReach {
+        guard let text = text(key) else { return .off }
+        let reach: NodeConfiguration.WebhookReach? = .init(rawValue: text)
+        if reach == nil { complain(key, text, "is not off, public or any") }
+        return reach ?? .off
+    }
+
     /// The portal, where it has a port.
     mutating func portal() -> NodeConfiguration.Portal? {
         let portal = NodeConfiguration.Portal(
             host: host("portal.host", default: "127.0.0.1"),
             port: port("portal.port", default: 0), address: webAddress("portal.address"),
             sponsor: account("portal.sponsor"), mail: optionalPath("portal.mail"),
-            mailFrom: name("portal.mailFrom"), contact: name("portal.contact"))
+            mailFrom: name("portal.mailFrom"), contact: name("portal.contact"),
+            webhooks: webhookReach("portal.webhooks"))
         if let sender = portal.mailFrom,
             !sender.contains("@") || !sender.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
         {
             complain("portal.mailFrom", sender, "is not an email address")
         }
         guard portal.port > 0 else {
-            let others = ["host", "address", "sponsor", "mail", "mailFrom", "contact"]
+            let others = ["host", "address", "sponsor", "mail", "mailFrom", "contact", "webhooks"]
             if others.contains(where: { isGiven("portal.\($0)") }) {
                 problems.append("portal.port: is missing")
             }

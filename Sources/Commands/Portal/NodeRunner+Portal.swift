@@ -19,14 +19,18 @@ extension NodeRunner {
         let authenticator = try PortalFiles.open(configuration, logger: logger)
         let jobs = JobService(
             authenticator, folder: PortalFiles.folder(configuration.data), node: node,
-            mailer: Mailer(
-                program: portal.mail, address: portal.link, sender: portal.mailFrom,
-                store: authenticator.store, logger: logger),
             logger: logger)
+        let channels: NotificationChannels = NotificationChannels(
+            address: portal.link,
+            mailer: portal.mail.map {
+                Mailer(program: $0, address: portal.link, sender: portal.mailFrom)
+            },
+            webhooks: portal.webhooks == .off
+                ? nil : PortalWebhookTransport(allowsPrivate: portal.webhooks == .any))
         let housekeeping = Housekeeping(authenticator, jobs: jobs, logger: logger)
         await housekeeping.prepare()
         PortalRoutes(
-            authenticator, jobs: jobs, address: portal.link, sponsor: portal.sponsor,
+            authenticator, jobs: jobs, channels: channels, sponsor: portal.sponsor,
             contact: portal.contact
         ).add(to: router)
         var limits = limits
@@ -39,6 +43,7 @@ extension NodeRunner {
             jobs, housekeeping, OrderService(authenticator, jobs: jobs, logger: logger),
             PullService(authenticator, jobs: jobs, logger: logger),
             MintService(authenticator, jobs: jobs, logger: logger),
+            NotificationService(authenticator, node: node, channels: channels, logger: logger),
             ListeningServer(server: server, host: portal.host, port: portal.port),
         ]
     }
@@ -47,6 +52,7 @@ extension NodeRunner {
 extension HostNode {
     init(_ node: DRECNode, _ store: ChainStore, _ profiles: ProfileStore) {
         self.init(
+            ledger: GatewayLedger(gateway: node.gateway),
             catchUp: { try await node.gateway.catchUp() },
             erasedProfiles: { try await profiles.erasedRoots(unlessCount: $0) },
             devicesWithProfiles: { roots in

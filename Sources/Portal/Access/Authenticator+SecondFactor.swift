@@ -50,8 +50,8 @@ extension Authenticator {
     }
 
     func disableCodes(_ password: String, _ cookie: String) async throws -> Proof {
-        guard let (_, session, box) = try await open(cookie) else { return .wrong }
-        let proof = try await check(password, of: session.login, box)
+        guard let (_, session, _) = try await open(cookie) else { return .wrong }
+        let proof = try await check(password, of: session.login)
         guard proof == .right else { return proof }
         try await store.setSecond(nil, step: 0, of: session.person)
         log("codes turned off", session.login)
@@ -61,7 +61,7 @@ extension Authenticator {
     /// Changes the password, and ends the user's other sessions.
     func change(_ old: String, to new: String, _ cookie: String) async throws -> Proof {
         guard let (id, session, box) = try await open(cookie) else { return .wrong }
-        let proof = try await check(old, of: session.login, box)
+        let proof = try await check(old, of: session.login)
         guard proof == .right else { return proof }
         let cost = PasswordCost()
         guard let closer = try await hasher.key(of: new, cost) else { return .wait(seconds: 1) }
@@ -74,7 +74,7 @@ extension Authenticator {
     }
 
     /// Checks the password of a user who is logged in.
-    private func check(_ password: String, of login: String, _ box: [UInt8]) async throws -> Proof {
+    func check(_ password: String, of login: String) async throws -> Proof {
         guard let person = try await store.person(login: login) else { return .wrong }
         let client = "change"
         let wait = try await store.attempt(login, of: client, at: SystemClock.seconds)
@@ -82,7 +82,7 @@ extension Authenticator {
         guard let opener = try await hasher.key(of: password, person.cost) else {
             return .wait(seconds: 1)
         }
-        guard Seal.decrypt(person.box, opener, at: Person.place(login)) == box else {
+        guard Seal.decrypt(person.box, opener, at: Person.place(login)) != nil else {
             log("password check failed", login)
             return .wrong
         }

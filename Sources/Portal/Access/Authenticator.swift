@@ -29,6 +29,9 @@ struct Visitor: Sendable {
     let needsSecond: Bool
     /// The time of the user's previous visit.
     let since: Timestamp
+    /// Whether the user votes for an account that runs an authority.
+    var isMember: Bool = false
+    var isNetworkStalled: Bool = false
 
     /// Whether the user registers others' accounts.
     var maySponsor: Bool { own == account && roles.contains(.admin) && ownKind.maySponsor }

@@ -47,7 +47,8 @@ extension PortalStore {
     func setSecond(_ secret: [UInt8]?, step: UInt64, of person: Int64) async throws {
         let secret = secret.map { Data($0) }
         try await write(
-            "UPDATE person SET second = \(secret), second_step = \(step) WHERE id = \(person)")
+            "UPDATE person SET second = \(secret), second_step = \(step) WHERE id = \(person)",
+            notifying: notices(secret == nil ? .codesTurnedOff : .codesTurnedOn, forPerson: person))
     }
 
     func setPassword(
@@ -58,6 +59,7 @@ extension PortalStore {
             UPDATE person SET salt = \(Data(cost.salt)), passes = \(cost.passes),
                 memory = \(cost.memoryBytes), box = \(Data(box)) WHERE id = \(person)
             """,
-            "DELETE FROM session WHERE person = \(person) AND id != \(Data(session))")
+            "DELETE FROM session WHERE person = \(person) AND id != \(Data(session))",
+            notifying: notices(.passwordChanged, forPerson: person))
     }
 }

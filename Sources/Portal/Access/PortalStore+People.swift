@@ -85,21 +85,12 @@ extension PortalStore {
                 INSERT INTO person_key
                 VALUES (\(key.publicKey), \(id), \(key.account), \(Data(key.seed)))
                 """)
+        try addMailbox(of: newcomer, db, at: now)
         return id
     }
 
     func keys(of person: Int64) async throws -> [PersonKey] {
         try await read("SELECT * FROM person_key WHERE person = \(person)") { $0.personKey }
-    }
-
-    /// The login of the key's user; nil for other keys.
-    func login(of key: PublicKey) async throws -> String? {
-        try await read(
-            """
-            SELECT login FROM person JOIN person_key ON person.id = person
-            WHERE public_key = \(key)
-            """
-        ) { $0["login"] as String }.first
     }
 
     /// Forgets a key, its invitation, and a user who has no other one.

@@ -16,8 +16,7 @@ struct ActivityModel {
 
     static let path = "/my/activity"
     private static let pageSize = 50
-    /// Transactions that the overview searches for news, and that it shows.
-    private static let (recentSearched, recentShown) = (20, 5)
+    private static let recentShown: Int = 5
 
     let account: AccountID
     var entries: [V1.Transaction]
@@ -27,8 +26,6 @@ struct ActivityModel {
     var keyAccounts: [PublicKey: AccountID] = [:]
     var filter: ActionName?
     var links = PageLinks()
-    /// Whether others made all these transactions since the user's last visit.
-    var isNews = false
     /// Whether the account has only a few transactions in all.
     var isNewAccount = false
 
@@ -60,21 +57,15 @@ struct ActivityModel {
         return model
     }
 
-    /// The transactions of others since the user's last visit, or else the latest ones.
+    /// The latest transactions, for the overview.
     static func recent(_ visitor: Visitor, _ store: PortalStore, _ client: NodeClient) async throws
         -> ActivityModel
     {
         let page = try await client.page(
-            .transactions(account: visitor.account), limit: recentSearched)
-        let key = visitor.key.publicKey
-        let own = try await [key] + store.uploadKeys(of: [key]).values
-        let news = page.items.filter { entry in
-            entry.time > visitor.since && !entry.signers.contains { own.contains($0.publicKey) }
-        }
+            .transactions(account: visitor.account), limit: recentShown)
         var model = ActivityModel(
-            account: visitor.account,
-            entries: Array((news.isEmpty ? page.items : news).prefix(recentShown)),
-            holders: try await store.keyHolders(in: visitor.account), isNews: !news.isEmpty,
+            account: visitor.account, entries: page.items,
+            holders: try await store.keyHolders(in: visitor.account),
             isNewAccount: page.items.count < recentShown)
         try await model.loadNames(client)
         return model

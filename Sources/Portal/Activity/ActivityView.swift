@@ -33,8 +33,7 @@ struct ActivityView {
     var card: HTML {
         guard !model.entries.isEmpty else { return .empty }
         return .card(
-            model.isNews ? tr("Since your last visit") : tr("Latest activity"),
-            actions: .link(ActivityModel.path, tr("All activity")), feed)
+            tr("Latest activity"), actions: .link(ActivityModel.path, tr("All activity")), feed)
     }
 
     private var feed: HTML {

@@ -38,7 +38,11 @@ struct ApplicationView {
     }
 
     /// An applicant sees this instead of the portal.
-    static func status(of application: Application) -> PortalPage {
+    ///
+    /// - Parameter address: the applicant's email address, if it is not confirmed yet.
+    static func status(of application: Application, unconfirmed address: String? = nil)
+        -> PortalPage
+    {
         let lead = HTML.lead(
             tr(
                 "{name}, requested on {day}.",
@@ -58,7 +62,7 @@ struct ApplicationView {
         return PortalPage(
             Phrase("Your account is awaiting approval"),
             body: .narrow(
-                lead,
+                lead, address.map { .notice(HTML(EmailView.pending($0)), .waiting) } ?? .empty,
                 .paragraph(
                     tr(
                         """

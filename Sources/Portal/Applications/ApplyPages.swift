@@ -14,14 +14,15 @@ struct ApplyPages: Sendable {
     }
 
     func apply(_ values: FormValues) async throws -> PortalAnswer {
-        guard routes.sponsor != nil else { return .page(ApplicationView.closed) }
+        guard let sponsor = routes.sponsor else { return .page(ApplicationView.closed) }
         let form = CredentialFields(values)
         var problems = form.problems
         guard let request = AccountForm.request(values, &problems) else {
             return try await page(values, problems: problems)
         }
         do {
-            let cookie = try await routes.authenticator.apply(request, as: form.credentials)
+            let cookie = try await routes.authenticator.apply(
+                request, to: sponsor, as: form.credentials)
             let mark = routes.authenticator.mark(of: form.credentials.login)
             return .redirect("/my", cookie: cookie, seen: mark)
         } catch let refusal as Authenticator.Refusal {

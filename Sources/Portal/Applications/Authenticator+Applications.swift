@@ -50,7 +50,9 @@ extension Authenticator {
     static func sheet(_ login: String) -> Seal.Place { Seal.Place(table: "sheet", id: login) }
 
     /// Stores an application, and returns the new session's cookie.
-    func apply(_ request: AccountRequest, as credentials: Credentials) async throws -> String {
+    func apply(_ request: AccountRequest, to sponsor: AccountID, as credentials: Credentials)
+        async throws -> String
+    {
         let (key, takeover) = (try KeyFile.random(), try KeyFile.random())
         let (person, box) = try await newcomer(credentials, AccountID(0), key, sheet: takeover)
         let application = Application(
@@ -58,7 +60,10 @@ extension Authenticator {
             country: request.country.description, publicKey: key.publicKey,
             seed: Seal.encrypt(key.seed, nodeKey, at: Application.place(key.publicKey)),
             takeoverKey: takeover.publicKey, made: SystemClock.seconds, declined: nil)
-        guard let id = try await store.apply(person, application, at: SystemClock.seconds) else {
+        guard
+            let id = try await store.apply(
+                person, application, to: sponsor, at: SystemClock.seconds)
+        else {
             throw Refusal.loginTaken
         }
         return try await begin(id, box)

@@ -1,3 +1,4 @@
+import Client
 import Foundation
 import GRDB
 import Ledger
@@ -77,7 +78,7 @@ extension PortalStore {
     /// - Returns: the user's number; nil if the login is taken.
     /// - Throws: ``Authenticator/Refusal/tooManyApplications``.
     func apply(
-        _ newcomer: Newcomer, _ application: Application, at now: UInt64
+        _ newcomer: Newcomer, _ application: Application, to sponsor: AccountID, at now: UInt64
     ) async throws -> Int64? {
         try await queue.write { db in
             let waiting = "SELECT count(*) FROM application WHERE declined IS NULL"
@@ -92,6 +93,10 @@ extension PortalStore {
                         \(application.legalName), \(application.country), \(application.publicKey),
                         \(Data(application.seed)), \(application.takeoverKey), \(now), NULL)
                     """)
+            let notice: Notice = Notice(
+                kind: .applicationReceived, account: sponsor, source: application.publicKey.hex,
+                time: Timestamp(now), amount: 1)
+            try PortalStore.add(notice, db)
             return id
         }
     }
@@ -126,9 +131,13 @@ extension PortalStore {
     /// Turns the applicant into a user of the new account.
     func accept(_ application: Application, as account: AccountID) async throws {
         let key = application.publicKey
+        let notice: Notice = Notice(
+            kind: .applicationAccepted, account: account, source: key.hex, time: SystemClock.now,
+            user: key)
         try await write(
             "UPDATE person_key SET account = \(account) WHERE public_key = \(key)",
-            "DELETE FROM application WHERE person = \(application.id)")
+            "UPDATE mailbox SET account = \(account) WHERE public_key = \(key)",
+            "DELETE FROM application WHERE person = \(application.id)", notifying: [notice])
     }
 
     /// Forgets an applicant who was declined, so that the login is free.
@@ -151,7 +160,9 @@ extension PortalStore {
     }
 
     func decline(_ id: Int64, because reason: String) async throws {
-        try await write("UPDATE application SET declined = \(reason) WHERE person = \(id)")
+        try await write(
+            "UPDATE application SET declined = \(reason) WHERE person = \(id)",
+            notifying: notices(.applicationDeclined, forPerson: id))
     }
 
     // MARK: Recovery

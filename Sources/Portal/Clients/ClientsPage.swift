@@ -102,6 +102,22 @@ struct ClientsPage: VisitorPage {
         InvitationView(name: name, code: code, address: routes.address).notice
     }
 
+    /// Asks before admitting a second company of the same name.
+    private func warning(about application: Application, _ values: FormValues) async throws
+        -> PortalAnswer?
+    {
+        guard !ConfirmationPage.isConfirmed(values) else { return nil }
+        let namesakes: [Phrase] = try await application.namesakes(routes.store, routes.client)
+        guard !namesakes.isEmpty else { return nil }
+        let advice: Phrase = Phrase(
+            "Admit {name} only if you have checked that the applicant may use this name.",
+            ["name": PhraseValue.user(application.name)])
+        return ConfirmationPage.page(
+            HTML(Phrase(sentences: namesakes + [advice])), values, to: "/my/clients",
+            tr("Admit anyway"), place: "/my/clients", title: Phrase("This name is already in use"),
+            isGrave: true)
+    }
+
     private func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
         guard decidesApplications, let application = try await routes.store.application(of: id),
             application.declined == nil
@@ -111,8 +127,8 @@ struct ClientsPage: VisitorPage {
                 "<p>\(HTML.link("/my/clients", tr("Review applications")))</p>", .conflict)
         }
         if values["answer"] == "accept" {
+            if let warning = try await warning(about: application, values) { return warning }
             let account = try await routes.authenticator.accept(application, by: ownSigner)
-            await notify(application, Phrase("Your account is ready"))
             let text = tr(
                 "{name} can now start working, as {account}.",
                 ["name": HTML(user: application.name), "account": account.description])
@@ -123,13 +139,7 @@ struct ClientsPage: VisitorPage {
                 notice: .notice(tr("Give a reason: the applicant will see it."), .bad))
         }
         try await routes.store.decline(id, because: String(reason.prefix(500)))
-        await notify(application, Phrase("Your account was declined"))
         return try await page(notice: .done(tr("The application is declined.")))
-    }
-
-    private func notify(_ application: Application, _ subject: Phrase) async {
-        guard let login = try? await routes.store.login(of: application.publicKey) else { return }
-        await routes.jobs.mailer.send(subject, to: login, path: "/my")
     }
 }
 

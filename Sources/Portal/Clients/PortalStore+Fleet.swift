@@ -86,44 +86,23 @@ extension PortalStore {
         return "(\(kinds.joined(separator: " OR ")))"
     }
 
-    // MARK: Names of devices
-
-    /// The owners' names for some devices, by the hashes that the ledger has.
-    func deviceNames(_ devices: [Digest: AccountID]) async throws -> [Digest: String] {
-        let hashes = devices.keys.map { Data($0.bytes) }
-        let names = try await read("SELECT * FROM device_name WHERE hash IN \(hashes)") {
-            row -> (Digest, String)? in
-            // Anybody can register a hash, so it reveals a name only to the account that gave it.
-            guard let hash = Digest(bytes: row.bytes("hash")),
-                devices[hash] == row.account("account")
-            else { return nil }
-            return (hash, row["name"])
-        }
-        return Dictionary(names.filter { !$0.1.isEmpty }) { $1 }
-    }
-
-    /// The hashes of all devices whose names contain a text. Shorter names come first, so that an
-    /// exact match leads and HOME-9 precedes HOME-10.
-    func devices(named text: String, of accounts: [AccountID]) async throws -> [Digest] {
-        try await read(
-            """
-            SELECT hash FROM device_name WHERE \(Self.isAmong(accounts))
-                AND \(Self.nameContains(text)) ORDER BY length(name), name, account
-            """
-        ) { Digest(bytes: $0.bytes("hash")) }
-    }
-
     private func count(_ rows: SQL) async throws -> Int {
         try await read("SELECT count(*) FROM \(rows)") { $0[0] as Int }.first ?? 0
     }
 
-    private static func isAmong(_ accounts: [AccountID]) -> SQL {
+    static func isAmong(_ accounts: [AccountID]) -> SQL {
         "account IN \(accounts.map { Int64(bitPattern: $0.rawValue) })"
     }
 
-    /// SQLite's own `lower` is much faster, but knows only ASCII.
-    private static func nameContains(_ text: String) -> SQL {
-        let name: SQL = text.allSatisfy(\.isASCII) ? "lower(name)" : "\(Column("name").lowercased)"
-        return "instr(\(name), \(text.lowercased())) > 0"
+    /// `LIKE` is much faster than the alternative, but ignores the case of ASCII only, and refuses
+    /// very long patterns.
+    static func nameContains(_ text: String) -> SQL {
+        // A bound text ends at its first NUL, and the empty rest would match every name.
+        guard !text.utf8.contains(0) else { return "FALSE" }
+        guard text.utf8.count < 1_000, text.allSatisfy(\.isASCII) else {
+            return "instr(\(Column("name").lowercased), \(text.lowercased())) > 0"
+        }
+        let escaped = text.map { "%_\\".contains($0) ? "\\\($0)" : "\($0)" }.joined()
+        return "name LIKE \("%\(escaped)%") ESCAPE '\\'"
     }
 }

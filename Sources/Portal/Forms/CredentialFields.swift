@@ -36,7 +36,9 @@ struct CredentialFields {
                 problem: problems["name"], completion: "name"),
             .init(
                 "login", tr("Email address or user name"), value: values["login"],
-                hint: tr("You log in with it. Notifications need an email address."),
+                hint: tr(
+                    "You log in with it. An email address gets a link that turns on notifications."
+                ),
                 problem: problems["login"], completion: "username"),
             .init(
                 "password", tr("Password"), .input("password"), hint: HTML(PasswordRule.hint),
@@ -74,6 +76,7 @@ struct CredentialFields {
         return [field: phrase.localized]
     }
 
+    static let wrongPassword: Phrase = Phrase("That is not your password.")
     static let wrongCode = Phrase("That code is wrong or expired. Try the next one.")
 
     static func tooManyAttempts(wait seconds: UInt64) -> Phrase {
@@ -94,7 +97,21 @@ extension Authenticator.Proof {
     }
 }
 
+extension VisitorPage {
+    /// Checks the password that a form asks for again; nil if it is right.
+    func passwordProblem(_ values: FormValues) async throws -> Phrase? {
+        try await routes.authenticator.check(values.exact("password"), of: visitor.login)
+            .problem(ifWrong: CredentialFields.wrongPassword)
+    }
+}
+
 extension HTML.FormField {
+    static func password(problem: String?) -> HTML.FormField {
+        .init(
+            "password", tr("Your password"), .input("password"), problem: problem,
+            completion: "current-password")
+    }
+
     /// A field for an account's name or id.
     static func account(_ name: String = "account") -> HTML.FormField {
         .init(name, tr("Account"), hint: tr("A name, or a number such as A17."))

@@ -9,7 +9,8 @@ struct KeptForm {
 
     init(_ values: FormValues, to path: String) {
         self.path = path
-        self.values = values.filled
+        // A password must not come back in a page. Its form asks for it again.
+        self.values = values.filled.filter { !["password", "old", "new"].contains($0.name) }
     }
 
     /// The form that another form carries; nil if there is none.

@@ -6,7 +6,7 @@ import Primitives
 import Wire
 import Workflows
 
-/// Handles the initiative's decisions about accounts and yields.
+/// Handles members' votes, and the initiative's decisions about accounts and yields.
 struct NetworkPage: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
@@ -14,19 +14,30 @@ struct NetworkPage: VisitorPage {
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
     ) async throws -> PortalAnswer {
-        guard visitor.isInitiative else {
+        guard visitor.isInitiative || visitor.isMember else {
             return .problem(
-                Phrase("Only the initiative can do that"),
-                tr("This page is for the administrators of the initiative’s account."), .forbidden)
+                Phrase("Network"),
+                tr("This page is for the administrators of the initiative and of members."),
+                .forbidden)
+        }
+        let members: HTML = MembersView(
+            model: try await .load(for: visitor.own, routes.client),
+            failed: problems["password"].map { (UInt64(values["change"]) ?? 0, $0) }
+        ).html
+        guard visitor.isInitiative else {
+            return .page(NetworkView.page(notice + members, hasProblems: !problems.isEmpty))
         }
         var problems = problems
         let country = values.filled("in") == nil ? nil : values.country("in", &problems)
         let model = try await NetworkModel.load(values, country: country?.code, routes.client)
         return .page(
-            NetworkView(model: model, values: values, problems: problems, notice: notice).page)
+            NetworkView(
+                model: model, values: values, problems: problems, notice: notice, members: members
+            ).page)
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
+        if values["do"] == "vote", visitor.isMember { return try await vote(values) }
         guard visitor.isInitiative else { return try await page() }
         let isAboutAccount = ["approve", "suspend"].contains(values["do"])
         do {
@@ -36,6 +47,16 @@ struct NetworkPage: VisitorPage {
             return try await page(
                 values, problems: [isAboutAccount ? "account" : "effective": reason.localized])
         }
+    }
+
+    /// Asks for the password: a browser that was left open must not hand out a seat.
+    private func vote(_ values: FormValues) async throws -> PortalAnswer {
+        guard let change = UInt64(values["change"]) else { return .redirect(NetworkModel.path) }
+        if let problem = try await passwordProblem(values) {
+            return try await page(values, problems: ["password": problem.localized])
+        }
+        try await signed(AuthorityApproval(of: change, routes.client).action)
+        return try await page(notice: .done(tr("Your approval is recorded.")))
     }
 
     private func setStatus(_ values: FormValues) async throws -> PortalAnswer {

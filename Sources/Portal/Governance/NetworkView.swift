@@ -12,14 +12,20 @@ struct NetworkView {
     var values = FormValues()
     var problems: [String: String] = [:]
     var notice = HTML.empty
+    var members: HTML = .empty
 
     var page: PortalPage {
-        PortalPage(
-            Phrase("Network"), menu: NetworkModel.path,
+        Self.page(
+            "\(notice)\(members)\(accounts)\(yields)\(HTML.columns(yieldForm, statusForm))",
             subtitle: tr("Approve accounts, and set how much energy devices can report."),
-            actions: .linkButton("/network", tr("Members and limits")),
-            hasProblems: !problems.isEmpty,
-            body: "\(notice)\(accounts)\(yields)\(HTML.columns(yieldForm, statusForm))")
+            hasProblems: !problems.isEmpty)
+    }
+
+    static func page(_ body: HTML, subtitle: HTML = .empty, hasProblems: Bool) -> PortalPage {
+        PortalPage(
+            Phrase("Network"), menu: NetworkModel.path, subtitle: subtitle,
+            actions: .linkButton("/network", tr("Members and limits")), hasProblems: hasProblems,
+            body: body)
     }
 
     private var accounts: HTML {

@@ -28,7 +28,6 @@ package final class JobService: Service {
     let files: UploadFiles
     let reader: FileReader
     let node: HostNode
-    let mailer: Mailer
     private let authenticator: Authenticator
     private let logger: Logger
     private let news = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -37,12 +36,10 @@ package final class JobService: Service {
     var folder: String { files.folder }
 
     package init(
-        _ authenticator: Authenticator, folder: String, node: HostNode, mailer: Mailer,
-        logger: Logger
+        _ authenticator: Authenticator, folder: String, node: HostNode, logger: Logger
     ) {
         self.authenticator = authenticator
         self.node = node
-        self.mailer = mailer
         self.logger = logger
         files = UploadFiles(folder: folder)
         reader = FileReader(folder: folder, authenticator.client)
@@ -180,13 +177,19 @@ package final class JobService: Service {
     }
 
     private func end(_ job: Job, _ state: Job.State, _ problem: ImportProblem?) async throws {
-        try await authenticator.store.end(job.id, state, problem: problem, at: SystemClock.seconds)
-        if state == .done { try? FileManager.default.removeItem(atPath: files.file(job.id)) }
-        if let login = try await authenticator.store.login(of: job.publicKey) {
-            let subject =
-                state == .done
-                ? Phrase("Your file is recorded") : Phrase("Your file was not recorded")
-            await mailer.send(subject, to: login, path: job.url)
+        let (store, now) = (authenticator.store, SystemClock.now)
+        let refused: Int = try await store.job(job.id)?.counts.refused ?? 0
+        let kind: NoticeKind =
+            state != .done ? .importStopped : refused > 0 ? .importRefusedRows : .importDone
+        var notice: Notice? = try await store.notice(kind, for: job.publicKey, at: now)
+        notice?.amount = UInt64(refused)
+        notice?.page = job.url
+        if let own = notice?.account, own != job.account {
+            notice?.client = job.account
+            let names: AccountNames? = try? await authenticator.client.names(of: [job.account])
+            notice?.clientName = names?[job.account] ?? "\(job.account)"
         }
+        try await store.end(job.id, state, problem: problem, notice: notice, at: now.rawValue)
+        if state == .done { try? FileManager.default.removeItem(atPath: files.file(job.id)) }
     }
 }

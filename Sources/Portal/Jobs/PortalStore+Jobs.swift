@@ -138,14 +138,17 @@ extension PortalStore {
     }
 
     /// Ends a job; the key that signed for it is gone with that.
-    func end(_ id: Int64, _ state: Job.State, problem: ImportProblem? = nil, at now: UInt64)
+    func end(
+        _ id: Int64, _ state: Job.State, problem: ImportProblem? = nil, notice: Notice? = nil,
+        at now: UInt64
+    )
         async throws
     {
         try await write(
             """
             UPDATE job SET state = \(state.rawValue), reason = \(problem?.description ?? ""),
                 problem = \(try problem?.text()), ended = \(now), seed = NULL WHERE id = \(id)
-            """)
+            """, notifying: notice.map { [$0] } ?? [])
     }
 
     /// Notes whose devices a file mentions, so that their erasures reach it.
@@ -191,34 +194,6 @@ extension PortalStore {
                 SELECT rowid FROM column_mapping WHERE account = \(account)
                 ORDER BY rowid DESC LIMIT -1 OFFSET \(Self.mappingLimit))
             """)
-    }
-
-    // MARK: Names of devices
-
-    /// Keeps what an account calls some of its devices.
-    func remember(_ names: [(id: ExternalID, spelled: String)], of account: AccountID) async throws
-    {
-        guard !names.isEmpty else { return }
-        try await queue.write { db in
-            for (id, spelled) in names {
-                let hash = Data(DeviceNaming.hash(of: id, owner: account).bytes)
-                try db.execute(
-                    literal: """
-                        INSERT OR IGNORE INTO device_name
-                        VALUES (\(hash), \(account), \(String(spelled.prefix(100))))
-                        """)
-            }
-        }
-    }
-
-    /// The first names in alphabetical order, for a text field's suggestions.
-    func suggestions(for account: AccountID) async throws -> [String] {
-        try await read(
-            """
-            SELECT name FROM device_name WHERE account = \(account) AND name != ''
-            ORDER BY name LIMIT 500
-            """
-        ) { $0["name"] as String }
     }
 }
 

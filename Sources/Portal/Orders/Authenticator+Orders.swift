@@ -10,7 +10,7 @@ extension Authenticator {
     /// Stores an order with a new trading key.
     ///
     /// - Returns: whether the ledger has yet to confirm the key.
-    func makeOrder(_ terms: OrderTerms, for account: AccountID, login: String, by signer: Signer)
+    func makeOrder(_ terms: OrderTerms, for account: AccountID, by signer: Signer)
         async throws -> Bool
     {
         let key = try KeyFile.random()
@@ -18,7 +18,7 @@ extension Authenticator {
             publicKey: key.publicKey, account: account,
             seed: Seal.encrypt(key.seed, nodeKey, at: StandingOrder.place(key.publicKey)))
         try await store.add(
-            terms, stored, login: login, next: terms.frequency.time(after: SystemClock.seconds))
+            terms, stored, next: terms.frequency.time(after: SystemClock.seconds))
         return try await grantKept(key, .trading, by: signer) != nil
     }
 

@@ -58,7 +58,7 @@ package struct OrderService: Service {
         var outcome: (status: OrderResult.Status, summary: Phrase)
         do {
             guard let summary = try await perform(order, at: now) else {
-                // The last result stays, and no mail is sent, while nothing is due.
+                // The last result stays, and nobody is notified, while nothing is due.
                 return try await authenticator.store.settle(
                     order, next: next, result: order.hasFailed ? nil : order.result)
             }
@@ -76,12 +76,6 @@ package struct OrderService: Service {
             status: outcome.status,
             phrase: Phrase("{date}: {result}", ["date": date, "result": outcome.summary]))
         try await authenticator.store.settle(order, next: next, result: result)
-        // A retry with the same result sends no further mail.
-        guard result != order.result else { return }
-        let subject =
-            result.status == .done
-            ? Phrase("Your order was done") : Phrase("Your order was not done")
-        await jobs.mailer.send(subject, to: order.login, path: OrdersPage.path)
     }
 
     /// - Returns: a summary of the result; nil if no request to a registry was due.

@@ -34,7 +34,7 @@ struct OrdersPage: VisitorPage {
         return try await withOrder(values) { order in
             let notice = try await routes.once(values) {
                 let isPending = try await routes.authenticator.makeOrder(
-                    .move(order), for: visitor.account, login: visitor.login, by: ownSigner)
+                    .move(order), for: visitor.account, by: ownSigner)
                 return .done(
                     isPending
                         ? tr("It runs each month, once the network has confirmed the order’s key.")

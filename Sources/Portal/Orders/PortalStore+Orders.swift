@@ -11,7 +11,7 @@ extension PortalStore {
             note TEXT NOT NULL) STRICT
         """
 
-    func add(_ terms: OrderTerms, _ key: PersonKey, login: String, next: UInt64) async throws {
+    func add(_ terms: OrderTerms, _ key: PersonKey, next: UInt64) async throws {
         let terms = String(decoding: try JSONEncoder().encode(terms), as: UTF8.self)
         try await queue.write { db in
             // SQLite would reuse the id of an order that has ended, and with it its done months.
@@ -20,7 +20,7 @@ extension PortalStore {
             try db.execute(
                 literal: """
                     INSERT INTO standing_order VALUES (\(id), \(key.account), \(key.publicKey),
-                        \(Data(key.seed)), \(terms), \(login), \(next), '')
+                        \(Data(key.seed)), \(terms), '', \(next), '')
                     """)
         }
     }
@@ -41,14 +41,20 @@ extension PortalStore {
                 id: row["id"], account: row.account("account"), publicKey: key,
                 seed: row.bytes("seed"),
                 terms: try JSONDecoder().decode(OrderTerms.self, from: Data(terms.utf8)),
-                login: row["login"], next: row.unsigned("next"),
+                next: row.unsigned("next"),
                 result: OrderResult(stored: row["note"]))
         }
     }
 
     func settle(_ order: StandingOrder, next: UInt64, result: OrderResult?) async throws {
         let note = try result.map { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) }
+        let notice: Notice = Notice(
+            kind: result?.status == .done ? .orderDone : .orderFailed, account: order.account,
+            source: Seal.random(16).hex, time: SystemClock.now)
+        // A retry with the same result is not news.
+        let isNews: Bool = result != nil && result != order.result
         try await write(
-            "UPDATE standing_order SET next = \(next), note = \(note ?? "") WHERE id = \(order.id)")
+            "UPDATE standing_order SET next = \(next), note = \(note ?? "") WHERE id = \(order.id)",
+            notifying: isNews ? [notice] : [])
     }
 }

@@ -8,8 +8,6 @@ struct StandingOrder: Sendable {
     let publicKey: PublicKey
     let seed: [UInt8]
     let terms: OrderTerms
-    /// The user who is notified of each run.
-    let login: String
     /// The time of the next run.
     let next: UInt64
     let result: OrderResult?

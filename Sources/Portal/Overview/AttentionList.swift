@@ -51,8 +51,13 @@ struct AttentionList {
                 plural: "{count} people have applied for an account", count: model.applications),
             Phrase("Applicants cannot start until you admit them."), Phrase("Review applications"),
             to: "/my/clients")
+        let address: Attention? = model.unconfirmedAddress.map {
+            Attention(
+                .bell, .neutral, Phrase("Confirm your email address"), EmailView.pending($0),
+                Phrase("Email settings"), to: EmailPage.path)
+        }
         return (model.hasUnprintedSheet ? [sheet] : [])
-            + (model.applications > 0 ? [applications] : [])
+            + (model.applications > 0 ? [applications] : []) + (address.map { [$0] } ?? [])
     }
 
     private var silence: [Attention] {

@@ -29,6 +29,8 @@ struct OverviewModel: Sendable {
     var orders: [(note: Phrase, hasFailed: Bool)] = []
     /// The account's recent reservations that ended before their time.
     var endedReservations: [(entry: LogIndex, state: Phrase)] = []
+    var unconfirmedAddress: String?
+    var news: NoticeList?
     var files: JobListModel?
     var activity: ActivityModel?
 
@@ -66,6 +68,8 @@ struct OverviewPage: VisitorPage {
         model.files = try await JobListModel(
             JobQuery(account: visitor.account, roles: visitor.roles), limit: Self.recentItems,
             routes.store)
+        model.unconfirmedAddress = try await routes.unconfirmedAddress(of: visitor.key.publicKey)
+        model.news = try await NotificationsPage(routes, visitor).news()
         model.activity = try await ActivityModel.recent(visitor, routes.store, routes.client)
         return .page(OverviewView(model: model).page)
     }

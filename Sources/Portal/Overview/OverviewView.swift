@@ -20,6 +20,7 @@ struct OverviewView {
         let year = FormValues(encoded: "year=\(totals.year)")
         let sections: [HTML] = [
             .stats(figures), AttentionList(model: model).card, firstSteps,
+            model.news?.card ?? .empty,
             totals.vintages.isEmpty ? main : .split(main, aside: balance.card),
             ClientTable(model.clients, year, excerpt: Self.clientRows).card,
             hasChart ? balance.byVintage : .empty,

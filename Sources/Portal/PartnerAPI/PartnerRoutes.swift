@@ -22,6 +22,8 @@ struct PartnerRoutes: Sendable {
 
     let authenticator: Authenticator
     let jobs: JobService
+    /// The portal's URL.
+    let address: String
 
     static func path(actingFor account: some CustomStringConvertible) -> String {
         "/v1/acting/\(account)"
@@ -50,6 +52,7 @@ struct PartnerRoutes: Sendable {
                 .notFound, unknown: $0.parameter("other"), among: PartnerRoutes.submissions.keys)
         }
         route(.get, "\(acting)/devices/{externalId}") { try await $0.findDevice() }
+        route(.get, "\(acting)/notifications") { try await NoticesResponse($0, portal: address) }
         route(.get, JobResponse.path("{id}")) { try JobResponse(await $0.job(), files: jobs.files) }
         router.get(RouterPath(JobResponse.refusedRowsPath("{id}"))) { request, context in
             try await refusedRows(request, context.parameters)

@@ -22,19 +22,15 @@ package struct PartnerAnswer: Sendable {
         of command: [String], in folder: String, since: Timestamp, to path: String
     ) async throws {
         let name = command.first ?? ""
-        var platform = PlatformOptions()
-        // What it has started ends with it.
-        platform.createSession = true
-        platform.teardownSequence = [
-            .gracefulShutDown(toProcessGroup: true, allowedDurationToNextStep: .seconds(2))
-        ]
         let configuration = Configuration(
             executable: name.contains("/") ? .path(FilePath(name)) : .name(name),
             arguments: Arguments(Array(command.dropFirst())),
             environment: .inherit.updating(["DREC_SINCE": since.description]),
-            workingDirectory: FilePath(folder), platformOptions: platform)
+            workingDirectory: FilePath(folder), platformOptions: .endingWithChildren)
         do {
-            let (size, status, complaint) = try await PartnerAnswer.withinTime(of: name) {
+            let (size, status, complaint) = try await withTimeLimit(
+                .seconds(Self.seconds), else: "\(name) was stopped: it took over 10 minutes"
+            ) {
                 try await PartnerAnswer.run(configuration, to: path)
             }
             guard status.isSuccess else {
@@ -44,21 +40,6 @@ package struct PartnerAnswer: Sendable {
             (self.path, self.size) = (path, size)
         } catch let error as SubprocessError {
             throw ClientFailure.failed("\(name) could not be run: \(error)")
-        }
-    }
-
-    private static func withinTime<Value: Sendable>(
-        of name: String, _ body: @escaping @Sendable () async throws -> Value
-    ) async throws -> Value {
-        try await withThrowingTaskGroup(of: Value.self) { group in
-            defer { group.cancelAll() }
-            group.addTask { try await body() }
-            group.addTask {
-                try await Task.sleep(for: .seconds(seconds))
-                throw ClientFailure.failed("\(name) was stopped: it took over 10 minutes")
-            }
-            guard let first = try await group.next() else { throw CancellationError() }
-            return first
         }
     }
 

@@ -58,6 +58,15 @@ package final class PullService: Service {
         return found
     }
 
+    /// - Parameter since: the last success, which identifies a run of failures.
+    private func reportFailure(of source: PartnerSource, since: UInt64) async throws {
+        try await authenticator.store.write(notifying: [
+            Notice(
+                kind: .sourceFailed, account: source.account, source: "\(source.name) \(since)",
+                time: SystemClock.now, name: Phrase(value: .user(source.name)))
+        ])
+    }
+
     private func pull(_ source: PartnerSource) async {
         defer { _ = working.withLock { $0.remove(source.name) } }
         do {
@@ -71,6 +80,7 @@ package final class PullService: Service {
                 (state.since, state.next) = (begun, begun + source.everySeconds)
             } catch let failure as ClientFailure {
                 try Task.checkCancellation()
+                if !state.hasFailed { try await reportFailure(of: source, since: state.since) }
                 state.note = "failed: \(failure)"
                 (state.hasFailed, state.jobWithRefusals) = (true, nil)
                 state.next =

@@ -63,6 +63,8 @@ package final class Housekeeping: Service {
             jobs.files.remove(job: id)
         }
         try await store.forgetOldApplications(at: now)
+        try await store.forgetOldNotices(at: now)
+        try await store.forgetOldMailboxes(at: now)
         try await store.forgetOldOperations(at: now)
         for account in jobs.files.accountsWithProfiles() {
             try await jobs.node.waitUntilCaughtUp()

@@ -27,7 +27,11 @@ extension PortalStore {
     /// Erases a device's name. Its row stays empty, so that later uploads do not store it again.
     func eraseName(of device: HostNode.Device) async throws {
         let hash = Data(device.externalIDHash.bytes)
-        try await write("INSERT OR REPLACE INTO device_name VALUES (\(hash), \(device.owner), '')")
+        try await write(
+            """
+            INSERT INTO device_name (hash, account, name) VALUES (\(hash), \(device.owner), '')
+            ON CONFLICT (hash) DO UPDATE SET account = excluded.account, name = ''
+            """)
     }
 
     /// Erases everything that an account's uploads have left, except for their counts.
@@ -56,5 +60,8 @@ extension PortalStore {
     }
 
     /// Rebuilding a page leaves copies of its cells that `secure_delete` does not see.
-    func removeTraces() async throws { try await queue.vacuum() }
+    func removeTraces() async throws {
+        try await write(SQL(sql: Self.rebuildDeviceSearch))
+        try await queue.vacuum()
+    }
 }

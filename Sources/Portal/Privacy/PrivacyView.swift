@@ -67,6 +67,12 @@ enum PrivacyView {
                 """,
                 ["days": Housekeeping.uploadSeconds / day]),
             tr(
+                """
+                Notifications, for {days} days. Your email address, until a day after your access \
+                ends and its mail is sent.
+                """,
+                ["days": PortalStore.noticeSeconds / day]),
+            tr(
                 "An application that is not accepted, for {days} days.",
                 ["days": PortalStore.applicationSeconds / day]),
             tr(

@@ -65,7 +65,7 @@ struct ReservationsPage: VisitorPage {
     private func create(_ order: OrderTerms) async throws -> HTML {
         do {
             _ = try await routes.authenticator.makeOrder(
-                order, for: visitor.account, login: visitor.login, by: ownSigner)
+                order, for: visitor.account, by: ownSigner)
             return tr("An <a>order</a> requests its certificates.", link: OrdersPage.path)
         } catch let failure as ClientFailure {
             return tr("But the <a>order</a> for its certificates failed.", link: OrdersPage.path)

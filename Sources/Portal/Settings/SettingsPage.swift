@@ -5,8 +5,6 @@ import Primitives
 
 /// Handles the changes that users make to their own login.
 struct SettingsPage: Sendable {
-    private static let wrongPassword = Phrase("That is not your password.")
-
     let authenticator: Authenticator
     let visitor: Visitor
     let cookie: String
@@ -42,7 +40,7 @@ struct SettingsPage: Sendable {
         case "off":
             guard !visitor.needsSecond else { break }
             let proof = try await authenticator.disableCodes(values.exact("password"), cookie)
-            if let problem = proof.problem(ifWrong: Self.wrongPassword) {
+            if let problem = proof.problem(ifWrong: CredentialFields.wrongPassword) {
                 return try await page(["password": problem])
             }
         default:
@@ -75,7 +73,7 @@ struct SettingsPage: Sendable {
             return try await page(["new": problem])
         }
         let proof = try await authenticator.change(old, to: new, cookie)
-        if let problem = proof.problem(ifWrong: Self.wrongPassword) {
+        if let problem = proof.problem(ifWrong: CredentialFields.wrongPassword) {
             return try await page(["old": problem])
         }
         return try await page(notice: .done(tr("Your password is changed.")))

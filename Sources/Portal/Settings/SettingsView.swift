@@ -20,7 +20,8 @@ struct SettingsView {
             .columns(
                 password, .card(tr("Two-factor login"), model.newSecret.map(setUp) ?? turnOff)),
             sessions,
-            .note(tr("Emails are in the language in which you last used the portal.")),
+            .note(
+                tr("Email is set up under <a>Notifications</a>.", link: NotificationsPage.path)),
             .note(
                 tr(
                     """
@@ -82,10 +83,7 @@ struct SettingsView {
         guard !model.requiresCodes else {
             return state + .note(tr("Your account requires this of everybody."))
         }
-        let password = HTML.field(
-            .init(
-                "password", tr("Your password"), .input("password"), problem: problems["password"],
-                completion: "current-password"))
+        let password = HTML.field(.password(problem: problems["password"]))
         return state
             + .form(
                 SettingsModel.path, tr("Turn off login codes"), isPrimary: false,

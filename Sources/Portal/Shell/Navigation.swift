@@ -69,10 +69,14 @@ struct Navigation {
     private var groups: [HTML] {
         let trades = !visitor.judges
         return [
-            group(.empty, Link("/my", .home, tr("Overview"))),
+            group(
+                .empty, Link("/my", .home, tr("Overview")),
+                Link(NotificationsPage.path, .bell, tr("Notifications"))),
             group(
                 tr("Oversight"),
-                Link("/my/network", .globe, tr("Network"), if: visitor.isInitiative),
+                Link(
+                    "/my/network", .globe, tr("Network"),
+                    if: visitor.isInitiative || visitor.isMember),
                 Link("/my/attestations", .check, tr("Attestations"), if: visitor.isAttestor),
                 Link("/my/reviews", .scales, tr("Reviews"), if: visitor.isReviewer),
                 Link("/my/registry", .inbox, tr("Registry"), if: visitor.isRegistry)),

@@ -31,13 +31,16 @@ struct PortalPage: Sendable {
                 menu: ["<li><a href=\"/\">\(tr("Look up certificates"))</a></li>"], tools: .empty,
                 heading: heading, body: body, footer: footer)
         }
+        let stall: HTML = tr(
+            "The network cannot confirm transactions at the moment. Changes wait until it resumes.")
+        let banner: HTML = visitor.isNetworkStalled ? .notice(stall, .waiting) : .empty
         let navigation = Navigation(visitor: visitor, current: place)
         return HTML.document(
             title: title, head: head, hasSidebar: true,
             """
             \(navigation.sidebar)<div>\(navigation.searchBar)\
             <main id="main" class="wrap" tabindex="-1">
-            \(HTML.title(heading, subtitle: subtitle, actions: actions))\(body)</main>
+            \(HTML.title(heading, subtitle: subtitle, actions: actions))\(banner)\(body)</main>
             <footer><div class="wrap">\(footer)</div></footer></div>
 
             """)

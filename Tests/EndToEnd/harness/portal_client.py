@@ -19,6 +19,8 @@ PASSWORD = "correct horse battery staple"
 class PortalNetwork(RunningNetwork):
     """The network's one node has a portal."""
 
+    portal_settings = {}
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
@@ -27,7 +29,7 @@ class PortalNetwork(RunningNetwork):
         with open(cls.config, encoding="utf-8") as file:
             settings = json.load(file)
         settings["node"]["portal"] = {"port": cls.port, "sponsor": "A1", "mail": cls.mail_program(),
-                                      "contact": "help@north.example"}
+                                      "contact": "help@north.example", **cls.portal_settings}
         with open(cls.config, "w", encoding="utf-8") as file:
             json.dump(settings, file)
         cls.network.kill()

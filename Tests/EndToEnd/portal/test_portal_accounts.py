@@ -2,13 +2,9 @@
 recovery sheet; and what the initiative decides.
 """
 
-import email
-import email.policy
-import email.utils
 import hmac
 import html
 import json
-import os
 import re
 import shutil
 import sqlite3
@@ -365,40 +361,17 @@ class PortalAccountTests(PortalNetwork):
         processes.poll("it is recorded", lambda: "<h2>Done" in ivo.ask("GET", job)[2])
         self.assertIn("1 recorded", ivo.ask("GET", job)[2])
 
-    def test_mail_goes_to_those_whose_login_is_an_address(self):
-        letters = self.path("letters")
-        amir = self.apply("amir@hill.example", legalName="Mail School")[0]
+    def test_a_second_company_of_one_name_needs_a_confirmation(self):
         staff = self.member("staff4", self.initiative)
-        page = staff.ask("GET", "/my/clients")[2]
-        number = re.search(r'value="(\d+)"', page.split("Mail School")[1]).group(1)
-        staff.ask("POST", "/my/clients", {"application": number, "answer": "accept"})
-        self.assertEqual(amir.ask("GET", "/my")[0], 200)
-
-        def said():
-            if not os.path.exists(letters):
-                return ""
-            with open(letters, encoding="utf-8") as file:
-                return file.read()
-
-        processes.poll("the letter is there", lambda: "/my\n" in said())
-        text = said()
-        self.assertIn("To: amir@hill.example\nSubject: Your account is ready\n", text)
-        self.assertIn(f"{self.home}/my\n", text)
-        letter = email.message_from_string(text)
-        self.assertEqual((letter["From"], letter["MIME-Version"]), ("drec@127.0.0.1", "1.0"))
-        self.assertAlmostEqual(email.utils.parsedate_to_datetime(letter["Date"]).timestamp(), time.time(), delta=3_600)
-
-        # The applicant's language counts, not the sponsor's. The pseudo-language has no ASCII letters.
-        os.remove(letters)
-        Client(self.port).ask("POST", "/my/register?lang=en-XA",
-                              {**WISH, "legalName": "Far School", "login": "awa@far.example", "name": "Awa"})
-        number = re.search(r'value="(\d+)"', staff.ask("GET", "/my/clients")[2].split("Far School")[1]).group(1)
-        staff.ask("POST", "/my/clients", {"application": number, "answer": "accept"})
-        text = processes.poll("the second letter is there", said)
-        letter = email.message_from_string(text, policy=email.policy.strict)
-        self.assertEqual((text.isascii(), letter["Subject"].isascii()), (True, False))
-        lines = letter.get_content().splitlines()
-        self.assertEqual((lines[0], lines[-1]), (letter["Subject"], f"{self.home}/my"))
+        names = ("Écho <Solar> Ltd.", "ECHO-SOLAR Limited")
+        applicants = [self.apply(f"echo{number}", legalName=name)[0] for number, name in enumerate(names)]
+        for name, applicant, warning in zip(names, applicants, ("has also applied", "is called"), strict=True):
+            row = staff.ask("GET", "/my/clients")[2].split(html.escape(name))[1]
+            answer = {"application": re.search(r'value="(\d+)"', row).group(1), "answer": "accept"}
+            page = staff.ask("POST", "/my/clients", answer)[2]
+            self.assertEqual((warning in page, "<Solar>" in page), (True, False))
+            self.assertIn("awaiting approval", applicant.ask("GET", "/my")[2])
+            self.assertIn("can now start", staff.ask("POST", "/my/clients", self.fields(page))[2])
 
     def test_yesterdays_file_brings_nobody_back(self):
         bob, ann = self.member("bob5", self.developer), self.member("ann5", self.developer)
@@ -426,10 +399,11 @@ class PortalAccountTests(PortalNetwork):
         una = self.member("una", self.buyer)
         self.assertNotIn("Since your last visit", una.ask("GET", "/my")[2])
         una.ask("POST", "/my/leave", {})
-        processes.poll("a second has passed", lambda: self.drec(
-            "trade", "1kWh", "--to", "A3", *self.developer) and una.ask(
-                "POST", "/my/login", {"login": "una", "password": PASSWORD}) and
-            "Since your last visit" in una.ask("GET", "/my")[2])
+        una.ask("POST", "/my/login", {"login": "una", "password": PASSWORD})
+        login = int(time.time())
+        processes.poll("a second has passed", lambda: int(time.time()) > login)
+        self.drec("trade", "1kWh", "--to", "A3", *self.developer)
+        processes.poll("the transfer is news", lambda: "Since your last visit" in una.ask("GET", "/my")[2])
         page = una.ask("GET", "/my/statements")[2]
         entries = re.findall(r'name="of" value="(\d+)"', page)
         self.assertEqual(len(entries), 3)

@@ -58,7 +58,10 @@ class StalledPortalTests(unittest.TestCase):
         self.assertIn('http-equiv="refresh"', text)
         # The same form again is the same use.
         self.assertEqual(self.person.ask("POST", "/my/certificates/sign", form)[1], page)
+        banner = "The network cannot confirm transactions"
+        processes.poll("pages show the stall", lambda: banner in self.person.ask("GET", "/my/devices")[2])
         self.other.resume()
+        processes.poll("the banner goes", lambda: banner not in self.person.ask("GET", "/my/devices")[2])
         receipt = processes.poll(
             lambda: "it is final: " + self.node.account(), lambda: self.person.ask("GET", page)[1])
         self.assertIn("signed, and final", self.person.ask("GET", receipt)[2])

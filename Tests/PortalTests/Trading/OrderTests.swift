@@ -28,7 +28,6 @@ import Workflows
             StandingOrder(
                 id: 1, account: AccountID(4), publicKey: try AccessSamples.key(1), seed: [],
                 terms: try JSONDecoder().decode(OrderTerms.self, from: Data(text.utf8)),
-                login: "ann",
                 next: AccessSamples.june(5).rawValue, result: OrderResult(stored: note))
         }
         #expect(orders.map(\.result?.status) == [.done, .refused, .retrying, nil])

@@ -1,0 +1,59 @@
+import Client
+import Foundation
+import Localization
+import Primitives
+
+/// Sends the messages of accounts' webhooks. The node provides it.
+package protocol WebhookTransport: Sendable {
+    /// Nil if the text is no URL, or if its host is unknown or not permitted.
+    func permittedURL(_ text: String) async -> String?
+
+    /// - Returns: the response's status.
+    func post(_ json: String, id: String, to url: String, secret: [UInt8]) async throws -> Int
+}
+
+/// A URL that receives an account's notices.
+struct AccountWebhook: Sendable {
+    static let limit: Int = 3
+
+    let id: Int64
+    let account: AccountID
+    let url: String
+    /// Encrypted with `portal.key`.
+    let encryptedSecret: [UInt8]
+    /// The administrator who added or last tested it.
+    let maker: PublicKey
+    var lastSuccess: Timestamp?
+    var isStopped: Bool = false
+    /// Why it has stopped, or why its oldest message is still waiting.
+    var failure: String?
+    var waiting: Int = 0
+
+    static func place(_ url: String) -> Seal.Place { Seal.Place(table: "webhook", id: url) }
+
+    /// The rest of a URL may contain a secret.
+    static func name(_ url: String) -> Phrase {
+        Phrase(value: .user(URL(string: url)?.host() ?? ""))
+    }
+
+    func secret(_ nodeKey: [UInt8]) -> [UInt8]? {
+        Seal.decrypt(encryptedSecret, nodeKey, at: Self.place(url))
+    }
+
+    /// A webhook must not keep informing an administrator whose access has ended.
+    func isActive(_ makerKey: V1.Key?) -> Bool {
+        !isStopped && makerKey != nil && makerKey?.validUntilEntry == nil
+    }
+
+    /// A message in the envelope of Standard Webhooks.
+    func message(id: String, type: String, time: Timestamp, _ data: CanonicalJSON, at now: UInt64)
+        -> Delivery
+    {
+        let json: CanonicalJSON = [
+            "type": .string("drec.\(type)"), "timestamp": .string(time.description), "data": data,
+        ]
+        return Delivery(
+            recipient: .webhook(self.id), id: id,
+            content: .post(json: String(decoding: json.canonicalBytes, as: UTF8.self)), made: now)
+    }
+}

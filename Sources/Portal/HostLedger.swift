@@ -1,0 +1,17 @@
+package import Catalogue
+package import Primitives
+
+/// Queries that the portal makes for every entry or every page, and therefore without HTTP.
+package protocol HostLedger: Sendable {
+    /// The next few final entries in order. History that the node does not hold is skipped.
+    func entries(from index: UInt64) async throws -> [TransactionRecord]
+
+    /// The number of a range's D-RECs that each account holds or has redeemed.
+    func holdings(of range: DRECRange) async throws -> [AccountID: UInt64]
+
+    /// The accounts with a seat among the authorities.
+    func members() async throws -> Set<AccountID>
+
+    /// Whether transactions cannot become final now.
+    func isStalled() async throws -> Bool
+}

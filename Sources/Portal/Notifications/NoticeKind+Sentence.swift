@@ -1,0 +1,117 @@
+import Catalogue
+import Localization
+import Primitives
+
+extension NoticeKind {
+    /// A headline without a full stop, which is also the subject of a mail.
+    func sentence(amount: UInt64, name: Phrase) -> Phrase {
+        security(amount, name) ?? trading(amount, name) ?? readings(amount, name)
+            ?? duties(amount, name) ?? Phrase(verbatim: rawValue)
+    }
+
+    private func security(_ amount: UInt64, _ name: Phrase) -> Phrase? {
+        switch self {
+        case .accessGranted: Phrase("{name} was given access to your account", ["name": name])
+        case .accessEnded: Phrase("{name} no longer has access to your account", ["name": name])
+        case .accountRecovered:
+            Phrase("Your account’s recovery sheet was used, and all earlier access has ended")
+        case .accountSuspended: Phrase("The initiative has suspended this account")
+        case .accountApproved: Phrase("The initiative has approved this account")
+        case .passwordChanged: Phrase("Your password was changed")
+        case .codesTurnedOn: Phrase("Two-factor login was turned on")
+        case .codesTurnedOff: Phrase("Two-factor login was turned off")
+        case .webhookAdded: Phrase("A webhook to {name} was added", ["name": name])
+        case .certificatesFrozen: Phrase("Certificates that you hold or redeemed were frozen")
+        case .certificatesWithdrawn:
+            Phrase(
+                "{name} withdrew {amount} kWh of your certificates",
+                ["name": name, "amount": amount])
+        case .registryCancelled:
+            Phrase("The registry cancelled its certificates for {amount} kWh", ["amount": amount])
+        default: nil
+        }
+    }
+
+    private func trading(_ amount: UInt64, _ name: Phrase) -> Phrase? {
+        switch self {
+        case .certificatesReceived:
+            Phrase("Received {amount} kWh from {name}", ["amount": amount, "name": name])
+        case .certificatesSold:
+            Phrase("Sold {amount} kWh to {name}", ["amount": amount, "name": name])
+        case .unitsReceived:
+            Phrase(
+                "Received {amount} EDM from {name}",
+                ["amount": PhraseValue.number(amount.millionth), "name": name])
+        case .orderDone: Phrase("Your order was done")
+        case .orderFailed: Phrase("Your order was not done")
+        case .reservationRequested:
+            Phrase("{name} asks to reserve your devices’ energy", ["name": name])
+        case .reservationAccepted: Phrase("{name} accepted your reservation", ["name": name])
+        case .reservationDeclined: Phrase("{name} declined your reservation", ["name": name])
+        case .reservationChanged:
+            Phrase("{name} changed a reservation of your devices", ["name": name])
+        case .registryIssued:
+            Phrase("The registry issued its certificates for {amount} kWh", ["amount": amount])
+        case .registryRefused:
+            Phrase("The registry refused your request for {amount} kWh", ["amount": amount])
+        case .issued: Phrase("Certificates for {amount} kWh were issued to you", ["amount": amount])
+        case .issuedToClients:
+            Phrase("Certificates for {amount} kWh were issued to your clients", ["amount": amount])
+        default: nil
+        }
+    }
+
+    private func readings(_ count: UInt64, _ name: Phrase) -> Phrase? {
+        switch self {
+        case .importDone: Phrase("Your file is recorded")
+        case .importRefusedRows:
+            Phrase(
+                "{count} row of your file was refused",
+                plural: "{count} rows of your file were refused", count: count)
+        case .importStopped: Phrase("Your file was not recorded")
+        case .sourceFailed: Phrase("Readings from {source} could not be fetched", ["source": name])
+        case .readingsHeld:
+            Phrase(
+                "{count} submission is held for a review",
+                plural: "{count} submissions are held for a review", count: count)
+        case .readingsReleased:
+            Phrase(
+                "{name} released {count} submission",
+                plural: "{name} released {count} submissions", count: count, ["name": name])
+        case .readingsRejected:
+            Phrase(
+                "{name} rejected {count} submission",
+                plural: "{name} rejected {count} submissions", count: count, ["name": name])
+        case .readingsAttested:
+            Phrase(
+                "{name} attested {count} submission",
+                plural: "{name} attested {count} submissions", count: count, ["name": name])
+        case .attestationRevoked:
+            Phrase(
+                "{name} revoked {count} attestation",
+                plural: "{name} revoked {count} attestations", count: count, ["name": name])
+        default: nil
+        }
+    }
+
+    private func duties(_ count: UInt64, _ name: Phrase) -> Phrase? {
+        switch self {
+        case .reviewsWaiting: Attention.duty(.reviewsToDecide, count)?.title
+        case .attestationsWaiting: Attention.duty(.verificationsToAttest, count)?.title
+        case .registryRequestsWaiting: Attention.duty(.registryRequests, count)?.title
+        case .accountPending: Attention.duty(.pendingAccounts, count)?.title
+        case .applicationReceived:
+            Phrase(
+                "{count} person has applied for an account",
+                plural: "{count} people have applied for an account", count: count)
+        case .applicationAccepted: Phrase("Your account is ready")
+        case .applicationDeclined: Phrase("Your account was declined")
+        case .tokenExpiring: Phrase("The API token {name} expires within a week", ["name": name])
+        case .webhookStopped: Phrase("The webhook to {name} has stopped", ["name": name])
+        case .authorityChangeProposed: Phrase("A change of the members awaits your vote")
+        case .networkStalled: Phrase("The network has stopped confirming transactions")
+        case .networkResumed: Phrase("The network confirms transactions again")
+        default: nil
+        }
+    }
+}

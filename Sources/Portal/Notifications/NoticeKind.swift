@@ -1,0 +1,127 @@
+import Ledger
+import Localization
+import Markup
+
+/// The kinds of notices. Their names are stored, and sent to webhooks.
+enum NoticeKind: String, CaseIterable, Sendable {
+    case accessGranted, accessEnded, accountRecovered, accountSuspended, accountApproved
+    case passwordChanged, codesTurnedOn, codesTurnedOff, webhookAdded
+    case certificatesFrozen, certificatesWithdrawn, registryCancelled
+
+    case certificatesReceived, certificatesSold, unitsReceived, orderDone, orderFailed
+    case reservationRequested, reservationAccepted, reservationDeclined, reservationChanged
+    case registryIssued, registryRefused
+
+    case importDone, importRefusedRows, importStopped, sourceFailed
+    case readingsHeld, readingsReleased, readingsRejected, readingsAttested, attestationRevoked
+
+    case issued, issuedToClients
+
+    case reviewsWaiting, attestationsWaiting, registryRequestsWaiting
+
+    case applicationReceived, applicationAccepted, applicationDeclined, accountPending
+    case tokenExpiring, webhookStopped, authorityChangeProposed, networkStalled, networkResumed
+
+    /// When a notice is sent. It appears on the pages immediately.
+    enum Pace: Sendable {
+        case single
+        /// The first one immediately. Those that follow are added up, and sent after a pause.
+        case summed
+        /// Added up until midnight.
+        case daily
+    }
+
+    struct Rule: Sendable {
+        let topic: NoticeTopic
+        /// A user needs one of these.
+        let roles: KeyRoles
+        let pace: Pace
+        let path: String
+
+        init(_ topic: NoticeTopic, _ roles: KeyRoles, _ pace: Pace, _ path: String) {
+            (self.topic, self.roles, self.pace, self.path) = (topic, roles, pace, path)
+        }
+    }
+
+    var rule: Rule {
+        switch self {
+        case .accessGranted, .accessEnded: Rule(.security, .admin, .single, PeopleModel.path)
+        case .accountRecovered, .accountSuspended: Rule(.security, .all, .single, HelpView.path)
+        case .accountApproved: Rule(.security, .all, .single, "/my")
+        case .passwordChanged, .codesTurnedOn, .codesTurnedOff:
+            Rule(.security, .all, .single, SettingsModel.path)
+        case .webhookAdded: Rule(.security, .admin, .single, WebhooksPage.path)
+        case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
+            Rule(.security, .trading, .summed, "/my/certificates")
+        case .certificatesReceived, .registryIssued, .registryRefused:
+            Rule(.trading, .trading, .summed, "/my/certificates")
+        case .certificatesSold, .unitsReceived: Rule(.trading, .trading, .summed, "/my/market")
+        case .orderDone, .orderFailed: Rule(.trading, .trading, .single, OrdersPage.path)
+        case .reservationRequested, .reservationAccepted, .reservationDeclined, .reservationChanged:
+            Rule(.trading, .trading, .summed, "/my/reservations")
+        case .importDone, .importRefusedRows, .importStopped, .sourceFailed:
+            Rule(.readings, [.devices, .metering], .single, "/my")
+        case .readingsHeld, .readingsReleased, .readingsRejected:
+            Rule(.readings, .metering, .summed, "/my/reviews")
+        case .readingsAttested, .attestationRevoked:
+            Rule(.readings, .metering, .summed, "/my/market")
+        case .issued: Rule(.issuance, [.metering, .trading], .daily, "/my/certificates")
+        case .issuedToClients: Rule(.issuance, [.metering, .trading], .daily, "/my/clients")
+        case .reviewsWaiting: Rule(.oversight, .attesting, .single, "/my/reviews")
+        case .attestationsWaiting: Rule(.oversight, .attesting, .single, "/my/attestations")
+        case .registryRequestsWaiting: Rule(.oversight, .attesting, .single, "/my/registry")
+        case .applicationReceived: Rule(.administration, .admin, .summed, "/my/clients")
+        case .applicationAccepted, .applicationDeclined: Rule(.administration, .all, .single, "/my")
+        case .accountPending: Rule(.administration, .admin, .summed, NetworkModel.path)
+        case .tokenExpiring: Rule(.administration, .admin, .single, PeopleModel.path)
+        case .webhookStopped: Rule(.administration, .admin, .single, WebhooksPage.path)
+        case .authorityChangeProposed, .networkStalled, .networkResumed:
+            Rule(.administration, .admin, .single, NetworkModel.path)
+        }
+    }
+
+    /// Whether it concerns one user's login, and so stays out of the account's webhooks.
+    var isAboutLogin: Bool { rule.path == SettingsModel.path }
+
+    /// Whether users hear of it although the same entry has ended their access.
+    var endsAccess: Bool { self == .accessEnded || self == .accountRecovered }
+
+    var isBadNews: Bool {
+        switch self {
+        case .accountRecovered, .accountSuspended, .certificatesFrozen, .certificatesWithdrawn,
+            .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
+            .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled:
+            true
+        default: false
+        }
+    }
+}
+
+/// A group of notices whose mail a user can turn off together. The names are stored.
+enum NoticeTopic: String, CaseIterable, Sendable {
+    case security, trading, readings, issuance, oversight, administration
+
+    var isOptional: Bool { self != .security }
+
+    var label: Phrase {
+        switch self {
+        case .security: Phrase("Security: access, suspensions and frozen certificates")
+        case .trading: Phrase("Transfers, sales, reservations and orders")
+        case .readings: Phrase("Imports, and decisions on your readings")
+        case .issuance: Phrase("Issued certificates, once a day")
+        case .oversight: Phrase("Work that awaits you, once a day")
+        case .administration: Phrase("Applications, tokens and the network")
+        }
+    }
+
+    var icon: Icon {
+        switch self {
+        case .security: .people
+        case .trading: .transfer
+        case .readings: .chart
+        case .issuance: .sun
+        case .oversight: .scales
+        case .administration: .sliders
+        }
+    }
+}

@@ -1,0 +1,43 @@
+import GRDB
+import Primitives
+
+/// Notifies the members' administrators when the network stalls, and when it resumes.
+struct OutageWatch {
+    /// A new state must last this long, so that a restart of a few nodes sends no mail.
+    static let delaySeconds: UInt64 = 120
+
+    private let store: PortalStore
+    private let ledger: any HostLedger
+    private var state: (isStalled: Bool, since: UInt64, isReported: Bool)?
+
+    init(_ store: PortalStore, _ ledger: any HostLedger) {
+        (self.store, self.ledger) = (store, ledger)
+    }
+
+    mutating func check(at now: UInt64) async throws {
+        let isStalled: Bool = try await ledger.isStalled()
+        if state?.isStalled != isStalled { state = (isStalled, now, false) }
+        guard let (_, since, isReported) = state, !isReported, now >= since + Self.delaySeconds
+        else { return }
+        let kind: NoticeKind = isStalled ? .networkStalled : .networkResumed
+        let members: Set<AccountID> = try await ledger.members().union([.initiative])
+        for account in try await store.accountsInUse().intersection(members) {
+            guard try await lastReport(to: account) != kind else { continue }
+            try await store.write(notifying: [
+                Notice(kind: kind, account: account, source: "\(since)", time: Timestamp(now))
+            ])
+        }
+        state?.isReported = true
+    }
+
+    /// Read from the file, because the node may restart during an outage.
+    private func lastReport(to account: AccountID) async throws -> NoticeKind {
+        let kinds: [NoticeKind] = [.networkStalled, .networkResumed]
+        return try await store.read(
+            """
+            SELECT kind FROM notice WHERE account = \(account) AND kind IN \(kinds.map(\.rawValue))
+            ORDER BY id DESC LIMIT 1
+            """
+        ) { NoticeKind(rawValue: $0["kind"]) }.first ?? .networkResumed
+    }
+}
