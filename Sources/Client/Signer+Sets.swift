@@ -85,10 +85,12 @@ extension Signer {
         }
     }
 
+    static func unconfirmed(_ doubt: Phrase) -> FailureReason {
+        FailureReason(doubt, advice: "Give --yes to do it.")
+    }
+
     static func refusal(_ error: any Error) -> FailureReason? {
-        if let doubt = error as? Unconfirmed {
-            return FailureReason(doubt.phrase, advice: "Give --yes to do it.")
-        }
+        if let doubt = error as? Unconfirmed { return unconfirmed(doubt.phrase) }
         if case ClientFailure.refused(let reason) = error { return reason }
         return nil
     }

@@ -34,7 +34,11 @@ struct AttestorFile {
         }
         table = try ReadingTable()
         var rows = try ReadRows(file, batchSize: LedgerLimits.readsPerTransaction)
+        var unreadable: (count: Int, first: RowProblem?) = (0, nil)
         while let batch = try rows.nextBatch() {
+            for case .failure(let problem) in batch {
+                unreadable = (unreadable.count + 1, unreadable.first ?? problem)
+            }
             try table.add(
                 batch.compactMap { item in
                     guard case .success(let record) = item,
@@ -48,6 +52,17 @@ struct AttestorFile {
         }
         try table.sort()
         step = rows.stepWattHours
+        if let first = unreadable.first {
+            client.note("Rows that cannot be read: \(unreadable.count). The first is \(first)")
+        }
+        let strangers = file.series.keys.lazy.filter { [devices] name in
+            file.series.position(of: name).flatMap { devices[$0] } == nil
+        }
+        if let first = strangers.first {
+            client.note(
+                "Names that match no device of these owners: \(strangers.count). "
+                    + "The first is \(first).")
+        }
     }
 
     /// By the names' positions in the file.

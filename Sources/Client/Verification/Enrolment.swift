@@ -46,11 +46,25 @@ package struct Enrolment {
 
     package func run(_ signer: Signer, report: (Row, Outcome) -> Void) async throws {
         let signer = try await signer.forManyTransactions()
-        let members = try await members(signer, report)
+        guard try await signer.client.all(.programmes).contains(where: { $0.number == programme })
+        else {
+            throw ClientFailure.refused(
+                Phrase(verbatim: "There is no programme \(programme)."),
+                advice: "drec programme list has them.")
+        }
+        let own = try await signer.client.all(.projects(owner: signer.account, kind: .attested))
+        let known = Dictionary(
+            own.filter { $0.programme == programme }.map {
+                (ProjectRecord.hash(ofFacility: $0.facility ?? ""), $0.id)
+            }, uniquingKeysWith: max)
+        var members = try await members(signer, report)
+        if !signer.isConfirmed {
+            members = try await undoubted(members, known, signer.client, report)
+        }
         let facilities = Dictionary(grouping: members) {
             ProjectRecord.hash(ofFacility: $0.row.facility)
         }.values.sorted { $0[0].row.line < $1[0].row.line }
-        let projects = try await projects(of: facilities, signer, report)
+        let projects = try await projects(of: facilities, known, signer, report)
         var places: [DeviceID: (row: Row, project: ProjectID)] = [:]
         for (project, members) in projects {
             for member in members { places[member.device] = (member.row, project) }
@@ -94,15 +108,42 @@ package struct Enrolment {
         return members
     }
 
+    /// Reports the devices that would leave another project, and those outside the region of a new
+    /// one. This comes before projects are opened, since a project takes its facility's name.
+    private func undoubted(
+        _ members: [Member], _ known: [Digest: ProjectID], _ client: NodeClient,
+        _ report: (Row, Outcome) -> Void
+    ) async throws -> [Member] {
+        func project(_ member: Member) -> ProjectID? {
+            known[ProjectRecord.hash(ofFacility: member.row.facility)]
+        }
+        let current = try await client.openAssignments(of: members.map(\.device))
+        let placed = members.filter {
+            project($0) == nil && RegionBox(region: $0.row.region) != nil
+        }
+        let devices = try await client.devices(placed.map(\.device))
+        return members.filter { member in
+            let (device, region) = (member.device, member.row.region)
+            let doubt: String
+            if let open = current[device], open.project != project(member) {
+                doubt = "\(device) would leave \(open.project), which is another facility."
+            } else if let details = devices[device]?.details,
+                RegionBox(region: region)?.contains(details) == false
+            {
+                doubt = "The facility is in \(region), but \(device) is registered outside it."
+            } else {
+                return true
+            }
+            report(member.row, .refused(Signer.unconfirmed(Phrase(verbatim: doubt))))
+            return false
+        }
+    }
+
     /// Each facility's project. The rows of one that cannot be opened are reported.
     private func projects(
-        of facilities: [[Member]], _ signer: Signer, _ report: (Row, Outcome) -> Void
+        of facilities: [[Member]], _ known: [Digest: ProjectID], _ signer: Signer,
+        _ report: (Row, Outcome) -> Void
     ) async throws -> [(ProjectID, [Member])] {
-        let own = try await signer.client.all(.projects(owner: signer.account, kind: .attested))
-        let known = Dictionary(
-            own.filter { $0.programme == programme }.map {
-                (ProjectRecord.hash(ofFacility: $0.facility ?? ""), $0.id)
-            }, uniquingKeysWith: max)
         var projects: [(ProjectID, [Member])] = []
         var new: [(subject: [Member], submission: Signer.Submission)] = []
         for members in facilities {

@@ -1,5 +1,6 @@
 import Catalogue
 import Ledger
+import Localization
 package import Primitives
 package import Wire
 
@@ -39,9 +40,8 @@ extension Signer {
         }
         for (project, devices) in groups {
             for device in devices {
-                guard let open = current[device], open.project == project, open.start <= from
-                else { continue }
-                settle(device, .known)
+                guard let open = current[device], open.project == project else { continue }
+                settle(device, open.start <= from ? .known : .refused(Signer.later(open, device)))
             }
         }
         func lists() -> [[Assigned]] {
@@ -59,13 +59,23 @@ extension Signer {
             {
                 for (project, devices) in try await check.outsideRegions(actions) {
                     for device in devices {
-                        let doubt = Unconfirmed(phrase: ClaimGuard.outside([device], of: project))
-                        if let reason = Signer.refusal(doubt) { settle(device, .refused(reason)) }
+                        let doubt = ClaimGuard.outside([device], of: project)
+                        settle(device, .refused(Signer.unconfirmed(doubt)))
                     }
                 }
             }
             try await assign(lists(), from: from, channel, report: settle)
         }
+    }
+
+    /// The ledger calls an earlier start in the same project "already so", and changes nothing.
+    private static func later(_ open: OpenAssignment, _ device: DeviceID) -> FailureReason {
+        FailureReason(
+            Phrase(verbatim: "It is in \(open.project) only from \(open.start)."),
+            advice: """
+                If it has no later readings, take it out with drec project assign --devices \
+                \(device) --from \(open.start), then repeat this command.
+                """)
     }
 
     private typealias Assigned = (project: ProjectID?, device: DeviceID)

@@ -14,7 +14,7 @@ extension EACCommand {
                 "Record a table of certificates that the registry has issued, as a registrar.",
             discussion: """
                 Columns: eacs (such as EAC104-2026-1..4), number (the registry's number of the \
-                first) and optionally block. drec eac list --awaiting lists the requests. A \
+                first) and optionally block. drec eac list --awaiting A6 lists the requests. A \
                 refused row never stops the others. A number that the registry has both with and \
                 without a block needs --yes.
 
@@ -29,7 +29,8 @@ extension EACCommand {
 
         private struct Row {
             let line: Int
-            let hasBlock: Bool
+            let number: UInt64
+            let block: String
             let decision: RegistryDecision
         }
 
@@ -41,7 +42,7 @@ extension EACCommand {
                 }
             }
             if let doubt = rows.lazy.compactMap(\.decision.doubt).first {
-                try question.show("The day of issue is permanent. \(doubt)")
+                try question.ask("The day of issue is permanent. \(doubt)", mustBeAnswered: true)
             }
             var signer = try await signing.signer().forManyTransactions()
             signer.isConfirmed = question.yes
@@ -50,19 +51,43 @@ extension EACCommand {
             // The checks before signing see only earlier requests. From rules 7 on the ledger finds
             // a number that is used twice, unless only one use has a block.
             let limit = try await signer.client.rulesInForce() < 7 ? 1 : Int.max
-            var open = rows[...]
+            func show(_ row: Row, _ result: BulkResult) {
+                let name = "line \(row.line), \(row.decision.range.shortName)"
+                printer.show(.integer(Int64(row.line)), called: name, result)
+            }
+            var open = try await missing(of: rows, signer) {
+                printer.show(.integer(Int64($0.line)), as: "known")
+            }[...]
             while let first = open.first {
-                let alike = open.prefix(limit).prefix { $0.hasBlock == first.hasBlock }
+                let alike = open.prefix(limit).prefix { $0.block.isEmpty == first.block.isEmpty }
                 open.removeFirst(alike.count)
                 try await signer.submit(
                     each: alike.map { ($0, .init(action: try trading.action(for: $0.decision))) },
-                    channel: .csv
-                ) { row, result in
-                    let name = "line \(row.line), \(row.decision.range.shortName)"
-                    printer.show(.integer(Int64(row.line)), called: name, result)
-                }
+                    channel: .csv, report: show)
             }
-            try printer.finish()
+            try printer.finish(["known": "already anchored"])
+        }
+
+        /// The rows that an earlier run has not recorded.
+        private func missing(of rows: [Row], _ signer: Signer, known: (Row) -> Void) async throws
+            -> [Row]
+        {
+            let awaiting =
+                try await signer.client.allIfSupported(.certificates(awaiting: signer.account))
+                ?? []
+            let requests = Dictionary(
+                grouping: awaiting.filter { $0.issued == nil }.map(\.range), by: \.series)
+            let answered = rows.map(\.decision.range).filter { range in
+                !requests[range.series, default: []].contains { $0.intersection(range) != nil }
+            }
+            let issued = try await IssuedCertificates(
+                of: Set(answered.map(\.series)), signer.client)
+            return rows.filter { row in
+                let isKnown = issued.contains(
+                    row.decision.range, firstNumber: row.number, block: row.block)
+                if isKnown { known(row) }
+                return !isKnown
+            }
         }
 
         private func row(_ row: NamedTable.Row, document: Digest) throws -> Row {
@@ -78,7 +103,7 @@ extension EACCommand {
             let outcome = RegistryDecision.Outcome.issued(
                 firstNumber: number, block: block, day: issued.timestamp, document: document)
             return Row(
-                line: row.line, hasBlock: !block.isEmpty,
+                line: row.line, number: number, block: block,
                 decision: RegistryDecision(eacs.range, outcome))
         }
     }

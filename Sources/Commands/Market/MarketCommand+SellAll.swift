@@ -26,6 +26,9 @@ extension MarketCommand {
 
         func validate() throws {
             guard price.micro > 0 else { throw ValidationError("--price must be above 0") }
+            guard until.timestamp > SystemClock.now else {
+                throw ValidationError("--until must be in the future")
+            }
         }
 
         func run() async throws {
@@ -43,6 +46,10 @@ extension MarketCommand {
                 try question.show(
                     "You offer \(amount) MWh at \(price.micro.millionth) EDM per MWh, in "
                         + "\(offers.count.counted("offer")).")
+            } else {
+                Output.note(
+                    "You have no certificates that the registry has issued and that are not on "
+                        + "offer yet.")
             }
             var printer = BulkPrinter(
                 "offered", by: "eacs", of: offers.count, isJSON: signing.node.json)

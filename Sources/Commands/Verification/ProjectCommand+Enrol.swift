@@ -12,7 +12,7 @@ extension ProjectCommand {
                 Columns: device (your name of it, or its number), facility (the registry's name) \
                 and optionally region. Rows with the same facility share a project. A bad row \
                 never stops the others, and running it again does only what is missing. Devices \
-                outside their region need --yes.
+                outside their region, or in another project, need --yes.
 
                 Example: drec project enrol rooftops.csv --programme 3 --region US-NJ \
                 --from 2026-06-01 --key developer.key --account A2

@@ -63,6 +63,9 @@ extension VerificationCommand {
             var printer = BulkPrinter(
                 "attested", by: "verification", of: total, isJSON: signing.node.json)
             guard let first = waiting.firstOwner else {
+                if let owner, try await signer.client.find(.account(owner)) == nil {
+                    throw ClientFailure.refused("--owner: there is no account \(owner)")
+                }
                 Output.note("No readings are waiting for your attestation.")
                 return try printer.finish()
             }

@@ -16,7 +16,7 @@ struct NetworkView {
 
     var page: PortalPage {
         Self.page(
-            "\(notice)\(members)\(accounts)\(yields)\(HTML.columns(yieldForm, statusForm))",
+            "\(notice)\(members)\(accounts)\(HTML.columns(statusForm, yieldForm))\(yields)",
             subtitle: tr("Approve accounts, and set how much energy devices can report."),
             hasProblems: !problems.isEmpty)
     }

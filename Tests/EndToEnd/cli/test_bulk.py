@@ -100,18 +100,14 @@ class MonthTests(Rooftops):
         table = "eacs,number\n" + "".join(
             f"{row['eacs']},{1 + place % (done - 1)}\n" for place, row in enumerate(requested)
         )
-        rows = self.rows(
-            "eac",
-            "anchor-all",
-            self.write("issued.csv", table),
-            "--issued",
-            "2025-08-31",
-            "--document",
-            self.programmes,
-            *self.registrar,
-            code=REFUSED,
-        )
+        anchor = ("eac", "anchor-all", self.write("issued.csv", table), "--document", self.programmes, *self.registrar)
+        self.refused(*anchor, "--issued", "2024-08-31", code=USAGE, says="--yes")
+        anchor += ("--issued", "2025-08-31")
+        rows = self.rows(*anchor, code=REFUSED)
         self.assertEqual((len(rows["anchored"]), [row["line"] for row in rows["refused"]]), (done - 1, [done + 1]))
+        self.write("issued.csv", table.replace(",2\n", ",9999\n"))
+        self.assertEqual(self.summary(*anchor, code=REFUSED), {"known": done - 2, "refused": 2})
+        self.refused(*sell, "--until", "2025-01-01", code=USAGE, says="--until")
         offered = self.rows(*sell)["offered"]
         self.assertEqual({row["eacs"] for row in offered}, {row["eacs"] for row in requested[:-1]})
         self.drec("market", "buy", str(offered[0]["entry"]), "--units", "1", "--at-most", "87", *self.buyer)
@@ -231,6 +227,33 @@ class SetTests(Rooftops):
             code=FAILED,
             says="facility",
         )
+
+    def test_a_changed_enrolment_is_not_passed_over_and_opens_no_project(self):
+        owner = self.account("developer")
+        _, (device,) = self.fleet("moved", 1, owner)
+        self.fleet("distant", 1, owner, latitude=30)
+        home, earlier = [("moved0", "home")], ("--from", "2024-12-01")
+        self.enrol(home, owner=owner)
+        before = self.last_entry()
+        rows = self.enrol([("moved0", "hmoe"), ("distant0", "nowhere")], owner=owner, code=REFUSED)
+        self.assertRegex(" ".join(row["reason"] for row in rows["refused"]), "would leave.*outside it")
+        reason = self.enrol(home, *earlier, owner=owner, code=REFUSED)["refused"][0]["reason"]
+        self.assertEqual(self.last_entry(), before)
+        leave = f"project assign --devices {device} --from 2025-01-01T00:00:00Z"
+        self.assertIn(leave, reason)
+        self.drec(*leave.split(), *owner)
+        self.assertEqual(len(self.enrol(home, *earlier, owner=owner)["enrolled"]), 1)
+        self.assertEqual(len(self.enrol([("moved0", "next")], "--yes", owner=owner)["enrolled"]), 1)
+
+    def test_an_attestor_hears_of_rows_that_were_not_compared(self):
+        owner = self.account("developer")
+        self.fleet("typo", 2, owner)
+        self.enrol([("typo0", "typos"), ("typo1", "typos")], owner=owner)
+        self.drec("reads", "submit", self.month({"typo0": 900_000, "typo1": 900_000}), *owner)
+        own = self.month({"typo0": 900_000, "typo1": "abc", "tpyo": 5})
+        attest = ("verification", "attest", "--from", own, *self.auditor, "--owner")
+        self.drec(*attest, owner[3], says=("1 attested", "The first is line 3", "The first is tpyo"))
+        self.refused(*attest, "A999", says="no account A999")
 
     def test_more_devices_than_a_transaction_takes_are_assigned(self):
         owner = self.account("developer")
