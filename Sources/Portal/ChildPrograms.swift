@@ -13,6 +13,18 @@ extension PlatformOptions {
     }
 }
 
+/// The standard input of a program that may end before it has read all of it.
+///
+/// When the write of one of its own inputs fails, swift-subprocess 1.0 leaves the pipe open and
+/// then traps. This input never fails: the program's exit status says what went wrong.
+struct ChildInput: InputProtocol {
+    let bytes: [UInt8]
+
+    func write(with writer: StandardInputWriter) async {
+        _ = try? await writer.write(bytes)
+    }
+}
+
 /// Cancels `body` after the limit, and fails with the message.
 func withTimeLimit<Value: Sendable>(
     _ limit: Duration, else message: String, _ body: @escaping @Sendable () async throws -> Value

@@ -1,3 +1,4 @@
+import Client
 import Foundation
 import Localization
 import Primitives
@@ -20,6 +21,22 @@ struct MailTests {
         let data = try #require(
             Data(base64Encoded: String(base64), options: .ignoreUnknownCharacters))
         return try #require(String(validating: data, as: UTF8.self))
+    }
+
+    @Test func `a program that reads nothing fails the delivery and not the node`() async {
+        // The node's network library ignores this signal too.
+        signal(SIGPIPE, SIG_IGN)
+        // More than a pipe holds, so that the write is certain to fail.
+        let long = MailMessage(
+            id: "1", sender: "a@b", recipient: "c@d", language: .english,
+            subject: Phrase(verbatim: "s"), lead: Phrase(verbatim: "l"),
+            url: String(repeating: "x", count: 200_000), time: AccessSamples.june(5))
+        await #expect(throws: ClientFailure.self) {
+            try await Mailer(program: "/bin/false", address: "", sender: nil).send(long)
+        }
+        await #expect(throws: (any Error).self) {
+            try await Mailer(program: "/no/such/program", address: "", sender: nil).send(long)
+        }
     }
 
     @Test func `plain English is not encoded`() {

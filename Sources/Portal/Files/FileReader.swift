@@ -174,7 +174,7 @@ final class FileReader: Sendable {
             let result = try await Subprocess.run(
                 .path("/proc/self/exe"), arguments: [FileTask.argument],
                 environment: .inherit.updating(["SWIFT_BACKTRACE": "enable=no"]),
-                input: .array(Array(try JSONEncoder().encode(task))),
+                input: ChildInput(bytes: Array(try JSONEncoder().encode(task))),
                 output: .bytes(limit: FileReader.outputLimit), error: .discarded)
             let answer = Data(result.standardOutput)
             if let reply = try? JSONDecoder().decode(FileTask.Reply.self, from: answer) {

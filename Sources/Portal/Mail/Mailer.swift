@@ -16,13 +16,13 @@ package struct Mailer: Sendable {
     }
 
     func send(_ message: MailMessage) async throws {
-        let text: String = message.text
+        let input: ChildInput = ChildInput(bytes: Array(message.text.utf8))
         let (status, complaint) = try await withTimeLimit(
             .seconds(60), else: "the mail program was stopped: it took over a minute"
         ) {
             let result = try await Subprocess.run(
                 .path(FilePath(program)), arguments: ["-t", "-i"],
-                platformOptions: .endingWithChildren, input: .string(text), output: .discarded,
+                platformOptions: .endingWithChildren, input: input, output: .discarded,
                 error: .string(limit: 65_536))
             return (result.terminationStatus, result.standardError)
         }
