@@ -39,7 +39,8 @@ struct BalanceView {
         }
         let heading = tr("Certificates by vintage")
         return .card(
-            heading, note: tr("In kWh. The vintage is the year of generation."),
+            heading,
+            note: tr("In kWh, by year of generation. The balance leaves out what you transferred."),
             .table(
                 heading, [.text(tr("Vintage"))] + columns.map { .number($0.label) },
                 totals.vintages.reversed().map { row(HTML(String($0.vintage)), [$0]) },
