@@ -33,6 +33,7 @@ extension World {
         guard try logSize() != before.logSize else { return before }
         seen = try observe()
         for reading in seen.readings { measured[reading.id] = reading.wattHours }
+        noteMisplaced()
         checkTime()
         checkBacking()
         checkVintages()
@@ -131,5 +132,17 @@ extension World {
                 "\(place.touched): \(earlier?.reading.description ?? ""), now \(place.reading)")
         }
         remembered.formUnion(seen.places)
+    }
+
+    private func noteMisplaced() {
+        let places = Dictionary(grouping: seen.places, by: \.reading)
+        for reading in seen.readings {
+            guard let years = device(reading.device)?.plant.years(of: reading.stated.window)
+            else { continue }
+            let late = places[reading.id, default: []]
+                .filter { $0.touched.vintage > years.upperBound }
+                .reduce(0) { $0 + $1.wattHours.count }
+            misplaced[reading.id] = max(late, misplaced[reading.id] ?? 0)
+        }
     }
 }

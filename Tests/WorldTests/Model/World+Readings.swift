@@ -251,12 +251,7 @@ extension World {
             guard let row = recorded.first(where: { $0.overlaps(reading: reading) }) else {
                 continue
             }
-            // Rules 6 put December's last hours into the next year; a correction moves them back.
-            let lastYear = sheet.device.plant.years(of: reading.stated.window).upperBound
-            let misplaced = before.places
-                .filter { $0.reading == reading.id && $0.touched.vintage > lastYear }
-                .reduce(0) { $0 + $1.wattHours.count }
-            correctedAway += max(reading.wattHours - row.wattHours, misplaced)
+            correctedAway += max(reading.wattHours - row.wattHours, misplaced[reading.id] ?? 0)
         }
         checkNeighbours(since: before)
     }

@@ -59,6 +59,9 @@ final class World {
     var nextSerial = 501
     /// The Wh by which attested readings were corrected downwards.
     var correctedAway = 0
+    /// The Wh of December's last hours that rules 6 put into the next year. A correction moves
+    /// them back. They are remembered because frozen D-RECs do not show their readings.
+    var misplaced: [Reading.ID: Int] = [:]
     var burnt = 0
     /// The days paid for at each payment.
     var payments: [Date: Int] = [:]
