@@ -2,6 +2,7 @@ import ArgumentParser
 import Client
 import Foundation
 import Primitives
+import UnixSignals
 
 /// A fleet's work, done by the users' own commands against four authorities.
 struct BenchFleetCommand: AsyncParsableCommand {
@@ -44,7 +45,20 @@ struct BenchFleetCommand: AsyncParsableCommand {
         }
     }
 
+    /// A signal cancels the work, which then stops its nodes and removes their files.
     func run() async throws {
+        let signals = await UnixSignalsSequence(trapping: .sigterm, .sigint, .sighup)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            defer { group.cancelAll() }
+            group.addTask { try await benchmark() }
+            group.addTask {
+                for await _ in signals { throw ExitCode(130) }
+            }
+            try await group.next()
+        }
+    }
+
+    private func benchmark() async throws {
         let folder = directory + "/drec-bench-\(UUID().uuidString)"
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         defer {

@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import subprocess
 import unittest
 
 from harness import processes
@@ -24,3 +25,13 @@ class FleetBenchmarkTests(unittest.TestCase):
                           "issuing it"])
         self.assertRegex(result.stdout, r"(?s)transfer of 150kWh.*verifying its [1-9]\d* kB.*chain.sqlite \d+ MB")
         self.assertEqual(os.listdir(folder), [])
+
+    def test_an_interruption_leaves_no_node_and_no_file(self):
+        folder = processes.folder("drec fleet ")
+        bench = processes.start(
+            [DREC, "bench", "fleet", "--devices", "150", "--directory", folder,
+             "--port", str(processes.consecutive_ports(12))], stdout=subprocess.DEVNULL)
+        nodes = processes.poll("the nodes run", lambda: len(found := processes.children(bench.pid)) == 4 and found)
+        bench.terminate()
+        self.assertEqual(bench.wait(processes.PATIENCE), 130)
+        self.assertEqual(([node for node in nodes if os.path.exists(f"/proc/{node}")], os.listdir(folder)), ([], []))
