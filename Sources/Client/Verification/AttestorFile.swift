@@ -55,12 +55,12 @@ struct AttestorFile {
         if let first = unreadable.first {
             client.note("Rows that cannot be read: \(unreadable.count). The first is \(first)")
         }
-        let strangers = file.series.keys.lazy.filter { [devices] name in
+        let unknownNames = file.series.keys.lazy.filter { [devices] name in
             file.series.position(of: name).flatMap { devices[$0] } == nil
         }
-        if let first = strangers.first {
+        if let first = unknownNames.first {
             client.note(
-                "Names that match no device of these owners: \(strangers.count). "
+                "Names that match no device of these owners: \(unknownNames.count). "
                     + "The first is \(first).")
         }
     }

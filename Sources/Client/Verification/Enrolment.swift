@@ -59,7 +59,7 @@ package struct Enrolment {
             }, uniquingKeysWith: max)
         var members = try await members(signer, report)
         if !signer.isConfirmed {
-            members = try await undoubted(members, known, signer.client, report)
+            members = try await needingNoConfirmation(members, known, signer.client, report)
         }
         let facilities = Dictionary(grouping: members) {
             ProjectRecord.hash(ofFacility: $0.row.facility)
@@ -110,7 +110,7 @@ package struct Enrolment {
 
     /// Reports the devices that would leave another project, and those outside the region of a new
     /// one. This comes before projects are opened, since a project takes its facility's name.
-    private func undoubted(
+    private func needingNoConfirmation(
         _ members: [Member], _ known: [Digest: ProjectID], _ client: NodeClient,
         _ report: (Row, Outcome) -> Void
     ) async throws -> [Member] {

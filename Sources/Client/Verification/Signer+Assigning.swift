@@ -41,7 +41,9 @@ extension Signer {
         for (project, devices) in groups {
             for device in devices {
                 guard let open = current[device], open.project == project else { continue }
-                settle(device, open.start <= from ? .known : .refused(Signer.later(open, device)))
+                settle(
+                    device, open.start <= from ? .known : .refused(Signer.startsLater(open, device))
+                )
             }
         }
         func lists() -> [[Assigned]] {
@@ -69,7 +71,7 @@ extension Signer {
     }
 
     /// The ledger calls an earlier start in the same project "already so", and changes nothing.
-    private static func later(_ open: OpenAssignment, _ device: DeviceID) -> FailureReason {
+    private static func startsLater(_ open: OpenAssignment, _ device: DeviceID) -> FailureReason {
         FailureReason(
             Phrase(verbatim: "It is in \(open.project) only from \(open.start)."),
             advice: """
