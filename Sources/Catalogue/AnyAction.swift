@@ -57,6 +57,12 @@ extension AnyAction {
         case .transferUnits(let action): MarketActions.transfer.of(action)
         case .extendOffer(let action): MarketActions.extend.of(action)
         case .reduceOffer(let action): MarketActions.reduce.of(action)
+        case .suspendDevice(let action): OversightActions.suspendDevice.of(action)
+        case .commitDocument(let action): DocumentActions.commit.of(action)
+        case .reviewDocument(let action): OversightActions.review.of(action)
+        case .replaceTakeoverKey(let action): OversightActions.replaceTakeoverKey.of(action)
+        case .openSale(let action): SaleActions.open.of(action)
+        case .settleSale(let action): SaleActions.settle.of(action)
         }
     }
 }

@@ -29,6 +29,11 @@ package enum EventName: String, CaseIterable, Sendable {
     case unitsMoved
     case devicesAssigned
     case routeChanged
+    case documentCommitted
+    case saleChanged
+    case documentReviewed
+    case suspensionChanged
+    case recoveryChanged
 
     /// The fields of what happened.
     package var type: RecordType {
@@ -69,6 +74,11 @@ extension ProtoEvent.OneOf_Event {
         case .unitsMoved(let event): MarketActions.unitsMoved.of(event)
         case .devicesAssigned(let event): VerificationEvents.assigned.of(event)
         case .routeChanged(let event): RouteActions.changed.of(event)
+        case .documentCommitted(let event): DocumentActions.committed.of(event)
+        case .saleChanged(let event): SaleActions.changed.of(event)
+        case .documentReviewed(let event): OversightActions.reviewed.of(event)
+        case .suspensionChanged(let event): OversightActions.suspensionChanged.of(event)
+        case .recoveryChanged(let event): OversightActions.recoveryChanged.of(event)
         }
     }
 }

@@ -41,6 +41,8 @@ extension PeerMessage {
         case .fetchErasures(let bytes): self = .erasureQuestion(try reader.filled(bytes))
         case .erasures(let bytes): self = .erasures(try reader.filled(bytes))
         case .erase(let bytes): self = .erase(try reader.filled(bytes))
+        case .fetchDocument(let bytes): self = .documentRequest(try reader.filled(bytes))
+        case .documentChunk(let bytes): self = .documentChunk(try reader.filled(bytes))
         case nil: throw .unknownKind
         }
     }
@@ -53,8 +55,8 @@ extension PeerMessage {
         case 9 << 3 | 2: ConsensusLimits.runBytes
         // Two bytes of tag, from number 16 on: 20, length-delimited.
         case 0xa2: ConsensusLimits.transactionsBytes
-        // And 31.
-        case 0xfa: ConsensusLimits.profileBytes
+        // And 31 and 37.
+        case 0xfa, 0xaa: ConsensusLimits.profileBytes
         default: ConsensusLimits.messageBytes
         }
     }

@@ -38,6 +38,8 @@ extension PeerMessage {
         case .profileQuestion(let bytes): message.fetchProfile = bytes
         case .profileAnswer(let bytes): message.profile = bytes
         case .erasureQuestion(let bytes): message.fetchErasures = bytes
+        case .documentRequest(let bytes): message.fetchDocument = bytes
+        case .documentChunk(let bytes): message.documentChunk = bytes
         case .erasures(let bytes): message.erasures = bytes
         case .erase(let bytes): message.erase = bytes
         }

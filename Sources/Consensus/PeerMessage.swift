@@ -22,6 +22,9 @@ package enum PeerMessage: Hashable, Sendable {
     case erasureQuestion(Data)
     case erasures(Data)
     case erase(Data)
+    /// A request for a chunk of a document, and its response; not looked at.
+    case documentRequest(Data)
+    case documentChunk(Data)
 
     /// The part that a machine takes, nil for its driver's messages.
     package var consensus: ConsensusMessage? {
@@ -32,7 +35,7 @@ package enum PeerMessage: Hashable, Sendable {
         case .hello(let hello): .hello(hello)
         case .fetch(let key): .fetch(key)
         case .fetchBlocks, .blocks, .cosign, .transactions, .profileQuestion, .profileAnswer,
-            .erasureQuestion, .erasures, .erase:
+            .erasureQuestion, .erasures, .erase, .documentRequest, .documentChunk:
             nil
         }
     }

@@ -69,6 +69,19 @@ package enum LedgerLimits {
     package static let feePpm: UInt64 = 200_000
     /// How long an offer may stand.
     package static let offerSeconds: UInt64 = 366 * 86_400
+    package static let documentReaders: Int = 4
+    /// How long a seller can accept a request.
+    package static let requestSeconds: UInt64 = 30 * 86_400
+    /// How far ahead a sale's payment deadline lies.
+    package static let paymentSeconds: ClosedRange<UInt64> = (7 * 86_400)...(60 * 86_400)
+    /// How long a buyer's word that it has paid keeps the seller from cancelling.
+    package static let paidSaleSeconds: UInt64 = 90 * 86_400
+    /// The delay before a new takeover key applies.
+    package static let recoverySeconds: UInt64 = 14 * 86_400
+    /// How long a veto keeps other accounts from proposing a takeover key.
+    package static let vetoSeconds: UInt64 = 30 * 86_400
+    /// The lifetime of a consent. The rules allow one more day, for clocks that run ahead.
+    package static let consentSeconds: UInt64 = 30 * 86_400
     /// From the block that fixes an epoch's end to that end.
     package static let boundaryDistance: UInt64 = 2
 }

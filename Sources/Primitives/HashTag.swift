@@ -34,6 +34,14 @@ package struct HashTag: Sendable {
     package static let profileErasure = HashTag("drec/profile-erase/v1")
     /// A member's request to be shown an off-chain profile.
     package static let profileReading = HashTag("drec/profile-read/v1")
+    /// A new key's consent to the action that registers it.
+    package static let consent: HashTag = HashTag("drec/consent/v1")
+    /// The chain's commitment to a document.
+    package static let document: HashTag = HashTag("drec/document/v1")
+    /// A request to read a private document.
+    package static let documentReading: HashTag = HashTag("drec/document-read/v1")
+    /// A request to store a document.
+    package static let documentUpload: HashTag = HashTag("drec/document-upload/v1")
     /// A member's request to be in the founding document of a network, by each of its keys.
     package static let joinRequest = HashTag("drec/join/v1")
     /// A registry and one of its blocks of numbers.

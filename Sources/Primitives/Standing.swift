@@ -42,6 +42,11 @@ package struct Standing: Hashable, Sendable {
         case registryNumber
         case holderSuspended
         case offerExpired
+        /// Held for the buyer of an open sale.
+        case inEscrow
+        /// Some of its energy is from a device that is suspended now.
+        case deviceSuspended
+        case producerSuspended
     }
 
     /// A verdict or note that applies to some D-RECs. Facts may overlap, repeat and reach beyond

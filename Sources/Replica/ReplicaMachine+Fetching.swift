@@ -175,7 +175,7 @@ extension ReplicaMachine {
         switch message {
         case .fetchBlocks: return .check
         case .cosign, .transactions, .profileQuestion, .profileAnswer, .erasureQuestion,
-            .erasures, .erase:
+            .erasures, .erase, .documentRequest, .documentChunk:
             return .hear(nil)
         case .blocks(let run):
             guard let finalization = run.finalization else {

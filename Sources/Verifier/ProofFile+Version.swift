@@ -1,4 +1,5 @@
 import Foundation
+import Primitives
 package import Wire
 
 extension ProofFile {
@@ -19,6 +20,8 @@ extension ProofFile {
         case fifth
         /// The fields of rules 7, the country, and proofs without readings, too.
         case sixth
+        /// Sales in escrow, and registrations with the fields of rules 8, too.
+        case seventh
 
         package static func < (left: Version, right: Version) -> Bool {
             left.rawValue < right.rawValue
@@ -54,9 +57,14 @@ extension ProtoTransactionBody {
             action.parameters.expectationSigmasPpm > 0
                 ? .third : action.parameters.rules == 0 ? .first : .second
         case .answerReservation, .reviewEvidence, .reserve, .changeReservation: .third
-        case .setYield, .approveAccount, .suspendAccount, .cancelPending,
+        case .registerAccount(let action):
+            action.hasConsent || action.allowsRecovery ? .seventh : .first
+        case .changeKeys(let action): action.hasConsent ? .seventh : .first
+        case .suspendAccount(let action): action.reason == .unspecified ? .first : .seventh
+        case .openSale, .settleSale: .seventh
+        case .setYield, .approveAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
-            .joinAuthorities, .reportDoubleVote, .registerAccount, .changeKeys, .changeDelegation,
+            .joinAuthorities, .reportDoubleVote, .changeDelegation,
             .takeOver, .commitProfile, .registerDevices, .updateDevice, .closeDevice,
             .handOverMeter, .submitReads, .mint, .trade, .redeem, .retire, nil:
             .first
@@ -67,7 +75,8 @@ extension ProtoTransactionBody {
             .buy, .transferUnits:
             .fourth
         case .reduceOffer: .fifth
-        case .extendOffer: nil
+        case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey:
+            nil
         }
     }
 
@@ -84,8 +93,9 @@ extension ProtoTransactionBody {
         switch action {
         case .submitReads, .withdrawReads, .mint, .submitEvidence: .role(.metering)
         case .trade, .redeem, .retire, .reserve, .offer, .withdrawOffer, .reduceOffer, .buy,
-            .requestCertificates:
+            .requestCertificates, .openSale:
             .role(.trading)
+        case .settleSale: .role(account == AccountID.initiative.rawValue ? .admin : .trading)
         case .registerAccount, .changeDelegation: .role(.admin)
         case .registerDevices, .updateDevice, .closeDevice, .handOverMeter, .replaceMeter:
             .role(.devices)
@@ -99,7 +109,8 @@ extension ProtoTransactionBody {
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,
             .reviewEvidence, .changeReservation, .setRoutePolicy, .setProgramme, .setAttestor,
-            .openProject, .assignDevices, .transferUnits, .extendOffer, nil:
+            .openProject, .assignDevices, .transferUnits, .extendOffer, .commitDocument,
+            .reviewDocument, .suspendDevice, .replaceTakeoverKey, nil:
             nil
         }
     }
@@ -122,6 +133,7 @@ extension ProtoReceipt {
                         $0.status == .registryLocked || $0.status == .listed
                     } ? .fourth : .first
                 case .offer, .withdrawOffer, .sell, .request, .release: .fourth
+                case .escrow, .deliver, .cancelSale: .seventh
                 }
             case .energyPlaced(let placed):
                 if placed.vintages.isEmpty {
@@ -134,6 +146,9 @@ extension ProtoReceipt {
                 issued.places.isEmpty && issued.skipped.isEmpty && issued.vintages.isEmpty
                     && issued.shortfall.isEmpty ? .fourth : .sixth
             case .certificatesMoved(let moved): moved.status == .cancelled ? .sixth : .fourth
+            case .documentCommitted, .saleChanged, .documentReviewed, .suspensionChanged,
+                .recoveryChanged:
+                .seventh
             case .reservationChanged, .evidenceReviewed: .third
             case .evidenceMoved, .energyFrozen, .sold, .unitsMoved, .devicesAssigned,
                 .routeChanged:

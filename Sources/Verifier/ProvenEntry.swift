@@ -87,6 +87,27 @@ struct ProvenEntry {
                 throw ProofFailure(.signatures, "entry #\(index) is not signed by \(key)")
             }
         }
+        try checkConsent()
+    }
+
+    /// Each key that an account is registered with has signed its consent, if there is one.
+    private func checkConsent() throws(ProofFailure) {
+        guard case .registerAccount(let action) = body.action, action.hasConsent else { return }
+        var signed: ProtoTransactionBody = ProtoTransactionBody()
+        signed.network = body.network
+        signed.account = body.account
+        signed.notAfter = action.consent.notAfter
+        signed.registerAccount = action
+        signed.registerAccount.clearConsent()
+        let payload: [UInt8] = Array(signed.canonicalBytes)
+        let isSigned: Bool = zip(action.keys, action.consent.signatures).allSatisfy {
+            guard let key = PublicKey(bytes: $0.publicKey), let signature = Signature(bytes: $1)
+            else { return false }
+            return key.verifies(signature, .consent, payload)
+        }
+        guard isSigned, action.keys.count == action.consent.signatures.count,
+            receipt.time <= action.consent.notAfter
+        else { throw ProofFailure(.signatures, "entry #\(index) lacks its new keys' consent") }
     }
 
     var version: ProofFile.Version? { body.proofVersion.map { max($0, receipt.proofVersion) } }

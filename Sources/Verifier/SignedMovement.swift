@@ -15,11 +15,12 @@ struct SignedMovement {
         var becomes: ProtoLotStatus?
         /// Whether all are of one status before.
         var isUniform = false
-        /// The offer by which all are listed.
+        /// The offer or sale by which all are listed.
         var offer: UInt64?
     }
 
-    /// `trade`, `redeem`, `retire`, `offer`, `withdrawOffer`, `sell`, `request` or `release`.
+    /// `trade`, `redeem`, `retire`, `offer`, `withdrawOffer`, `sell`, `request`, `release`,
+    /// `escrow`, `deliver` or `cancelSale`.
     let action: String
     let ranges: [DRECRange?]
     let terms: Terms
@@ -39,6 +40,8 @@ struct SignedMovement {
         if let movement = try SignedMovement.ofOwner(entry, event) {
             self = movement
         } else if let movement = try SignedMovement.ofOffer(entry, event, among: entries) {
+            self = movement
+        } else if let movement = try SignedMovement.ofSale(entry, event, among: entries) {
             self = movement
         } else if let movement = try SignedMovement.ofRegistry(entry, event) {
             self = movement
@@ -123,6 +126,40 @@ struct SignedMovement {
             return SignedMovement("sell", [try offer.sold(purchase, entry)], terms)
         default: return nil
         }
+    }
+
+    /// Escrow, and its end. Deadlines rest on the quorum's word.
+    private static func ofSale(
+        _ entry: ProvenEntry, _ event: ProtoLotsMoved, among entries: [UInt64: ProvenEntry]
+    ) throws(ProofFailure) -> SignedMovement? {
+        let signer: UInt64 = entry.body.account
+        if case .openSale(let sale) = entry.body.action, event.action == .escrow {
+            return SignedMovement(
+                "escrow", sale.ranges.map { DRECRange(proven: $0) },
+                Terms(from: signer, takes: [.active], becomes: .listed))
+        }
+        guard case .settleSale(let action) = entry.body.action,
+            [.deliver: .deliver, .cancel: .cancelSale][action.step] == event.action
+        else { return nil }
+        guard action.sale < entry.index, let opening = entries[action.sale],
+            case .openSale(let sale) = opening.body.action
+        else {
+            throw ProofFailure(
+                .lineage, "entry #\(entry.index): entry #\(action.sale) opened no sale")
+        }
+        let seller: UInt64 = opening.body.account
+        let delivers: Bool = action.step == .deliver
+        guard [seller, sale.buyer, AccountID.initiative.rawValue].contains(signer),
+            !delivers || signer != sale.buyer
+        else {
+            throw ProofFailure(
+                .lineage, "entry #\(entry.index): A\(signer) may not settle the sale this way")
+        }
+        return SignedMovement(
+            delivers ? "deliver" : "cancelSale", sale.ranges.map { DRECRange(proven: $0) },
+            Terms(
+                from: seller, to: delivers ? sale.buyer : seller, takes: [.listed],
+                becomes: .active, offer: action.sale))
     }
 
     /// What an official registry is asked for, and what it says.

@@ -168,6 +168,24 @@ package nonisolated struct ProtoPeerMessage: Sendable {
     set {message = .erase(newValue)}
   }
 
+  /// a canonical FetchDocument; only on networks with rules 8
+  package var fetchDocument: Data {
+    get {
+      if case .fetchDocument(let v)? = message {return v}
+      return Data()
+    }
+    set {message = .fetchDocument(newValue)}
+  }
+
+  /// a canonical DocumentChunk; 36 would share its first byte with 20
+  package var documentChunk: Data {
+    get {
+      if case .documentChunk(let v)? = message {return v}
+      return Data()
+    }
+    set {message = .documentChunk(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Message: Equatable, Sendable {
@@ -192,6 +210,10 @@ package nonisolated struct ProtoPeerMessage: Sendable {
     case erasures(Data)
     /// a canonical ProfileErasure, which follows the profile
     case erase(Data)
+    /// a canonical FetchDocument; only on networks with rules 8
+    case fetchDocument(Data)
+    /// a canonical DocumentChunk; 36 would share its first byte with 20
+    case documentChunk(Data)
 
   }
 
@@ -463,7 +485,7 @@ fileprivate nonisolated let _protobuf_package = "drec.v1"
 
 nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".PeerMessage"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}vote\0\u{1}notarization\0\u{1}nullification\0\u{1}finalization\0\u{1}hello\0\u{3}fetch_certificate\0\u{3}fetch_blocks\0\u{1}blocks\0\u{1}cosign\0\u{2}\u{a}transactions\0\u{4}\u{a}fetch_profile\0\u{1}profile\0\u{3}fetch_erasures\0\u{1}erasures\0\u{1}erase\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}proposal\0\u{1}vote\0\u{1}notarization\0\u{1}nullification\0\u{1}finalization\0\u{1}hello\0\u{3}fetch_certificate\0\u{3}fetch_blocks\0\u{1}blocks\0\u{1}cosign\0\u{2}\u{a}transactions\0\u{4}\u{a}fetch_profile\0\u{1}profile\0\u{3}fetch_erasures\0\u{1}erasures\0\u{1}erase\0\u{3}fetch_document\0\u{4}\u{2}document_chunk\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -654,6 +676,22 @@ nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
           self.message = .erase(v)
         }
       }()
+      case 35: try {
+        var v: Data?
+        try decoder.decodeSingularBytesField(value: &v)
+        if let v = v {
+          if self.message != nil {try decoder.handleConflictingOneOf()}
+          self.message = .fetchDocument(v)
+        }
+      }()
+      case 37: try {
+        var v: Data?
+        try decoder.decodeSingularBytesField(value: &v)
+        if let v = v {
+          if self.message != nil {try decoder.handleConflictingOneOf()}
+          self.message = .documentChunk(v)
+        }
+      }()
       default: break
       }
     }
@@ -728,6 +766,14 @@ nonisolated extension ProtoPeerMessage: SwiftProtobuf.Message, SwiftProtobuf._Me
     case .erase?: try {
       guard case .erase(let v)? = self.message else { preconditionFailure() }
       try visitor.visitSingularBytesField(value: v, fieldNumber: 34)
+    }()
+    case .fetchDocument?: try {
+      guard case .fetchDocument(let v)? = self.message else { preconditionFailure() }
+      try visitor.visitSingularBytesField(value: v, fieldNumber: 35)
+    }()
+    case .documentChunk?: try {
+      guard case .documentChunk(let v)? = self.message else { preconditionFailure() }
+      try visitor.visitSingularBytesField(value: v, fieldNumber: 37)
     }()
     case nil: break
     }

@@ -40,6 +40,9 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
 
   /// the registry has refused them
   case release // = 8
+  case escrow // = 9
+  case deliver // = 10
+  case cancelSale // = 11
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -57,6 +60,9 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
     case 6: self = .sell
     case 7: self = .request
     case 8: self = .release
+    case 9: self = .escrow
+    case 10: self = .deliver
+    case 11: self = .cancelSale
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -72,6 +78,9 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
     case .sell: return 6
     case .request: return 7
     case .release: return 8
+    case .escrow: return 9
+    case .deliver: return 10
+    case .cancelSale: return 11
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -87,6 +96,9 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
     .sell,
     .request,
     .release,
+    .escrow,
+    .deliver,
+    .cancelSale,
   ]
 
 }
@@ -417,13 +429,53 @@ package nonisolated struct ProtoEvent: Sendable {
     set {event = .routeChanged(newValue)}
   }
 
-  /// 18 to 23 and 33 to 40 by later rules.
+  /// 18 to 23 and 38 to 40 by later rules.
   package var readsWithdrawn: ProtoReadsWithdrawn {
     get {
       if case .readsWithdrawn(let v)? = event {return v}
       return ProtoReadsWithdrawn()
     }
     set {event = .readsWithdrawn(newValue)}
+  }
+
+  package var documentCommitted: ProtoDocumentCommitted {
+    get {
+      if case .documentCommitted(let v)? = event {return v}
+      return ProtoDocumentCommitted()
+    }
+    set {event = .documentCommitted(newValue)}
+  }
+
+  package var saleChanged: ProtoSaleChanged {
+    get {
+      if case .saleChanged(let v)? = event {return v}
+      return ProtoSaleChanged()
+    }
+    set {event = .saleChanged(newValue)}
+  }
+
+  package var documentReviewed: ProtoDocumentReviewed {
+    get {
+      if case .documentReviewed(let v)? = event {return v}
+      return ProtoDocumentReviewed()
+    }
+    set {event = .documentReviewed(newValue)}
+  }
+
+  package var suspensionChanged: ProtoSuspensionChanged {
+    get {
+      if case .suspensionChanged(let v)? = event {return v}
+      return ProtoSuspensionChanged()
+    }
+    set {event = .suspensionChanged(newValue)}
+  }
+
+  package var recoveryChanged: ProtoRecoveryChanged {
+    get {
+      if case .recoveryChanged(let v)? = event {return v}
+      return ProtoRecoveryChanged()
+    }
+    set {event = .recoveryChanged(newValue)}
   }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -454,8 +506,13 @@ package nonisolated struct ProtoEvent: Sendable {
     case unitsMoved(ProtoUnitsMoved)
     case devicesAssigned(ProtoDevicesAssigned)
     case routeChanged(ProtoRouteChanged)
-    /// 18 to 23 and 33 to 40 by later rules.
+    /// 18 to 23 and 38 to 40 by later rules.
     case readsWithdrawn(ProtoReadsWithdrawn)
+    case documentCommitted(ProtoDocumentCommitted)
+    case saleChanged(ProtoSaleChanged)
+    case documentReviewed(ProtoDocumentReviewed)
+    case suspensionChanged(ProtoSuspensionChanged)
+    case recoveryChanged(ProtoRecoveryChanged)
 
   }
 
@@ -1039,12 +1096,120 @@ package nonisolated struct ProtoRouteChanged: Sendable {
   package init() {}
 }
 
+package nonisolated struct ProtoDocumentCommitted: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var document: UInt64 = 0
+
+  package var author: UInt64 = 0
+
+  package var kind: ProtoDocumentKind = .unspecified
+
+  package var readers: [UInt64] = []
+
+  /// number of the thread's first document, which may be this one
+  package var thread: UInt64 = 0
+
+  package var withdrawn: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoSaleChanged: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var sale: UInt64 = 0
+
+  package var seller: UInt64 = 0
+
+  package var buyer: UInt64 = 0
+
+  package var request: UInt64 = 0
+
+  package var status: ProtoSaleStatus = .unspecified
+
+  /// D-RECs
+  package var count: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoDocumentReviewed: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var document: UInt64 = 0
+
+  /// that was reviewed, or that owns the devices
+  package var account: UInt64 = 0
+
+  /// their number; 0 for a review of the account
+  package var devices: UInt64 = 0
+
+  package var revoked: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoSuspensionChanged: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// that is suspended, or that owns the device
+  package var account: UInt64 = 0
+
+  /// 0: the account itself
+  package var device: UInt64 = 0
+
+  /// none: lifted
+  package var reason: ProtoSuspensionReason = .unspecified
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoRecoveryChanged: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var account: UInt64 = 0
+
+  /// pending after this entry, or empty
+  package var key: Data = Data()
+
+  /// seconds
+  package var due: UInt64 = 0
+
+  package var allowed: Bool = false
+
+  /// this entry cancelled a pending change
+  package var cancelled: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "drec.v1"
 
 nonisolated extension ProtoLotsAction: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0LOTS_ACTION_UNSPECIFIED\0\u{1}LOTS_ACTION_TRADE\0\u{1}LOTS_ACTION_REDEEM\0\u{1}LOTS_ACTION_RETIRE\0\u{1}LOTS_ACTION_OFFER\0\u{1}LOTS_ACTION_WITHDRAW_OFFER\0\u{1}LOTS_ACTION_SELL\0\u{1}LOTS_ACTION_REQUEST\0\u{1}LOTS_ACTION_RELEASE\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0LOTS_ACTION_UNSPECIFIED\0\u{1}LOTS_ACTION_TRADE\0\u{1}LOTS_ACTION_REDEEM\0\u{1}LOTS_ACTION_RETIRE\0\u{1}LOTS_ACTION_OFFER\0\u{1}LOTS_ACTION_WITHDRAW_OFFER\0\u{1}LOTS_ACTION_SELL\0\u{1}LOTS_ACTION_REQUEST\0\u{1}LOTS_ACTION_RELEASE\0\u{1}LOTS_ACTION_ESCROW\0\u{1}LOTS_ACTION_DELIVER\0\u{1}LOTS_ACTION_CANCEL_SALE\0")
 }
 
 nonisolated extension ProtoEvidenceStep: SwiftProtobuf._ProtoNameProviding {
@@ -1102,7 +1267,7 @@ nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Event"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0\u{3}document_committed\0\u{3}sale_changed\0\u{3}document_reviewed\0\u{3}suspension_changed\0\u{3}recovery_changed\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1448,6 +1613,71 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
           self.event = .readsWithdrawn(v)
         }
       }()
+      case 33: try {
+        var v: ProtoDocumentCommitted?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .documentCommitted(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .documentCommitted(v)
+        }
+      }()
+      case 34: try {
+        var v: ProtoSaleChanged?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .saleChanged(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .saleChanged(v)
+        }
+      }()
+      case 35: try {
+        var v: ProtoDocumentReviewed?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .documentReviewed(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .documentReviewed(v)
+        }
+      }()
+      case 36: try {
+        var v: ProtoSuspensionChanged?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .suspensionChanged(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .suspensionChanged(v)
+        }
+      }()
+      case 37: try {
+        var v: ProtoRecoveryChanged?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .recoveryChanged(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .recoveryChanged(v)
+        }
+      }()
       default: break
       }
     }
@@ -1562,6 +1792,26 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     case .readsWithdrawn?: try {
       guard case .readsWithdrawn(let v)? = self.event else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 32)
+    }()
+    case .documentCommitted?: try {
+      guard case .documentCommitted(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 33)
+    }()
+    case .saleChanged?: try {
+      guard case .saleChanged(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 34)
+    }()
+    case .documentReviewed?: try {
+      guard case .documentReviewed(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 35)
+    }()
+    case .suspensionChanged?: try {
+      guard case .suspensionChanged(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 36)
+    }()
+    case .recoveryChanged?: try {
+      guard case .recoveryChanged(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 37)
     }()
     case nil: break
     }
@@ -2888,6 +3138,251 @@ nonisolated extension ProtoRouteChanged: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.programme != rhs.programme {return false}
     if lhs.attestor != rhs.attestor {return false}
     if lhs.effective != rhs.effective {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDocumentCommitted: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".DocumentCommitted"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}author\0\u{1}kind\0\u{1}readers\0\u{1}thread\0\u{1}withdrawn\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.author) }()
+      case 3: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
+      case 4: try { try decoder.decodeRepeatedUInt64Field(value: &self.readers) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.thread) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.withdrawn) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 1)
+    }
+    if self.author != 0 {
+      try visitor.visitSingularUInt64Field(value: self.author, fieldNumber: 2)
+    }
+    if self.kind != .unspecified {
+      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 3)
+    }
+    if !self.readers.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.readers, fieldNumber: 4)
+    }
+    if self.thread != 0 {
+      try visitor.visitSingularUInt64Field(value: self.thread, fieldNumber: 5)
+    }
+    if self.withdrawn != false {
+      try visitor.visitSingularBoolField(value: self.withdrawn, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDocumentCommitted, rhs: ProtoDocumentCommitted) -> Bool {
+    if lhs.document != rhs.document {return false}
+    if lhs.author != rhs.author {return false}
+    if lhs.kind != rhs.kind {return false}
+    if lhs.readers != rhs.readers {return false}
+    if lhs.thread != rhs.thread {return false}
+    if lhs.withdrawn != rhs.withdrawn {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSaleChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SaleChanged"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sale\0\u{1}seller\0\u{1}buyer\0\u{1}request\0\u{1}status\0\u{1}count\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.sale) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.seller) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.buyer) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.request) }()
+      case 5: try { try decoder.decodeSingularEnumField(value: &self.status) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.count) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.sale != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sale, fieldNumber: 1)
+    }
+    if self.seller != 0 {
+      try visitor.visitSingularUInt64Field(value: self.seller, fieldNumber: 2)
+    }
+    if self.buyer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.buyer, fieldNumber: 3)
+    }
+    if self.request != 0 {
+      try visitor.visitSingularUInt64Field(value: self.request, fieldNumber: 4)
+    }
+    if self.status != .unspecified {
+      try visitor.visitSingularEnumField(value: self.status, fieldNumber: 5)
+    }
+    if self.count != 0 {
+      try visitor.visitSingularUInt64Field(value: self.count, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSaleChanged, rhs: ProtoSaleChanged) -> Bool {
+    if lhs.sale != rhs.sale {return false}
+    if lhs.seller != rhs.seller {return false}
+    if lhs.buyer != rhs.buyer {return false}
+    if lhs.request != rhs.request {return false}
+    if lhs.status != rhs.status {return false}
+    if lhs.count != rhs.count {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDocumentReviewed: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".DocumentReviewed"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}account\0\u{1}devices\0\u{1}revoked\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.devices) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.revoked) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 1)
+    }
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 2)
+    }
+    if self.devices != 0 {
+      try visitor.visitSingularUInt64Field(value: self.devices, fieldNumber: 3)
+    }
+    if self.revoked != false {
+      try visitor.visitSingularBoolField(value: self.revoked, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDocumentReviewed, rhs: ProtoDocumentReviewed) -> Bool {
+    if lhs.document != rhs.document {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.devices != rhs.devices {return false}
+    if lhs.revoked != rhs.revoked {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSuspensionChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SuspensionChanged"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}device\0\u{1}reason\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
+      case 3: try { try decoder.decodeSingularEnumField(value: &self.reason) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 1)
+    }
+    if self.device != 0 {
+      try visitor.visitSingularUInt64Field(value: self.device, fieldNumber: 2)
+    }
+    if self.reason != .unspecified {
+      try visitor.visitSingularEnumField(value: self.reason, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSuspensionChanged, rhs: ProtoSuspensionChanged) -> Bool {
+    if lhs.account != rhs.account {return false}
+    if lhs.device != rhs.device {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRecoveryChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RecoveryChanged"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}key\0\u{1}due\0\u{1}allowed\0\u{1}cancelled\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.key) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.due) }()
+      case 4: try { try decoder.decodeSingularBoolField(value: &self.allowed) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.cancelled) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 1)
+    }
+    if !self.key.isEmpty {
+      try visitor.visitSingularBytesField(value: self.key, fieldNumber: 2)
+    }
+    if self.due != 0 {
+      try visitor.visitSingularUInt64Field(value: self.due, fieldNumber: 3)
+    }
+    if self.allowed != false {
+      try visitor.visitSingularBoolField(value: self.allowed, fieldNumber: 4)
+    }
+    if self.cancelled != false {
+      try visitor.visitSingularBoolField(value: self.cancelled, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecoveryChanged, rhs: ProtoRecoveryChanged) -> Bool {
+    if lhs.account != rhs.account {return false}
+    if lhs.key != rhs.key {return false}
+    if lhs.due != rhs.due {return false}
+    if lhs.allowed != rhs.allowed {return false}
+    if lhs.cancelled != rhs.cancelled {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

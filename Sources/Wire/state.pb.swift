@@ -303,6 +303,52 @@ package nonisolated enum ProtoAuthorityChangeStatus: SwiftProtobuf.Enum, Swift.C
 
 }
 
+package nonisolated enum ProtoSaleStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case unpaid // = 1
+  case paid // = 2
+  case delivered // = 3
+  case cancelled // = 4
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .unpaid
+    case 2: self = .paid
+    case 3: self = .delivered
+    case 4: self = .cancelled
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .unpaid: return 1
+    case .paid: return 2
+    case .delivered: return 3
+    case .cancelled: return 4
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoSaleStatus] = [
+    .unspecified,
+    .unpaid,
+    .paid,
+    .delivered,
+    .cancelled,
+  ]
+
+}
+
 package nonisolated struct ProtoAccountValue: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1192,6 +1238,143 @@ package nonisolated struct ProtoSupplyValue: Sendable {
   package init() {}
 }
 
+/// By the log index of its first entry.
+package nonisolated struct ProtoDocumentValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var author: UInt64 = 0
+
+  package var kind: ProtoDocumentKind = .unspecified
+
+  /// of its latest version
+  package var commitment: Data = Data()
+
+  package var readers: [UInt64] = []
+
+  /// number + 1 of the thread's first document; 0: it is the first
+  package var thread: UInt64 = 0
+
+  /// log index of its latest version
+  package var entry: UInt64 = 0
+
+  /// seconds, of that entry
+  package var time: UInt64 = 0
+
+  package var withdrawn: Bool = false
+
+  /// of a request: log index + 1 of the sale that it opened
+  package var sale: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// By the log index of the entry that opened it.
+package nonisolated struct ProtoSaleValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var seller: UInt64 = 0
+
+  package var buyer: UInt64 = 0
+
+  package var request: UInt64 = 0
+
+  /// seconds, as all times here
+  package var payBy: UInt64 = 0
+
+  /// 0: not marked as paid
+  package var paid: UInt64 = 0
+
+  package var status: ProtoSaleStatus = .unspecified
+
+  /// while it is open
+  package var ranges: [ProtoRange] = []
+
+  /// D-RECs
+  package var count: UInt64 = 0
+
+  package var opened: UInt64 = 0
+
+  /// 0: open
+  package var closed: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// The latest approval of an account or a device.
+package nonisolated struct ProtoReviewValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var reviewer: UInt64 = 0
+
+  package var document: UInt64 = 0
+
+  package var entry: UInt64 = 0
+
+  /// seconds
+  package var time: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Of an account or a device, while it is suspended.
+package nonisolated struct ProtoSuspensionValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// that suspended it
+  package var account: UInt64 = 0
+
+  package var reason: ProtoSuspensionReason = .unspecified
+
+  /// seconds
+  package var time: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// By account.
+package nonisolated struct ProtoRecoveryValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the takeover key from `due` on, or empty
+  package var key: Data = Data()
+
+  package var proposer: UInt64 = 0
+
+  /// seconds, as all times here
+  package var due: UInt64 = 0
+
+  /// when the account last cancelled another's proposal
+  package var vetoed: UInt64 = 0
+
+  /// whether its sponsor and the initiative may propose
+  package var allowed: Bool = false
+
+  /// its latest takeover under rules 8
+  package var takenOver: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "drec.v1"
@@ -1218,6 +1401,10 @@ nonisolated extension ProtoReviewStatus: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoAuthorityChangeStatus: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0AUTHORITY_CHANGE_STATUS_UNSPECIFIED\0\u{1}AUTHORITY_CHANGE_STATUS_PROPOSED\0\u{1}AUTHORITY_CHANGE_STATUS_APPROVED\0\u{1}AUTHORITY_CHANGE_STATUS_FIXED\0\u{1}AUTHORITY_CHANGE_STATUS_IN_FORCE\0\u{1}AUTHORITY_CHANGE_STATUS_WITHDRAWN\0\u{1}AUTHORITY_CHANGE_STATUS_LAPSED\0")
+}
+
+nonisolated extension ProtoSaleStatus: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0SALE_STATUS_UNSPECIFIED\0\u{1}SALE_STATUS_UNPAID\0\u{1}SALE_STATUS_PAID\0\u{1}SALE_STATUS_DELIVERED\0\u{1}SALE_STATUS_CANCELLED\0")
 }
 
 nonisolated extension ProtoAccountValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
@@ -3115,6 +3302,291 @@ nonisolated extension ProtoSupplyValue: SwiftProtobuf.Message, SwiftProtobuf._Me
   package static func ==(lhs: ProtoSupplyValue, rhs: ProtoSupplyValue) -> Bool {
     if lhs.founded != rhs.founded {return false}
     if lhs.burnt != rhs.burnt {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDocumentValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".DocumentValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}author\0\u{1}kind\0\u{1}commitment\0\u{1}readers\0\u{1}thread\0\u{1}entry\0\u{1}time\0\u{1}withdrawn\0\u{1}sale\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.author) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 4: try { try decoder.decodeRepeatedUInt64Field(value: &self.readers) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.thread) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.withdrawn) }()
+      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.sale) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.author != 0 {
+      try visitor.visitSingularUInt64Field(value: self.author, fieldNumber: 1)
+    }
+    if self.kind != .unspecified {
+      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 2)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 3)
+    }
+    if !self.readers.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.readers, fieldNumber: 4)
+    }
+    if self.thread != 0 {
+      try visitor.visitSingularUInt64Field(value: self.thread, fieldNumber: 5)
+    }
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 6)
+    }
+    if self.time != 0 {
+      try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 7)
+    }
+    if self.withdrawn != false {
+      try visitor.visitSingularBoolField(value: self.withdrawn, fieldNumber: 8)
+    }
+    if self.sale != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sale, fieldNumber: 9)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDocumentValue, rhs: ProtoDocumentValue) -> Bool {
+    if lhs.author != rhs.author {return false}
+    if lhs.kind != rhs.kind {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.readers != rhs.readers {return false}
+    if lhs.thread != rhs.thread {return false}
+    if lhs.entry != rhs.entry {return false}
+    if lhs.time != rhs.time {return false}
+    if lhs.withdrawn != rhs.withdrawn {return false}
+    if lhs.sale != rhs.sale {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSaleValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SaleValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}seller\0\u{1}buyer\0\u{1}request\0\u{3}pay_by\0\u{1}paid\0\u{1}status\0\u{1}ranges\0\u{1}count\0\u{1}opened\0\u{1}closed\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.seller) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.buyer) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.request) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.payBy) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.paid) }()
+      case 6: try { try decoder.decodeSingularEnumField(value: &self.status) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.ranges) }()
+      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.count) }()
+      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.opened) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.closed) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.seller != 0 {
+      try visitor.visitSingularUInt64Field(value: self.seller, fieldNumber: 1)
+    }
+    if self.buyer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.buyer, fieldNumber: 2)
+    }
+    if self.request != 0 {
+      try visitor.visitSingularUInt64Field(value: self.request, fieldNumber: 3)
+    }
+    if self.payBy != 0 {
+      try visitor.visitSingularUInt64Field(value: self.payBy, fieldNumber: 4)
+    }
+    if self.paid != 0 {
+      try visitor.visitSingularUInt64Field(value: self.paid, fieldNumber: 5)
+    }
+    if self.status != .unspecified {
+      try visitor.visitSingularEnumField(value: self.status, fieldNumber: 6)
+    }
+    if !self.ranges.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.ranges, fieldNumber: 7)
+    }
+    if self.count != 0 {
+      try visitor.visitSingularUInt64Field(value: self.count, fieldNumber: 8)
+    }
+    if self.opened != 0 {
+      try visitor.visitSingularUInt64Field(value: self.opened, fieldNumber: 9)
+    }
+    if self.closed != 0 {
+      try visitor.visitSingularUInt64Field(value: self.closed, fieldNumber: 10)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSaleValue, rhs: ProtoSaleValue) -> Bool {
+    if lhs.seller != rhs.seller {return false}
+    if lhs.buyer != rhs.buyer {return false}
+    if lhs.request != rhs.request {return false}
+    if lhs.payBy != rhs.payBy {return false}
+    if lhs.paid != rhs.paid {return false}
+    if lhs.status != rhs.status {return false}
+    if lhs.ranges != rhs.ranges {return false}
+    if lhs.count != rhs.count {return false}
+    if lhs.opened != rhs.opened {return false}
+    if lhs.closed != rhs.closed {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReviewValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReviewValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{1}document\0\u{1}entry\0\u{1}time\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.reviewer) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.reviewer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.reviewer, fieldNumber: 1)
+    }
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 2)
+    }
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 3)
+    }
+    if self.time != 0 {
+      try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReviewValue, rhs: ProtoReviewValue) -> Bool {
+    if lhs.reviewer != rhs.reviewer {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs.entry != rhs.entry {return false}
+    if lhs.time != rhs.time {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSuspensionValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SuspensionValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}reason\0\u{1}time\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.reason) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 1)
+    }
+    if self.reason != .unspecified {
+      try visitor.visitSingularEnumField(value: self.reason, fieldNumber: 2)
+    }
+    if self.time != 0 {
+      try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSuspensionValue, rhs: ProtoSuspensionValue) -> Bool {
+    if lhs.account != rhs.account {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.time != rhs.time {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRecoveryValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RecoveryValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{1}proposer\0\u{1}due\0\u{1}vetoed\0\u{1}allowed\0\u{3}taken_over\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.key) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.proposer) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.due) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.vetoed) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.allowed) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.takenOver) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.key.isEmpty {
+      try visitor.visitSingularBytesField(value: self.key, fieldNumber: 1)
+    }
+    if self.proposer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.proposer, fieldNumber: 2)
+    }
+    if self.due != 0 {
+      try visitor.visitSingularUInt64Field(value: self.due, fieldNumber: 3)
+    }
+    if self.vetoed != 0 {
+      try visitor.visitSingularUInt64Field(value: self.vetoed, fieldNumber: 4)
+    }
+    if self.allowed != false {
+      try visitor.visitSingularBoolField(value: self.allowed, fieldNumber: 5)
+    }
+    if self.takenOver != 0 {
+      try visitor.visitSingularUInt64Field(value: self.takenOver, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecoveryValue, rhs: ProtoRecoveryValue) -> Bool {
+    if lhs.key != rhs.key {return false}
+    if lhs.proposer != rhs.proposer {return false}
+    if lhs.due != rhs.due {return false}
+    if lhs.vetoed != rhs.vetoed {return false}
+    if lhs.allowed != rhs.allowed {return false}
+    if lhs.takenOver != rhs.takenOver {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

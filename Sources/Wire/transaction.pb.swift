@@ -706,6 +706,162 @@ package nonisolated enum ProtoRevocationReason: SwiftProtobuf.Enum, Swift.CaseIt
 
 }
 
+package nonisolated enum ProtoDocumentKind: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+
+  /// a project's public presentation
+  case page // = 1
+
+  /// papers about devices
+  case evidence // = 2
+
+  /// a buyer's terms
+  case request // = 3
+
+  /// counter-offer, invoice, receipt
+  case message // = 4
+
+  /// company papers, complaint, appeal
+  case `case` // = 5
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .page
+    case 2: self = .evidence
+    case 3: self = .request
+    case 4: self = .message
+    case 5: self = .case
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .page: return 1
+    case .evidence: return 2
+    case .request: return 3
+    case .message: return 4
+    case .case: return 5
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoDocumentKind] = [
+    .unspecified,
+    .page,
+    .evidence,
+    .request,
+    .message,
+    .case,
+  ]
+
+}
+
+package nonisolated enum ProtoSuspensionReason: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case underInvestigation // = 1
+  case falseData // = 2
+  case duplicate // = 3
+  case falseIdentity // = 4
+  case keyCompromised // = 5
+  case other // = 6
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .underInvestigation
+    case 2: self = .falseData
+    case 3: self = .duplicate
+    case 4: self = .falseIdentity
+    case 5: self = .keyCompromised
+    case 6: self = .other
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .underInvestigation: return 1
+    case .falseData: return 2
+    case .duplicate: return 3
+    case .falseIdentity: return 4
+    case .keyCompromised: return 5
+    case .other: return 6
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoSuspensionReason] = [
+    .unspecified,
+    .underInvestigation,
+    .falseData,
+    .duplicate,
+    .falseIdentity,
+    .keyCompromised,
+    .other,
+  ]
+
+}
+
+package nonisolated enum ProtoSaleStep: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case paid // = 1
+  case deliver // = 2
+  case cancel // = 3
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .paid
+    case 2: self = .deliver
+    case 3: self = .cancel
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .paid: return 1
+    case .deliver: return 2
+    case .cancel: return 3
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoSaleStep] = [
+    .unspecified,
+    .paid,
+    .deliver,
+    .cancel,
+  ]
+
+}
+
 /// One transaction as it travels. The signatures stand in the order of the body's signers.
 package nonisolated struct ProtoSignedTransaction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -792,7 +948,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = newValue}
   }
 
-  /// Governance, 16 to 39. Reserved by later rules: 29 and 30.
+  /// Governance, 16 to 39. Reserved by later rules: 30.
   package var setParameters: ProtoSetParameters {
     get {
       if case .setParameters(let v)? = _storage._action {return v}
@@ -895,6 +1051,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
       return ProtoSetAttestor()
     }
     set {_uniqueStorage()._action = .setAttestor(newValue)}
+  }
+
+  package var suspendDevice: ProtoSuspendDevice {
+    get {
+      if case .suspendDevice(let v)? = _storage._action {return v}
+      return ProtoSuspendDevice()
+    }
+    set {_uniqueStorage()._action = .suspendDevice(newValue)}
   }
 
   /// Registration, 40 to 69. Reserved by later rules: 51.
@@ -1008,6 +1172,30 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
       return ProtoReplaceMeter()
     }
     set {_uniqueStorage()._action = .replaceMeter(newValue)}
+  }
+
+  package var commitDocument: ProtoCommitDocument {
+    get {
+      if case .commitDocument(let v)? = _storage._action {return v}
+      return ProtoCommitDocument()
+    }
+    set {_uniqueStorage()._action = .commitDocument(newValue)}
+  }
+
+  package var reviewDocument: ProtoReviewDocument {
+    get {
+      if case .reviewDocument(let v)? = _storage._action {return v}
+      return ProtoReviewDocument()
+    }
+    set {_uniqueStorage()._action = .reviewDocument(newValue)}
+  }
+
+  package var replaceTakeoverKey: ProtoReplaceTakeoverKey {
+    get {
+      if case .replaceTakeoverKey(let v)? = _storage._action {return v}
+      return ProtoReplaceTakeoverKey()
+    }
+    set {_uniqueStorage()._action = .replaceTakeoverKey(newValue)}
   }
 
   /// Generation, 70 to 89.
@@ -1181,10 +1369,26 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .reduceOffer(newValue)}
   }
 
+  package var openSale: ProtoOpenSale {
+    get {
+      if case .openSale(let v)? = _storage._action {return v}
+      return ProtoOpenSale()
+    }
+    set {_uniqueStorage()._action = .openSale(newValue)}
+  }
+
+  package var settleSale: ProtoSettleSale {
+    get {
+      if case .settleSale(let v)? = _storage._action {return v}
+      return ProtoSettleSale()
+    }
+    set {_uniqueStorage()._action = .settleSale(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Action: Equatable, Sendable {
-    /// Governance, 16 to 39. Reserved by later rules: 29 and 30.
+    /// Governance, 16 to 39. Reserved by later rules: 30.
     case setParameters(ProtoSetParameters)
     case setYield(ProtoSetYield)
     case approveAccount(ProtoApproveAccount)
@@ -1198,6 +1402,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case setRoutePolicy(ProtoSetRoutePolicy)
     case setProgramme(ProtoSetProgramme)
     case setAttestor(ProtoSetAttestor)
+    case suspendDevice(ProtoSuspendDevice)
     /// Registration, 40 to 69. Reserved by later rules: 51.
     case registerAccount(ProtoRegisterAccount)
     case changeKeys(ProtoChangeKeys)
@@ -1213,6 +1418,9 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case openProject(ProtoOpenProject)
     case assignDevices(ProtoAssignDevices)
     case replaceMeter(ProtoReplaceMeter)
+    case commitDocument(ProtoCommitDocument)
+    case reviewDocument(ProtoReviewDocument)
+    case replaceTakeoverKey(ProtoReplaceTakeoverKey)
     /// Generation, 70 to 89.
     case submitReads(ProtoSubmitReads)
     case submitEvidence(ProtoSubmitEvidence)
@@ -1237,6 +1445,8 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case transferUnits(ProtoTransferUnits)
     case extendOffer(ProtoExtendOffer)
     case reduceOffer(ProtoReduceOffer)
+    case openSale(ProtoOpenSale)
+    case settleSale(ProtoSettleSale)
 
   }
 
@@ -1434,6 +1644,9 @@ package nonisolated struct ProtoSuspendAccount: Sendable {
 
   package var account: UInt64 = 0
 
+  /// from rules 8 on, where none counts as "other"
+  package var reason: ProtoSuspensionReason = .unspecified
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1629,7 +1842,7 @@ package nonisolated struct ProtoRegisterAccount: Sendable {
 
   package var country: String = String()
 
-  /// each of them signs
+  /// each of them signs or consents
   package var keys: [ProtoKeyGrant] = []
 
   /// account that may act for this one, or 0
@@ -1643,6 +1856,37 @@ package nonisolated struct ProtoRegisterAccount: Sendable {
   /// commitment to the off-chain profile, 32 bytes, or empty
   package var profileRoot: Data = Data()
 
+  /// From rules 8 on:
+  package var allowsRecovery: Bool = false
+
+  package var consent: ProtoConsent {
+    get {_consent ?? ProtoConsent()}
+    set {_consent = newValue}
+  }
+  /// Returns true if `consent` has been explicitly set.
+  package var hasConsent: Bool {self._consent != nil}
+  /// Clears the value of `consent`. Subsequent reads from it will return its default value.
+  package mutating func clearConsent() {self._consent = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _consent: ProtoConsent? = nil
+}
+
+/// Replaces the signatures of new keys under a transaction, so that they can stay on their machine.
+package nonisolated struct ProtoConsent: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// seconds
+  package var notAfter: UInt64 = 0
+
+  /// 64 bytes each, one for each new key, in their order
+  package var signatures: [Data] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -1653,14 +1897,26 @@ package nonisolated struct ProtoChangeKeys: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// each of them signs
+  /// each of them signs or consents
   package var add: [ProtoKeyGrant] = []
 
   package var remove: [Data] = []
 
+  /// from rules 8 on
+  package var consent: ProtoConsent {
+    get {_consent ?? ProtoConsent()}
+    set {_consent = newValue}
+  }
+  /// Returns true if `consent` has been explicitly set.
+  package var hasConsent: Bool {self._consent != nil}
+  /// Clears the value of `consent`. Subsequent reads from it will return its default value.
+  package mutating func clearConsent() {self._consent = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _consent: ProtoConsent? = nil
 }
 
 package nonisolated struct ProtoChangeDelegation: Sendable {
@@ -2684,6 +2940,125 @@ package nonisolated struct ProtoReduceOffer: Sendable {
   package init() {}
 }
 
+/// A document's number is the log index of its first entry.
+package nonisolated struct ProtoCommitDocument: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// number + 1 of the document to replace or withdraw; 0: a new one
+  package var document: UInt64 = 0
+
+  package var kind: ProtoDocumentKind = .unspecified
+
+  /// 32 bytes; empty to withdraw, and then no fields below
+  package var commitment: Data = Data()
+
+  /// accounts, ascending
+  package var readers: [UInt64] = []
+
+  /// number + 1 of the thread's first document; 0: starts a thread
+  package var thread: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// Approves an account or devices on the basis of a document.
+package nonisolated struct ProtoReviewDocument: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var document: UInt64 = 0
+
+  /// of the version that was reviewed; empty to revoke
+  package var commitment: Data = Data()
+
+  /// or devices, not both
+  package var account: UInt64 = 0
+
+  /// ascending, disjoint, 1000 devices in all
+  package var devices: [ProtoDeviceRange] = []
+
+  package var revoke: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoSuspendDevice: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var device: UInt64 = 0
+
+  /// none lifts the suspension
+  package var reason: ProtoSuspensionReason = .unspecified
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoReplaceTakeoverKey: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var account: UInt64 = 0
+
+  /// applies after 14 days; empty cancels a pending change
+  package var key: Data = Data()
+
+  /// set by the account itself, with immediate effect
+  package var allowsRecovery: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// By the seller: puts D-RECs into escrow for the author of a request.
+package nonisolated struct ProtoOpenSale: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// the document's number
+  package var request: UInt64 = 0
+
+  package var buyer: UInt64 = 0
+
+  /// ascending, disjoint
+  package var ranges: [ProtoRange] = []
+
+  /// seconds
+  package var payBy: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoSettleSale: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// log index of the entry that opened it
+  package var sale: UInt64 = 0
+
+  package var step: ProtoSaleStep = .unspecified
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 /// On their way from a client to its node, or from there to the authorities.
 package nonisolated struct ProtoTransactions: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -2754,6 +3129,18 @@ nonisolated extension ProtoRevocationReason: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0REVOCATION_REASON_UNSPECIFIED\0\u{1}REVOCATION_REASON_FRAUD\0\u{1}REVOCATION_REASON_DATA_MISMATCH\0\u{1}REVOCATION_REASON_CLERICAL\0\u{1}REVOCATION_REASON_KEY_COMPROMISED\0")
 }
 
+nonisolated extension ProtoDocumentKind: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0DOCUMENT_KIND_UNSPECIFIED\0\u{1}DOCUMENT_KIND_PAGE\0\u{1}DOCUMENT_KIND_EVIDENCE\0\u{1}DOCUMENT_KIND_REQUEST\0\u{1}DOCUMENT_KIND_MESSAGE\0\u{1}DOCUMENT_KIND_CASE\0")
+}
+
+nonisolated extension ProtoSuspensionReason: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0SUSPENSION_REASON_UNSPECIFIED\0\u{1}SUSPENSION_REASON_UNDER_INVESTIGATION\0\u{1}SUSPENSION_REASON_FALSE_DATA\0\u{1}SUSPENSION_REASON_DUPLICATE\0\u{1}SUSPENSION_REASON_FALSE_IDENTITY\0\u{1}SUSPENSION_REASON_KEY_COMPROMISED\0\u{1}SUSPENSION_REASON_OTHER\0")
+}
+
+nonisolated extension ProtoSaleStep: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0SALE_STEP_UNSPECIFIED\0\u{1}SALE_STEP_PAID\0\u{1}SALE_STEP_DELIVER\0\u{1}SALE_STEP_CANCEL\0")
+}
+
 nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SignedTransaction"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}body\0\u{1}signatures\0\u{1}reads\0")
@@ -2800,7 +3187,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{4}\u{c}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{4}\u{10}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{2}\u{c}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{4}\u{b}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{4}\u{d}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{2}\u{c}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -3026,6 +3413,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
             _storage._action = .setAttestor(v)
           }
         }()
+        case 29: try {
+          var v: ProtoSuspendDevice?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .suspendDevice(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .suspendDevice(v)
+          }
+        }()
         case 40: try {
           var v: ProtoRegisterAccount?
           var hadOneofValue = false
@@ -3206,6 +3606,45 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
           if let v = v {
             if hadOneofValue {try decoder.handleConflictingOneOf()}
             _storage._action = .replaceMeter(v)
+          }
+        }()
+        case 55: try {
+          var v: ProtoCommitDocument?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .commitDocument(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .commitDocument(v)
+          }
+        }()
+        case 56: try {
+          var v: ProtoReviewDocument?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .reviewDocument(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .reviewDocument(v)
+          }
+        }()
+        case 57: try {
+          var v: ProtoReplaceTakeoverKey?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .replaceTakeoverKey(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .replaceTakeoverKey(v)
           }
         }()
         case 70: try {
@@ -3481,6 +3920,32 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
             _storage._action = .reduceOffer(v)
           }
         }()
+        case 116: try {
+          var v: ProtoOpenSale?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .openSale(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .openSale(v)
+          }
+        }()
+        case 117: try {
+          var v: ProtoSettleSale?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .settleSale(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .settleSale(v)
+          }
+        }()
         default: break
         }
       }
@@ -3570,6 +4035,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
         guard case .setAttestor(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 28)
       }()
+      case .suspendDevice?: try {
+        guard case .suspendDevice(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 29)
+      }()
       case .registerAccount?: try {
         guard case .registerAccount(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 40)
@@ -3625,6 +4094,18 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .replaceMeter?: try {
         guard case .replaceMeter(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 54)
+      }()
+      case .commitDocument?: try {
+        guard case .commitDocument(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 55)
+      }()
+      case .reviewDocument?: try {
+        guard case .reviewDocument(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 56)
+      }()
+      case .replaceTakeoverKey?: try {
+        guard case .replaceTakeoverKey(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 57)
       }()
       case .submitReads?: try {
         guard case .submitReads(let v)? = _storage._action else { preconditionFailure() }
@@ -3709,6 +4190,14 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .reduceOffer?: try {
         guard case .reduceOffer(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 115)
+      }()
+      case .openSale?: try {
+        guard case .openSale(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 116)
+      }()
+      case .settleSale?: try {
+        guard case .settleSale(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 117)
       }()
       case nil: break
       }
@@ -4127,7 +4616,7 @@ nonisolated extension ProtoApproveAccount: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoSuspendAccount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SuspendAccount"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}reason\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4136,6 +4625,7 @@ nonisolated extension ProtoSuspendAccount: SwiftProtobuf.Message, SwiftProtobuf.
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.reason) }()
       default: break
       }
     }
@@ -4145,11 +4635,15 @@ nonisolated extension ProtoSuspendAccount: SwiftProtobuf.Message, SwiftProtobuf.
     if self.account != 0 {
       try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 1)
     }
+    if self.reason != .unspecified {
+      try visitor.visitSingularEnumField(value: self.reason, fieldNumber: 2)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoSuspendAccount, rhs: ProtoSuspendAccount) -> Bool {
     if lhs.account != rhs.account {return false}
+    if lhs.reason != rhs.reason {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4510,7 +5004,7 @@ nonisolated extension ProtoKeyGrant: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ProtoRegisterAccount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".RegisterAccount"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{3}legal_name\0\u{1}country\0\u{1}keys\0\u{1}delegate\0\u{3}delegate_roles\0\u{3}takeover_key\0\u{3}profile_root\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}kind\0\u{3}legal_name\0\u{1}country\0\u{1}keys\0\u{1}delegate\0\u{3}delegate_roles\0\u{3}takeover_key\0\u{3}profile_root\0\u{3}allows_recovery\0\u{1}consent\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4526,12 +5020,18 @@ nonisolated extension ProtoRegisterAccount: SwiftProtobuf.Message, SwiftProtobuf
       case 6: try { try decoder.decodeSingularUInt32Field(value: &self.delegateRoles) }()
       case 7: try { try decoder.decodeSingularBytesField(value: &self.takeoverKey) }()
       case 8: try { try decoder.decodeSingularBytesField(value: &self.profileRoot) }()
+      case 9: try { try decoder.decodeSingularBoolField(value: &self.allowsRecovery) }()
+      case 10: try { try decoder.decodeSingularMessageField(value: &self._consent) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if self.kind != .unspecified {
       try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 1)
     }
@@ -4556,6 +5056,12 @@ nonisolated extension ProtoRegisterAccount: SwiftProtobuf.Message, SwiftProtobuf
     if !self.profileRoot.isEmpty {
       try visitor.visitSingularBytesField(value: self.profileRoot, fieldNumber: 8)
     }
+    if self.allowsRecovery != false {
+      try visitor.visitSingularBoolField(value: self.allowsRecovery, fieldNumber: 9)
+    }
+    try { if let v = self._consent {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4568,6 +5074,43 @@ nonisolated extension ProtoRegisterAccount: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.delegateRoles != rhs.delegateRoles {return false}
     if lhs.takeoverKey != rhs.takeoverKey {return false}
     if lhs.profileRoot != rhs.profileRoot {return false}
+    if lhs.allowsRecovery != rhs.allowsRecovery {return false}
+    if lhs._consent != rhs._consent {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoConsent: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Consent"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}not_after\0\u{1}signatures\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.notAfter) }()
+      case 2: try { try decoder.decodeRepeatedBytesField(value: &self.signatures) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.notAfter != 0 {
+      try visitor.visitSingularUInt64Field(value: self.notAfter, fieldNumber: 1)
+    }
+    if !self.signatures.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.signatures, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoConsent, rhs: ProtoConsent) -> Bool {
+    if lhs.notAfter != rhs.notAfter {return false}
+    if lhs.signatures != rhs.signatures {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -4575,7 +5118,7 @@ nonisolated extension ProtoRegisterAccount: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoChangeKeys: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ChangeKeys"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}add\0\u{1}remove\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}add\0\u{1}remove\0\u{1}consent\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4585,24 +5128,33 @@ nonisolated extension ProtoChangeKeys: SwiftProtobuf.Message, SwiftProtobuf._Mes
       switch fieldNumber {
       case 1: try { try decoder.decodeRepeatedMessageField(value: &self.add) }()
       case 2: try { try decoder.decodeRepeatedBytesField(value: &self.remove) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._consent) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.add.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.add, fieldNumber: 1)
     }
     if !self.remove.isEmpty {
       try visitor.visitRepeatedBytesField(value: self.remove, fieldNumber: 2)
     }
+    try { if let v = self._consent {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoChangeKeys, rhs: ProtoChangeKeys) -> Bool {
     if lhs.add != rhs.add {return false}
     if lhs.remove != rhs.remove {return false}
+    if lhs._consent != rhs._consent {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -6793,6 +7345,261 @@ nonisolated extension ProtoReduceOffer: SwiftProtobuf.Message, SwiftProtobuf._Me
   package static func ==(lhs: ProtoReduceOffer, rhs: ProtoReduceOffer) -> Bool {
     if lhs.offer != rhs.offer {return false}
     if lhs.units != rhs.units {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoCommitDocument: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".CommitDocument"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}kind\0\u{1}commitment\0\u{1}readers\0\u{1}thread\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.kind) }()
+      case 3: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 4: try { try decoder.decodeRepeatedUInt64Field(value: &self.readers) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.thread) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 1)
+    }
+    if self.kind != .unspecified {
+      try visitor.visitSingularEnumField(value: self.kind, fieldNumber: 2)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 3)
+    }
+    if !self.readers.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.readers, fieldNumber: 4)
+    }
+    if self.thread != 0 {
+      try visitor.visitSingularUInt64Field(value: self.thread, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoCommitDocument, rhs: ProtoCommitDocument) -> Bool {
+    if lhs.document != rhs.document {return false}
+    if lhs.kind != rhs.kind {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.readers != rhs.readers {return false}
+    if lhs.thread != rhs.thread {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReviewDocument"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}commitment\0\u{1}account\0\u{1}devices\0\u{1}revoke\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.commitment) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.devices) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.revoke) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 1)
+    }
+    if !self.commitment.isEmpty {
+      try visitor.visitSingularBytesField(value: self.commitment, fieldNumber: 2)
+    }
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 3)
+    }
+    if !self.devices.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.devices, fieldNumber: 4)
+    }
+    if self.revoke != false {
+      try visitor.visitSingularBoolField(value: self.revoke, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReviewDocument, rhs: ProtoReviewDocument) -> Bool {
+    if lhs.document != rhs.document {return false}
+    if lhs.commitment != rhs.commitment {return false}
+    if lhs.account != rhs.account {return false}
+    if lhs.devices != rhs.devices {return false}
+    if lhs.revoke != rhs.revoke {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSuspendDevice: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SuspendDevice"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}device\0\u{1}reason\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.device) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.reason) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.device != 0 {
+      try visitor.visitSingularUInt64Field(value: self.device, fieldNumber: 1)
+    }
+    if self.reason != .unspecified {
+      try visitor.visitSingularEnumField(value: self.reason, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSuspendDevice, rhs: ProtoSuspendDevice) -> Bool {
+    if lhs.device != rhs.device {return false}
+    if lhs.reason != rhs.reason {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReplaceTakeoverKey: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReplaceTakeoverKey"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}key\0\u{3}allows_recovery\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.key) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.allowsRecovery) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 1)
+    }
+    if !self.key.isEmpty {
+      try visitor.visitSingularBytesField(value: self.key, fieldNumber: 2)
+    }
+    if self.allowsRecovery != false {
+      try visitor.visitSingularBoolField(value: self.allowsRecovery, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReplaceTakeoverKey, rhs: ProtoReplaceTakeoverKey) -> Bool {
+    if lhs.account != rhs.account {return false}
+    if lhs.key != rhs.key {return false}
+    if lhs.allowsRecovery != rhs.allowsRecovery {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoOpenSale: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".OpenSale"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}request\0\u{1}buyer\0\u{1}ranges\0\u{3}pay_by\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.request) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.buyer) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.ranges) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.payBy) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.request != 0 {
+      try visitor.visitSingularUInt64Field(value: self.request, fieldNumber: 1)
+    }
+    if self.buyer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.buyer, fieldNumber: 2)
+    }
+    if !self.ranges.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.ranges, fieldNumber: 3)
+    }
+    if self.payBy != 0 {
+      try visitor.visitSingularUInt64Field(value: self.payBy, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoOpenSale, rhs: ProtoOpenSale) -> Bool {
+    if lhs.request != rhs.request {return false}
+    if lhs.buyer != rhs.buyer {return false}
+    if lhs.ranges != rhs.ranges {return false}
+    if lhs.payBy != rhs.payBy {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSettleSale: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SettleSale"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sale\0\u{1}step\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.sale) }()
+      case 2: try { try decoder.decodeSingularEnumField(value: &self.step) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.sale != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sale, fieldNumber: 1)
+    }
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSettleSale, rhs: ProtoSettleSale) -> Bool {
+    if lhs.sale != rhs.sale {return false}
+    if lhs.step != rhs.step {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -12,13 +12,15 @@ MESSAGES = {
         23: ("withdraw_authority_change", "WithdrawAuthorityChange"), 24: ("join_authorities", "JoinAuthorities"),
         25: ("report_double_vote", "ReportDoubleVote"), 26: ("set_route_policy", "SetRoutePolicy"),
         27: ("set_programme", "SetProgramme"), 28: ("set_attestor", "SetAttestor"),
-        40: ("register_account", "RegisterAccount"), 41: ("change_keys", "ChangeKeys"),
-        42: ("change_delegation", "ChangeDelegation"), 43: ("take_over", "TakeOver"),
-        44: ("commit_profile", "CommitProfile"), 45: ("register_devices", "RegisterDevices"),
-        46: ("update_device", "UpdateDevice"), 47: ("close_device", "CloseDevice"),
-        48: ("hand_over_meter", "HandOverMeter"), 49: ("answer_reservation", "AnswerReservation"),
-        50: ("review_evidence", "ReviewEvidence"), 52: ("open_project", "OpenProject"),
-        53: ("assign_devices", "AssignDevices"), 54: ("replace_meter", "ReplaceMeter"),
+        29: ("suspend_device", "SuspendDevice"), 40: ("register_account", "RegisterAccount"),
+        41: ("change_keys", "ChangeKeys"), 42: ("change_delegation", "ChangeDelegation"),
+        43: ("take_over", "TakeOver"), 44: ("commit_profile", "CommitProfile"),
+        45: ("register_devices", "RegisterDevices"), 46: ("update_device", "UpdateDevice"),
+        47: ("close_device", "CloseDevice"), 48: ("hand_over_meter", "HandOverMeter"),
+        49: ("answer_reservation", "AnswerReservation"), 50: ("review_evidence", "ReviewEvidence"),
+        52: ("open_project", "OpenProject"), 53: ("assign_devices", "AssignDevices"),
+        54: ("replace_meter", "ReplaceMeter"), 55: ("commit_document", "CommitDocument"),
+        56: ("review_document", "ReviewDocument"), 57: ("replace_takeover_key", "ReplaceTakeoverKey"),
         70: ("submit_reads", "SubmitReads"), 71: ("submit_evidence", "SubmitEvidence"), 72: ("attest", "Attest"),
         73: ("revoke_attestation", "RevokeAttestation"), 74: ("issue", "Issue"),
         75: ("withdraw_reads", "WithdrawReads"), 90: ("mint", "Mint"), 91: ("trade", "Trade"),
@@ -27,7 +29,7 @@ MESSAGES = {
         97: ("anchor_certificates", "AnchorCertificates"), 98: ("anchor_retirement", "AnchorRetirement"),
         110: ("offer", "Offer"), 111: ("withdraw_offer", "WithdrawOffer"), 112: ("buy", "Buy"),
         113: ("transfer_units", "TransferUnits"), 114: ("extend_offer", "ExtendOffer"),
-        115: ("reduce_offer", "ReduceOffer"),
+        115: ("reduce_offer", "ReduceOffer"), 116: ("open_sale", "OpenSale"), 117: ("settle_sale", "SettleSale"),
     },
     "Receipt": {
         1: ("log_index", "u64"), 2: ("height", "u64"), 3: ("time", "u64"), 4: ("events", ["Event"]),
@@ -106,7 +108,7 @@ MESSAGES = {
         1: ("account", "u64"),
     },
     "SuspendAccount": {
-        1: ("account", "u64"),
+        1: ("account", "u64"), 2: ("reason", "enum"),
     },
     "CancelPending": {
         1: ("country", "text"), 2: ("effective", "u64"),
@@ -136,13 +138,16 @@ MESSAGES = {
     "SetAttestor": {
         1: ("account", "u64"), 2: ("until", "u64"), 3: ("banned", "bool"),
     },
+    "SuspendDevice": {
+        1: ("device", "u64"), 2: ("reason", "enum"),
+    },
     "RegisterAccount": {
         1: ("kind", "enum"), 2: ("legal_name", "text"), 3: ("country", "text"), 4: ("keys", ["KeyGrant"]),
         5: ("delegate", "u64"), 6: ("delegate_roles", "u32"), 7: ("takeover_key", "bytes"),
-        8: ("profile_root", "bytes"),
+        8: ("profile_root", "bytes"), 9: ("allows_recovery", "bool"), 10: ("consent", "Consent"),
     },
     "ChangeKeys": {
-        1: ("add", ["KeyGrant"]), 2: ("remove", ["bytes"]),
+        1: ("add", ["KeyGrant"]), 2: ("remove", ["bytes"]), 3: ("consent", "Consent"),
     },
     "ChangeDelegation": {
         1: ("delegate", "u64"), 2: ("roles", "u32"),
@@ -180,6 +185,17 @@ MESSAGES = {
     "ReplaceMeter": {
         1: ("device", "u64"), 2: ("at", "u64"), 3: ("meter_hash", "bytes"), 4: ("meter_key", "bytes"),
         5: ("first_counter", "u64"),
+    },
+    "CommitDocument": {
+        1: ("document", "u64"), 2: ("kind", "enum"), 3: ("commitment", "bytes"), 4: ("readers", "packed"),
+        5: ("thread", "u64"),
+    },
+    "ReviewDocument": {
+        1: ("document", "u64"), 2: ("commitment", "bytes"), 3: ("account", "u64"), 4: ("devices", ["DeviceRange"]),
+        5: ("revoke", "bool"),
+    },
+    "ReplaceTakeoverKey": {
+        1: ("account", "u64"), 2: ("key", "bytes"), 3: ("allows_recovery", "bool"),
     },
     "SubmitReads": {
         1: ("defer_mint", "bool"), 2: ("replaces", ["ReplacedReads"]), 3: ("counters", ["CorrectedCounter"]),
@@ -251,6 +267,12 @@ MESSAGES = {
     "ReduceOffer": {
         1: ("offer", "u64"), 2: ("units", "u64"),
     },
+    "OpenSale": {
+        1: ("request", "u64"), 2: ("buyer", "u64"), 3: ("ranges", ["Range"]), 4: ("pay_by", "u64"),
+    },
+    "SettleSale": {
+        1: ("sale", "u64"), 2: ("step", "enum"),
+    },
     "Event": {
         1: ("account_registered", "AccountRegistered"), 2: ("account_status_changed", "AccountStatusChanged"),
         3: ("key_changed", "KeyChanged"), 4: ("delegation_changed", "DelegationChanged"),
@@ -264,7 +286,9 @@ MESSAGES = {
         25: ("energy_issued", "EnergyIssued"), 26: ("energy_frozen", "EnergyFrozen"),
         27: ("certificates_moved", "CertificatesMoved"), 28: ("sold", "Sold"), 29: ("units_moved", "UnitsMoved"),
         30: ("devices_assigned", "DevicesAssigned"), 31: ("route_changed", "RouteChanged"),
-        32: ("reads_withdrawn", "ReadsWithdrawn"),
+        32: ("reads_withdrawn", "ReadsWithdrawn"), 33: ("document_committed", "DocumentCommitted"),
+        34: ("sale_changed", "SaleChanged"), 35: ("document_reviewed", "DocumentReviewed"),
+        36: ("suspension_changed", "SuspensionChanged"), 37: ("recovery_changed", "RecoveryChanged"),
     },
     "AuthorityValue": {
         1: ("account", "u64"), 2: ("name", "text"), 3: ("vote_key", "bytes"), 4: ("tls_key", "bytes"),
@@ -318,6 +342,9 @@ MESSAGES = {
     },
     "KeyGrant": {
         1: ("public_key", "bytes"), 2: ("roles", "u32"),
+    },
+    "Consent": {
+        1: ("not_after", "u64"), 2: ("signatures", ["bytes"]),
     },
     "DeviceRegistration": {
         1: ("external_id_hash", "bytes"), 2: ("details", "DeviceDetails"), 3: ("counts_from", "u64"),
@@ -433,6 +460,24 @@ MESSAGES = {
     "ReadsWithdrawn": {
         1: ("entry", "u64"), 2: ("count", "u32"), 3: ("watt_hours", "u64"), 4: ("lost_watt_hours", "u64"),
         5: ("filled", ["SeriesIssue"]), 6: ("skipped", "u64"),
+    },
+    "DocumentCommitted": {
+        1: ("document", "u64"), 2: ("author", "u64"), 3: ("kind", "enum"), 4: ("readers", "packed"),
+        5: ("thread", "u64"), 6: ("withdrawn", "bool"),
+    },
+    "SaleChanged": {
+        1: ("sale", "u64"), 2: ("seller", "u64"), 3: ("buyer", "u64"), 4: ("request", "u64"), 5: ("status", "enum"),
+        6: ("count", "u64"),
+    },
+    "DocumentReviewed": {
+        1: ("document", "u64"), 2: ("account", "u64"), 3: ("devices", "u64"), 4: ("revoked", "bool"),
+    },
+    "SuspensionChanged": {
+        1: ("account", "u64"), 2: ("device", "u64"), 3: ("reason", "enum"),
+    },
+    "RecoveryChanged": {
+        1: ("account", "u64"), 2: ("key", "bytes"), 3: ("due", "u64"), 4: ("allowed", "bool"),
+        5: ("cancelled", "bool"),
     },
     "SeriesIssue": {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("offset", "u64"), 4: ("length", "u64"), 5: ("first", "u64"),

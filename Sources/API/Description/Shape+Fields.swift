@@ -53,6 +53,7 @@ extension Shape {
             case .account: .account
             case .country: .country
             case .year: .year
+            case .entry: .entry
             case .series: .series
             case .name: .text("An exact name.")
             case .choice(let choices): .words(choices.compactMap(\.name))

@@ -25,6 +25,7 @@ struct PublicRoutes: Sendable {
         addReservations(to: &table)
         addVerification(to: &table)
         addSelection(to: &table)
+        addSales(to: &table)
         addProofs(to: &table)
         addLookups(to: &table)
         table.tag = .governance

@@ -15,6 +15,8 @@ package enum AccountActions {
         Field("delegateRoles", "The delegate’s roles", .roles) { $0.delegateRoles }
         Field("takeoverKey", "Takeover key", .hashOrNone) { $0.takeoverKey }
         Field("profileRoot", "Profile’s root", .hashOrNone) { $0.profileRoot }
+        Field("allowsRecovery", "Allows recovery", Kind.flag.later { !$0 }) { $0.allowsRecovery }
+        Field("consentUntil", "Keys’ consent valid until", Kind.time.later) { $0.consent.notAfter }
     }
 
     package static let approve = Action(
@@ -29,6 +31,9 @@ package enum AccountActions {
         sentence: Phrase("{who} suspended an account")
     ) {
         Field("account", "Account", .account, at: \.account, hint: Phrase("The account."))
+        Field(
+            "reason", "Reason", .suspensionReason, at: \.reason, or: .unspecified,
+            hint: Phrase("The public reason."))
     }
 
     static let changeKeys = Action(
@@ -36,6 +41,7 @@ package enum AccountActions {
     ) {
         Field("add", "Added", .list(.record(grant))) { $0.add }
         Field("remove", "Removed", .list(.hash)) { $0.remove }
+        Field("consentUntil", "Keys’ consent valid until", Kind.time.later) { $0.consent.notAfter }
     }
 
     static let changeDelegation = Action(

@@ -8,6 +8,8 @@ package import Wire
 package struct AccountRecord: Sendable {
     package let id: AccountID
     package let value: ProtoAccountValue
+    package var oversight: Oversight = Oversight()
+    package var recovery: ProtoRecoveryValue?
 
     package init(id: AccountID, value: ProtoAccountValue) {
         self.id = id
@@ -42,6 +44,8 @@ extension AccountRecord: NumberedItem {
         Field("takeoverKey", "Takeover key", .hashOrNone) { $0.value.takeoverKey }
         Field("profileRoot", "Profile’s root", .hashOrNone) { $0.value.profileRoot }
         Field("channel", "Submitted with", .choice) { $0.value.channel }
+        Oversight.fields.of { (account: Self) in account.oversight }
+        Field("recovery", "Recovery", .later(.record(Oversight.recovery))) { $0.recovery }
     }
 
     package static let list = ListDescription<AccountRecord>(
@@ -67,8 +71,16 @@ extension AccountRecord: NumberedItem {
         _ number: UInt64, from records: some RecordReader
     ) throws -> AccountRecord? {
         let id = AccountID(number)
-        return try records.message(ProtoAccountValue.self, for: .account(id))
-            .map { AccountRecord(id: id, value: $0) }
+        guard var value = try records.message(ProtoAccountValue.self, for: .account(id)) else {
+            return nil
+        }
+        var recovery: ProtoRecoveryValue? = try records.message(
+            ProtoRecoveryValue.self, for: .recovery(id))
+        recovery?.applyDueKey(to: &value.takeoverKey, at: records.time)
+        var account: AccountRecord = AccountRecord(id: id, value: value)
+        account.recovery = recovery
+        account.oversight = try records.oversight(of: .account(id))
+        return account
     }
 }
 

@@ -118,6 +118,10 @@ extension Standing.Note: Phrased {
         case .holderSuspended:
             Phrase("{amount} kWh held by a suspended account", ["amount": amount])
         case .offerExpired: Phrase("{amount} kWh in an offer that has expired", ["amount": amount])
+        case .inEscrow: Phrase("{amount} kWh in escrow for a buyer", ["amount": amount])
+        case .deviceSuspended: Phrase("{amount} kWh from a suspended device", ["amount": amount])
+        case .producerSuspended:
+            Phrase("{amount} kWh from a suspended producer", ["amount": amount])
         }
     }
 
@@ -131,6 +135,9 @@ extension Standing.Note: Phrased {
         case .registryNumber: Phrase("with a registry’s serial number")
         case .holderSuspended: Phrase("held by a suspended account")
         case .offerExpired: Phrase("in an offer that has expired")
+        case .inEscrow: Phrase("in escrow for a buyer")
+        case .deviceSuspended: Phrase("from a suspended device")
+        case .producerSuspended: Phrase("from a suspended producer")
         }
     }
 }

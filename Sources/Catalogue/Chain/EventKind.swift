@@ -27,13 +27,15 @@ package enum EventKind: String, CaseIterable, Sendable {
     case sale
     /// Parameters, yields, or who the authorities are.
     case governance
+    /// A document was sent, replaced, withdrawn or reviewed.
+    case document
 
     init(of moved: ProtoLotsMoved) {
         self =
             switch moved.action {
             case .redeem: .redemption
             case .retire: .retirement
-            case .offer, .withdrawOffer, .sell: .sale
+            case .offer, .withdrawOffer, .sell, .escrow, .deliver, .cancelSale: .sale
             case .request, .release: .certificate
             case .trade, .unspecified, .UNRECOGNIZED: .trade
             }

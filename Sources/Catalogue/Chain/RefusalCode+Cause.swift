@@ -221,6 +221,20 @@ extension RefusalCode {
         case .aboveLimit: Phrase("The total, including the fee, exceeds the buyer's maximum.")
         case .unitsMissing: Phrase("The account's balance is too low.")
         case .unitsFounded: Phrase("The units of account already exist; no more can be created.")
+        case .documentInvalid:
+            Phrase("The document cannot go to these readers or into this thread.")
+        case .documentUnknown: Phrase("The document is missing, withdrawn, or not this account's.")
+        case .documentFixed: Phrase("Only project pages and device papers can be replaced.")
+        case .documentStale: Phrase("The papers or a device have changed since they were sent.")
+        case .requestUsed:
+            Phrase("The request has already been accepted, or is older than 30 days.")
+        case .escrowInvalid:
+            Phrase("The payment deadline is out of bounds, or the energy is attested.")
+        case .saleClosed: Phrase("The sale is unknown or already settled.")
+        case .stepNotAllowed: Phrase("This account cannot take this step of the sale now.")
+        case .deviceSuspended: Phrase("The device is suspended.")
+        case .recoveryRefused: Phrase("The recovery sheet cannot be replaced this way now.")
+        case .consentInvalid: Phrase("The request file was edited, or has expired.")
         }
     }
 }

@@ -15,6 +15,8 @@ package struct DeviceRecord: Sendable {
     package let readCount: UInt64
     /// When another device released this one's first meter, if the ledger forgot it; else 0.
     package let meterClaimedUntil: UInt64
+    /// Left empty in revisions and in bulk look-ups.
+    package var oversight: Oversight = Oversight()
 
     package init(
         id: DeviceID, effective: Timestamp, value: ProtoDeviceValue, energy: WattHours,
@@ -53,6 +55,7 @@ extension DeviceRecord: NumberedItem {
             "meterClaimedUntil", "Meter on another device until", .timeOrNone,
             about: "Set only if rules below 7 forgot the meter. Clients refuse earlier readings."
         ) { $0.meterClaimedUntil }
+        Oversight.fields.of { (device: Self) in device.oversight }
     }
 
     package static let list = ListDescription<DeviceRecord>(
@@ -94,6 +97,8 @@ extension DeviceRecord: NumberedItem {
     package static func read(
         _ number: UInt64, from records: some RecordReader
     ) throws -> DeviceRecord? {
-        try records.device(DeviceID(number))
+        var device: DeviceRecord? = try records.device(DeviceID(number))
+        device?.oversight = try records.oversight(of: .device(DeviceID(number)))
+        return device
     }
 }

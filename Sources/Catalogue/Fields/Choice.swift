@@ -48,6 +48,15 @@ extension Labelled {
         allCases.filter { $0.rawValue != 0 }.map { Choice($0) }
     }
 
+    /// A case that can be chosen, by its name in JSON or with hyphens.
+    package init?(typed text: String) {
+        let word: String = text.lowercased().filter { $0 != "-" }
+        guard let value = Self.allCases.first(where: { "\($0)".lowercased() == word }),
+            value.rawValue != 0
+        else { return nil }
+        self = value
+    }
+
     /// The same for a form, after one that stands for all.
     package static func options(or all: String) -> [(value: String, name: String)] {
         [("", all)] + choices.map { ($0.name ?? "", $0.label) }

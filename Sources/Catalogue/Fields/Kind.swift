@@ -127,6 +127,11 @@ extension Kind {
         Kind(.optional(kind.type)) { $0.map(kind.value) ?? .none }
     }
 
+    /// A field that came later, and is left out if it is nil.
+    package static func later<Wrapped>(_ kind: Kind<Wrapped>) -> Kind where Value == Wrapped? {
+        Kind(.later(kind.type)) { $0.map(kind.value) ?? .absent }
+    }
+
     /// The same as a field that came later: it is left out while it has its default value.
     package func later(unless isDefault: @escaping @Sendable (Value) -> Bool) -> Kind {
         Kind(.later(type)) { isDefault($0) ? .absent : value($0) }

@@ -39,6 +39,16 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case verificationStatus = 82
     case offerSeller = 90
     case offerVintage = 91
+    case documentParty = 100
+    case documentAuthor = 101
+    case documentKind = 102
+    case documentThread = 103
+    case documentStarts = 104
+    /// A look-up by the head of the commitment.
+    case documentCommitment = 105
+    case saleSeller = 110
+    case saleBuyer = 111
+    case saleStatus = 112
     // What has a table of its own: these numbers are in no file.
     case deviceOwner = -1
     case transactionAccount = -2
@@ -59,5 +69,7 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case certificateAwaiting = -15
 
     /// Facets that a query may name although its list has no filter for them.
-    package static let lookups: [Facet] = [.deviceMeter, .deviceLikeness, .projectFacility]
+    package static let lookups: [Facet] = [
+        .deviceMeter, .deviceLikeness, .projectFacility, .documentCommitment,
+    ]
 }

@@ -45,6 +45,7 @@ package enum FilterDomain: Sendable {
     case country
     case year
     case series
+    case entry
     /// A name, letter by letter.
     case name
     case choice([Choice])
@@ -65,6 +66,7 @@ package enum FilterDomain: Sendable {
             // As the numbers of certificates begin.
             SeriesID(text.lowercased().hasPrefix("drec") ? String(text.dropFirst(4)) : text)
                 .map { .series($0) }
+        case .entry: UInt64(decimal: text).map { .number($0) }
         case .name: (1...LedgerLimits.nameBytes).contains(text.utf8.count) ? .text(text) : nil
         case .choice(let choices):
             choices.first { $0.name == text }.map { .number(UInt64($0.number)) }
@@ -78,6 +80,7 @@ package enum FilterDomain: Sendable {
         case .country: "a country's three letters, such as KEN"
         case .year: "a year from 1970 on, such as 2021"
         case .series: "a project and a year, such as 101-2021"
+        case .entry: "an entry's number, such as 12"
         case .name: "a name as it was written, at most \(LedgerLimits.nameBytes) bytes"
         case .choice(let choices):
             "one of \(choices.compactMap(\.name).joined(separator: ", "))"

@@ -71,7 +71,7 @@ package enum ReservationEvents {
 
 extension Kind where Value == ProtoDeviceRange {
     /// `D5`, `D5..9`.
-    fileprivate static var deviceRange: Kind {
+    static var deviceRange: Kind {
         Kind(.code(pattern: "^D[0-9]+(\\.\\.[0-9]+)?$", example: "D5..9")) { .code($0.text) }
     }
 }

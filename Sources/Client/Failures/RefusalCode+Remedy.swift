@@ -109,6 +109,14 @@ extension RefusalCode {
         case .aboveLimit: Phrase("Check the price, then raise the maximum or buy less.")
         case .unitsMissing: Phrase("Add funds, or choose a smaller amount.")
         case .unitsFounded: Phrase("Transfer existing units instead.")
+        case .documentInvalid, .documentUnknown: Phrase("Check the document's number and readers.")
+        case .documentFixed: Phrase("Send a new document.")
+        case .documentStale: Phrase("Review the latest papers, or ask the owner for new ones.")
+        case .requestUsed, .saleClosed, .stepNotAllowed: Phrase("Check the status of the sale.")
+        case .escrowInvalid: Phrase("Allow 7 to 60 days for payment. Offer attested energy for EDM.")
+        case .deviceSuspended: Phrase("Send it again once the suspension is lifted.")
+        case .recoveryRefused: Phrase("Check the account's page for its recovery settings.")
+        case .consentInvalid: Phrase("Ask for a new request file.")
         }
     }
 }

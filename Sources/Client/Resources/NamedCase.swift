@@ -41,6 +41,7 @@ extension ProtoChannel: NamedCase {}
 extension ProtoDataSource: NamedCase {}
 extension ProtoDeviceKind: NamedCase {}
 extension ProtoDeviceStatus: NamedCase {}
+extension ProtoDocumentKind: NamedCase {}
 extension ProtoEvidenceStep: NamedCase {}
 extension ProtoFrequency: NamedCase {}
 extension ProtoGridConnection: NamedCase {}
@@ -53,6 +54,9 @@ extension ProtoReadKind: NamedCase {}
 extension ProtoRetirementReason: NamedCase {}
 extension ProtoReviewStatus: NamedCase {}
 extension ProtoRevocationReason: NamedCase {}
+extension ProtoSaleStatus: NamedCase {}
+extension ProtoSaleStep: NamedCase {}
+extension ProtoSuspensionReason: NamedCase {}
 extension ProtoVerdict: NamedCase {}
 extension ProtoVoteKind: NamedCase {}
 

@@ -49,6 +49,7 @@ extension BlockExecution {
         } else if action.delegateRoles != 0 {
             throw Refusal(.delegateInvalid, "delegate")
         }
+        if action.allowsRecovery { try allowRecovery(of: id, account) }
         set(account, for: .account(id))
     }
 
@@ -76,7 +77,8 @@ extension BlockExecution {
     }
 
     mutating func takeOver(_ action: ProtoTakeOver, of id: AccountID) throws {
-        var account = try requireActiveAccount(id, "account")
+        var account = try requireActiveAccount(id, "account", orSuspended: hasRules8)
+        if hasRules8 { try endRecovery(of: id, &account) }
         guard let takeover = PublicKey(bytes: account.takeoverKey),
             transaction?.signers.contains(where: { $0.key == takeover }) == true
         else { throw Refusal(.takeoverKeyMissing, "signers") }
@@ -127,12 +129,22 @@ extension BlockExecution {
     mutating func approve(_ subject: AccountID, by id: AccountID) throws {
         try requireInitiative(id)
         try setStatus(.active, of: subject)
+        if try state.suspension(of: .account(subject)) != nil {
+            setSuspension(.unspecified, of: .account(subject), owner: subject, by: id)
+        }
     }
 
-    mutating func suspend(_ subject: AccountID, by id: AccountID) throws {
+    mutating func suspend(_ action: ProtoSuspendAccount, by id: AccountID) throws {
+        let subject: AccountID = AccountID(action.account)
         try requireInitiative(id)
         guard subject != .initiative else { throw Refusal(.accountKindNotPermitted, "account") }
+        if action.reason != .unspecified { try requireRules(8, "reason") }
+        try checkReason(action.reason)
         try setStatus(.suspended, of: subject)
+        guard hasRules8 else { return }
+        // Released clients cannot send a reason, and must keep working.
+        let reason: ProtoSuspensionReason = action.reason == .unspecified ? .other : action.reason
+        setSuspension(reason, of: .account(subject), owner: subject, by: id)
     }
 
     private mutating func setStatus(_ status: ProtoAccountStatus, of id: AccountID) throws {
@@ -232,7 +244,7 @@ extension ProtoAccountKind {
     }
 
     /// A person may hold it, whose name stays off the chain.
-    var mayBeIndividual: Bool {
+    package var mayBeIndividual: Bool {
         switch self {
         case .developer, .buyer, .onSiteGenerator: true
         default: false

@@ -1,6 +1,6 @@
 import Foundation
-import Primitives
-import Wire
+package import Primitives
+package import Wire
 
 /// Roles of a key, as bits.
 package struct KeyRoles: OptionSet, Hashable, Sendable {
@@ -34,34 +34,46 @@ package struct KeyRoles: OptionSet, Hashable, Sendable {
     }
 }
 
+extension StateReader {
+    /// Whether a key may act for an account in any of some roles, as its own or as a delegate's.
+    package func permits(
+        _ key: ProtoKeyValue, _ roles: KeyRoles, for id: AccountID, _ account: ProtoAccountValue
+    ) throws -> Bool {
+        let held: UInt32 = key.roles & roles.rawValue
+        guard key.removedAt == 0, held != 0 else { return false }
+        let holder: AccountID = AccountID(key.account)
+        if holder == id { return true }
+        guard account.delegates.contains(holder.rawValue),
+            let delegation = try message(
+                ProtoDelegationValue.self, for: .delegation(from: id, to: holder)),
+            delegation.removedAt == 0, delegation.roles & held != 0
+        else { return false }
+        return try self.account(holder)?.status == .active
+    }
+}
+
 extension BlockExecution {
     /// Whether some signer may act for the account in a role: a key of its own, or one of a
-    /// delegate's within the delegation's roles.
+    /// delegate's within the delegation's roles. Any one of several roles is enough.
     @discardableResult
-    func authorise(_ role: KeyRoles, for id: AccountID) throws -> ProtoAccountValue {
-        let account = try requireActiveAccount(id, "account")
+    func authorise(
+        _ role: KeyRoles, for id: AccountID, evenIfSuspended: Bool = false
+    ) throws -> ProtoAccountValue {
+        let account = try requireActiveAccount(id, "account", orSuspended: evenIfSuspended)
         for signer in transaction?.signers ?? [] where !newKeys.contains(signer.key) {
-            guard let key = try state.keyValue(signer.key),
-                key.removedAt == 0, KeyRoles(rawValue: key.roles).contains(role)
-            else { continue }
-            let holder = AccountID(key.account)
-            if holder == id { return account }
-            guard account.delegates.contains(holder.rawValue),
-                let delegation = try state.message(
-                    ProtoDelegationValue.self, for: .delegation(from: id, to: holder)),
-                delegation.removedAt == 0, KeyRoles(rawValue: delegation.roles).contains(role),
-                try state.account(holder)?.status == .active
-            else { continue }
-            return account
+            guard let key = try state.keyValue(signer.key) else { continue }
+            if try state.permits(key, role, for: id, account) { return account }
         }
         throw Refusal(
             .notAuthorised, "signers",
-            "\(id) needs a signature with the role \(role.names.joined(separator: ", ")).")
+            "\(id) needs a signature with the role \(role.names.joined(separator: " or ")).")
     }
 
-    /// As ``authorise(_:for:)``, but only by a key of the account itself.
-    func authoriseOwnAdmin(of id: AccountID) throws -> ProtoAccountValue {
-        let account = try requireActiveAccount(id, "account")
+    /// As ``authorise(_:for:evenIfSuspended:)``, but only by a key of the account itself.
+    func authoriseOwnAdmin(
+        of id: AccountID, evenIfSuspended: Bool = false
+    ) throws -> ProtoAccountValue {
+        let account = try requireActiveAccount(id, "account", orSuspended: evenIfSuspended)
         for signer in transaction?.signers ?? [] where !newKeys.contains(signer.key) {
             guard let key = try state.keyValue(signer.key),
                 key.account == id.rawValue, key.removedAt == 0,
@@ -101,18 +113,20 @@ extension BlockExecution {
         return takeoverKeyBytes == Data(key.bytes)
     }
 
-    /// Registers keys for an account; each must be new to the network and among the signers.
+    /// Registers keys for an account; each must be new to the network, and must sign or consent.
     mutating func addKeys(
         _ grants: [ProtoKeyGrant], to account: inout ProtoAccountValue, id: AccountID,
         _ field: String
     ) throws {
+        let hasConsent: Bool = try checkConsent()
         for (index, grant) in grants.enumerated() {
             let path = "\(field)[\(index)]"
             guard let roles = KeyRoles(checking: grant.roles) else {
                 throw Refusal(.rolesInvalid, "\(path).roles")
             }
             let key = try newKey(grant.publicKey, "\(path).public_key")
-            guard transaction?.signers.contains(where: { $0.key == key }) == true else {
+            guard hasConsent || transaction?.signers.contains(where: { $0.key == key }) == true
+            else {
                 throw Refusal(.newKeyMustSign, "\(path).public_key")
             }
             guard try state.value(for: .key(key)) == nil else {

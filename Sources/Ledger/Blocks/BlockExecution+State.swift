@@ -99,9 +99,11 @@ extension BlockExecution {
         return value
     }
 
-    func requireActiveAccount(_ id: AccountID, _ field: String) throws -> ProtoAccountValue {
+    func requireActiveAccount(_ id: AccountID, _ field: String, orSuspended: Bool = false) throws
+        -> ProtoAccountValue
+    {
         let value = try requireAccount(id, field)
-        guard value.status == .active else {
+        guard value.status == .active || orSuspended && value.status == .suspended else {
             throw Refusal(.accountNotActive, field, "\(id) is \(value.status.name).")
         }
         return value

@@ -2,7 +2,7 @@ import Foundation
 package import Primitives
 package import Wire
 
-/// Applies ordered transactions to a state: the rules, L1 to L38.
+/// Applies ordered transactions to a state: the rules, L1 to L44.
 ///
 /// The machine knows no clock, disk or thread. A transaction is applied whole, with a receipt, or
 /// refused whole, with a reason and no trace (L9).
@@ -26,6 +26,8 @@ package struct BlockExecution {
     var shownKeys: Set<PublicKey> = []
     /// The takeover key that the transaction spends.
     var takeoverKeyBytes: Data?
+    /// Whether any device is suspended; nil until it is looked up.
+    var hasSuspendedDevices: Bool?
     /// Ceilings that were computed in this block.
     var ceilings = CeilingCache()
 
@@ -90,33 +92,24 @@ package struct BlockExecution {
         }
     }
 
-    /// An action waits until the network has switched its rules on (L13).
-    private func requireRules(of action: ProtoTransactionBody.OneOf_Action?) throws {
-        let first = action.map { ActionName($0).firstRules } ?? 0
+    /// A new action, or a new field of an older one, waits until its rules are switched on (L13).
+    func requireRules(_ first: UInt64, _ field: String) throws {
         let rules = context.parameters.rules
         guard first <= rules else {
             throw Refusal(
-                .rulesNotInForce, "action", "From rules \(first) on; \(rules) are in force.",
+                .rulesNotInForce, field, "From rules \(first) on; \(rules) are in force.",
                 limit: first)
         }
     }
 
-    /// A field of rules 7 in an older action waits for the switch, as a new action does.
-    func requireRules7(_ field: String) throws {
-        guard !hasRules7 else { return }
-        throw Refusal(
-            .rulesNotInForce, field, "From rules 7 on; \(context.parameters.rules) are in force.",
-            limit: 7)
-    }
-
     private mutating func perform(_ transaction: Transaction) throws {
         let account = AccountID(transaction.body.account)
-        try requireRules(of: transaction.body.action)
+        try requireRules(transaction.body.action.map { ActionName($0).firstRules } ?? 0, "action")
         switch transaction.body.action {
         case .setParameters(let action): try setParameters(action, by: account)
         case .setYield(let action): try setYield(action, by: account)
         case .approveAccount(let action): try approve(AccountID(action.account), by: account)
-        case .suspendAccount(let action): try suspend(AccountID(action.account), by: account)
+        case .suspendAccount(let action): try suspend(action, by: account)
         case .cancelPending(let action): try cancelPending(action, by: account)
         case .proposeAuthorityChange(let action):
             try proposeAuthorityChange(action, by: account)
@@ -145,6 +138,12 @@ package struct BlockExecution {
         case .reserve(let action): try reserve(action, by: account)
         case .answerReservation(let action): try answerReservation(action, of: account)
         case .changeReservation(let action): try changeReservation(action, of: account)
+        case .suspendDevice(let action): try suspendDevice(action, by: account)
+        case .commitDocument(let action): try commitDocument(action, by: account)
+        case .reviewDocument(let action): try reviewDocument(action, by: account)
+        case .replaceTakeoverKey(let action): try replaceTakeoverKey(action, by: account)
+        case .openSale(let action): try openSale(action, by: account)
+        case .settleSale(let action): try settleSale(action, by: account)
         case .some(let action): try performVerified(action, by: account)
         case nil: throw Refusal(.actionMissing, "action")
         }
@@ -222,9 +221,11 @@ package struct BlockWork: Equatable, Sendable {
         transactions += 1
     }
 
-    /// Those of the signers, and those of meters among the reads.
+    /// Signatures of signers, of meters and of consenting keys.
     private static func signatures(of transaction: Transaction) -> UInt64 {
-        UInt64(transaction.signers.count + transaction.meterSignatureCount)
+        UInt64(
+            transaction.signers.count + transaction.meterSignatureCount
+                + (transaction.body.action?.consent?.signatures.count ?? 0))
     }
 
     /// Whether one more transaction may be tried. Lots and leaves are known only after execution,

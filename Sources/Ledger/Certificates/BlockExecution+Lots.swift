@@ -59,7 +59,7 @@ extension BlockExecution {
     }
 
     /// Ranges in ascending order without overlap, so that no D-REC is named twice.
-    private func checkRanges(_ ranges: [ProtoRange]) throws -> [DRECRange] {
+    func checkRanges(_ ranges: [ProtoRange]) throws -> [DRECRange] {
         guard (1...LedgerLimits.rangesPerAction).contains(ranges.count) else {
             throw Refusal(.countInvalid, "ranges", limit: UInt64(LedgerLimits.rangesPerAction))
         }

@@ -18,6 +18,7 @@ extension BlockExecution {
         guard evidence.readsRoot == transaction.body.readsRoot,
             evidence.count == transaction.body.readsCount
         else { throw Refusal(.readsNotBound, "reads_root") }
+        try requireNoneSuspended(transaction.reads)
         evidence.mintedAt = indexAfter
         set(evidence, for: .evidence(entry))
         let evidenced = transaction.reads.map { row in

@@ -160,6 +160,7 @@ extension BlockExecution {
         guard let last = try state.lastRevision(of: device) else {
             throw Refusal(.deviceUnknown, "device")
         }
+        try requireNotSuspended(device, "device")
         var value = value
         value.entry = nextIndex.rawValue
         if try !hasReads(device), value.details.commissioned != last.value.details.commissioned {

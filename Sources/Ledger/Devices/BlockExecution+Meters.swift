@@ -27,7 +27,7 @@ extension BlockExecution {
     }
 
     func checkBuyer(_ buyer: AccountID, seller: AccountID) throws {
-        try requireRules7("buyer")
+        try requireRules(7, "buyer")
         guard buyer != seller else {
             throw Refusal(.saleInvalid, "buyer", "\(seller) owns it already.")
         }
@@ -45,12 +45,12 @@ extension BlockExecution {
     mutating func start(
         of registration: ProtoDeviceRegistration, as device: DeviceID, owner: AccountID
     ) throws -> UInt64 {
-        if registration.countsFrom > 0 { try requireRules7("counts_from") }
+        if registration.countsFrom > 0 { try requireRules(7, "counts_from") }
         guard registration.countsFrom <= Timestamp.maximum.rawValue else {
             throw Refusal(.effectiveDateInvalid, "counts_from", limit: Timestamp.maximum.rawValue)
         }
         guard registration.succeeds > 0 else { return registration.countsFrom }
-        try requireRules7("succeeds")
+        try requireRules(7, "succeeds")
         let id = DeviceID(registration.succeeds)
         guard var (closed, sold) = try state.lastRevision(of: id), sold.buyer == owner.rawValue
         else { throw Refusal(.saleInvalid, "succeeds", "\(id) was not sold to \(owner).") }

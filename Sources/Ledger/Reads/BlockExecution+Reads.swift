@@ -101,6 +101,7 @@ extension BlockExecution {
 
     /// Checks a row and adds it to the intake; a refused row leaves the intake as it was.
     mutating func accept(_ row: ReadRow, into intake: inout ReadIntake) throws {
+        if !voidsEvidence(row) { try requireNotSuspended(row.device, "device") }
         let device = try intakeDevice(row.device, intake: &intake)
         if intake.isCorrection, row.kind == .aggregate || row.start.rawValue == 0 {
             throw Refusal(.correctionInvalid, "start", "State the window and its energy.")

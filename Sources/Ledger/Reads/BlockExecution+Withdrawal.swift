@@ -46,7 +46,7 @@ extension BlockExecution {
 
     /// The first half of a replacement: withdraws the rows that the transaction's own replace.
     mutating func withdraw(replacedBy action: ProtoSubmitReads, of id: AccountID) throws {
-        try requireRules7("replaces")
+        try requireRules(7, "replaces")
         guard (1...LedgerLimits.replacedEntries).contains(action.replaces.count),
             zip(action.replaces, action.replaces.dropFirst()).allSatisfy({ $0.entry < $1.entry })
         else {

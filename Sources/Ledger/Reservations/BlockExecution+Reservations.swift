@@ -35,7 +35,7 @@ extension BlockExecution {
         try require(
             terms.frequency.longestWindow != nil || hasRules7 && terms.frequency == .unspecified,
             "frequency", "It is missing.")
-        if terms.localDays { try requireRules7("local_days") }
+        if terms.localDays { try requireRules(7, "local_days") }
         let earliest = now - min(now, context.parameters.historyLimitSeconds)
         try require(
             terms.start >= earliest, "start", "Not before \(Timestamp(earliest)).")
@@ -80,6 +80,7 @@ extension BlockExecution {
             }
             let (_, value) = try requireDevice(device, of: id, "devices")
             guard !action.declined else { continue }
+            try requireNotSuspended(device, "devices")
             let country = value.details.country
             let project = try project(of: entry, in: country, &reservation, &projects)
             try give(device, to: project, reservation.terms)
@@ -157,10 +158,11 @@ extension BlockExecution {
     mutating func changeReservation(
         _ action: ProtoChangeReservation, of id: AccountID
     ) throws {
-        try authorise(.trading, for: id)
+        let isArbiter: Bool = try mayArbitrate(action, by: id)
+        try authorise(isArbiter ? .admin : .trading, for: id)
         let entry = LogIndex(action.reservation)
         var reservation = try openReservation(entry)
-        guard reservation.buyer == id.rawValue else {
+        guard isArbiter || reservation.buyer == id.rawValue else {
             throw Refusal(
                 .reservationForeign, "reservation",
                 "It belongs to \(AccountID(reservation.buyer)).")
@@ -204,6 +206,19 @@ extension BlockExecution {
         if action.end > 0 { try end(&reservation, at: action.end) }
         set(reservation, for: .reservation(entry))
         recordReservation(entry, reservation)
+    }
+
+    /// The initiative frees devices from a buyer who stopped paying, unless it is a party (L40).
+    private func mayArbitrate(_ action: ProtoChangeReservation, by id: AccountID) throws -> Bool {
+        guard hasRules8, id == .initiative, action.add.isEmpty,
+            let reservation = try reservation(LogIndex(action.reservation)),
+            reservation.buyer != id.rawValue
+        else { return false }
+        // Only given devices count: a buyer could otherwise disqualify it by requesting one.
+        return try !reservation.devices.devices.contains { device in
+            try state.lastRevision(of: device)?.value.owner == id.rawValue
+                && state.assignment(of: device, to: reservation) != nil
+        }
     }
 
     /// What was generated before stays due, so the time that is over is not taken back.

@@ -41,6 +41,11 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case offer = 43
     case balance = 44
     case supply = 45
+    case document = 46
+    case sale = 47
+    case review = 48
+    case suspension = 49
+    case recovery = 50
     // Others up to 63 by later rules.
 
     /// The name in a leaf's path.
@@ -84,6 +89,11 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .offer: "offer"
         case .balance: "balance"
         case .supply: "supply"
+        case .document: "document"
+        case .sale: "sale"
+        case .review: "review"
+        case .suspension: "suspension"
+        case .recovery: "recovery"
         }
     }
 
@@ -93,10 +103,10 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .counters, .supply: 0
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
-            .verification, .offer, .balance:
+            .verification, .offer, .balance, .document, .sale, .recovery:
             1
         case .delegation, .device, .deviceMonth, .defaultProject, .series, .yield, .assignment,
-            .pending, .doubleVote, .programme:
+            .pending, .doubleVote, .programme, .review, .suspension:
             2
         case .segment, .lot, .frozen, .certificate, .registryRetirement: 3
         case .key, .externalID, .meterSerial, .registryNumber, .facility: 4

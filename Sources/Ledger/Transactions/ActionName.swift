@@ -15,6 +15,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case setRoutePolicy = 26
     case setProgramme = 27
     case setAttestor = 28
+    case suspendDevice = 29
     case registerAccount = 40
     case changeKeys = 41
     case changeDelegation = 42
@@ -29,6 +30,9 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case openProject = 52
     case assignDevices = 53
     case replaceMeter = 54
+    case commitDocument = 55
+    case reviewDocument = 56
+    case replaceTakeoverKey = 57
     case submitReads = 70
     case submitEvidence = 71
     case attest = 72
@@ -50,6 +54,8 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case transferUnits = 113
     case extendOffer = 114
     case reduceOffer = 115
+    case openSale = 116
+    case settleSale = 117
 
     package init(_ action: ProtoTransactionBody.OneOf_Action) {
         self =
@@ -102,6 +108,12 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .transferUnits: .transferUnits
             case .extendOffer: .extendOffer
             case .reduceOffer: .reduceOffer
+            case .suspendDevice: .suspendDevice
+            case .commitDocument: .commitDocument
+            case .reviewDocument: .reviewDocument
+            case .replaceTakeoverKey: .replaceTakeoverKey
+            case .openSale: .openSale
+            case .settleSale: .settleSale
             }
     }
 
@@ -123,6 +135,9 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             3
         case .extendOffer: 5
         case .reduceOffer: 6
+        case .suspendDevice, .commitDocument, .reviewDocument, .replaceTakeoverKey, .openSale,
+            .settleSale:
+            8
         }
     }
 }

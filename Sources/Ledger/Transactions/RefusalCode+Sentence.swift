@@ -8,6 +8,7 @@ extension RefusalCode {
         case 4: readSentence
         case 5: certificateSentence
         case 7: rawValue < 730 ? verificationSentence : marketSentence
+        case 8: salesSentence
         default: rawValue < 624 ? governanceSentence : reservationSentence
         }
     }
@@ -124,7 +125,7 @@ extension RefusalCode {
         case .tooManyLots: "The transaction would consume more than 1024 lots."
         case .recipientInvalid: "The recipient must be an active account."
         case .periodInvalid: "The period is empty, reversed or not yet begun."
-        case .reasonInvalid: "The reason for the retirement is missing or unknown."
+        case .reasonInvalid: "The reason is missing or unknown."
         case .evidenceUnknown: "There is no such deferred evidence of this account."
         case .submissionUnknown: "No reads of this account that can be withdrawn are in this entry."
         case .underSerial: "A registry has issued these D-RECs, or was asked to."

@@ -193,6 +193,19 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case unitsMissing = 747
     case unitsFounded = 748
 
+    // Documents, sales and oversight.
+    case documentInvalid = 800
+    case documentUnknown = 801
+    case documentFixed = 802
+    case documentStale = 803
+    case requestUsed = 804
+    case escrowInvalid = 805
+    case saleClosed = 806
+    case stepNotAllowed = 807
+    case deviceSuspended = 808
+    case recoveryRefused = 809
+    case consentInvalid = 810
+
     /// The case's name, as the interface and the documentation show it.
     package var name: String { String(describing: self) }
 }

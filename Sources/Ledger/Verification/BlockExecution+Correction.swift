@@ -46,7 +46,7 @@ extension BlockExecution {
         _ action: ProtoSubmitEvidence, of id: AccountID
     ) throws -> EvidenceCorrection? {
         if !action.rows.isEmpty || !action.counters.isEmpty {
-            try requireRules7("rows")
+            try requireRules(7, "rows")
             guard action.corrects > 0 else { throw Refusal(.verificationUnknown, "corrects") }
         }
         guard action.corrects > 0 else { return nil }

@@ -26,6 +26,7 @@ extension BlockExecution {
         let owner = AccountID(value.account)
         if hasRules7 { _ = try requireActiveAccount(owner, "verification") }
         let skipped = RowMarks(value.correctedRows)
+        try requireNoneSuspended(transaction.reads, skipping: skipped)
         if value.issuedAt == 0 {
             let windows = transaction.reads.map { ReadWindow($0) }
             value.vintages = try vintages(of: windows, skipping: skipped).runs

@@ -45,7 +45,7 @@ extension BlockExecution {
     /// The attested project that the predecessor of a sold plant fed last (L32).
     private func project(before successor: UInt64, of owner: AccountID) throws -> ProjectID? {
         guard successor > 0 else { return nil }
-        try requireRules7("successor")
+        try requireRules(7, "successor")
         let (_, device) = try requireDevice(DeviceID(successor), of: owner, "successor")
         guard device.predecessor > 0 else {
             throw Refusal(.saleInvalid, "successor", "\(DeviceID(successor)) took no device over.")

@@ -68,11 +68,16 @@ final class KnownSigners: Sendable {
             if key.removedAt == 0 { return signer.key }
             removed = removed ?? position
         }
-        if case .takeOver = transaction.body.action,
-            let account = try access.account(AccountID(transaction.body.account)),
-            transaction.signers.contains(where: { Data($0.key.bytes) == account.takeoverKey })
-        {
-            return nil
+        if case .takeOver = transaction.body.action {
+            let id: AccountID = AccountID(transaction.body.account)
+            // The rules decide whether a replacement key is due.
+            let keys: [Data?] = [
+                try access.account(id)?.takeoverKey,
+                try access.message(ProtoRecoveryValue.self, for: .recovery(id))?.key,
+            ]
+            if transaction.signers.contains(where: { keys.contains(Data($0.key.bytes)) }) {
+                return nil
+            }
         }
         let position = removed ?? 0
         throw Refusal(

@@ -13,14 +13,16 @@ export const MESSAGES = {
     23: ["withdraw_authority_change", "WithdrawAuthorityChange"],
     24: ["join_authorities", "JoinAuthorities"], 25: ["report_double_vote", "ReportDoubleVote"],
     26: ["set_route_policy", "SetRoutePolicy"], 27: ["set_programme", "SetProgramme"],
-    28: ["set_attestor", "SetAttestor"], 40: ["register_account", "RegisterAccount"],
-    41: ["change_keys", "ChangeKeys"], 42: ["change_delegation", "ChangeDelegation"],
-    43: ["take_over", "TakeOver"], 44: ["commit_profile", "CommitProfile"],
-    45: ["register_devices", "RegisterDevices"], 46: ["update_device", "UpdateDevice"],
-    47: ["close_device", "CloseDevice"], 48: ["hand_over_meter", "HandOverMeter"],
-    49: ["answer_reservation", "AnswerReservation"], 50: ["review_evidence", "ReviewEvidence"],
-    52: ["open_project", "OpenProject"], 53: ["assign_devices", "AssignDevices"],
-    54: ["replace_meter", "ReplaceMeter"], 70: ["submit_reads", "SubmitReads"],
+    28: ["set_attestor", "SetAttestor"], 29: ["suspend_device", "SuspendDevice"],
+    40: ["register_account", "RegisterAccount"], 41: ["change_keys", "ChangeKeys"],
+    42: ["change_delegation", "ChangeDelegation"], 43: ["take_over", "TakeOver"],
+    44: ["commit_profile", "CommitProfile"], 45: ["register_devices", "RegisterDevices"],
+    46: ["update_device", "UpdateDevice"], 47: ["close_device", "CloseDevice"],
+    48: ["hand_over_meter", "HandOverMeter"], 49: ["answer_reservation", "AnswerReservation"],
+    50: ["review_evidence", "ReviewEvidence"], 52: ["open_project", "OpenProject"],
+    53: ["assign_devices", "AssignDevices"], 54: ["replace_meter", "ReplaceMeter"],
+    55: ["commit_document", "CommitDocument"], 56: ["review_document", "ReviewDocument"],
+    57: ["replace_takeover_key", "ReplaceTakeoverKey"], 70: ["submit_reads", "SubmitReads"],
     71: ["submit_evidence", "SubmitEvidence"], 72: ["attest", "Attest"],
     73: ["revoke_attestation", "RevokeAttestation"], 74: ["issue", "Issue"],
     75: ["withdraw_reads", "WithdrawReads"], 90: ["mint", "Mint"], 91: ["trade", "Trade"],
@@ -31,7 +33,8 @@ export const MESSAGES = {
     98: ["anchor_retirement", "AnchorRetirement"], 110: ["offer", "Offer"],
     111: ["withdraw_offer", "WithdrawOffer"], 112: ["buy", "Buy"],
     113: ["transfer_units", "TransferUnits"], 114: ["extend_offer", "ExtendOffer"],
-    115: ["reduce_offer", "ReduceOffer"],
+    115: ["reduce_offer", "ReduceOffer"], 116: ["open_sale", "OpenSale"],
+    117: ["settle_sale", "SettleSale"],
   },
   Receipt: {
     1: ["logIndex", "u64"], 2: ["height", "u64"], 3: ["time", "u64"], 4: ["events", ["Event"]],
@@ -117,7 +120,7 @@ export const MESSAGES = {
     1: ["account", "u64"],
   },
   SuspendAccount: {
-    1: ["account", "u64"],
+    1: ["account", "u64"], 2: ["reason", "enum"],
   },
   CancelPending: {
     1: ["country", "text"], 2: ["effective", "u64"],
@@ -147,13 +150,17 @@ export const MESSAGES = {
   SetAttestor: {
     1: ["account", "u64"], 2: ["until", "u64"], 3: ["banned", "bool"],
   },
+  SuspendDevice: {
+    1: ["device", "u64"], 2: ["reason", "enum"],
+  },
   RegisterAccount: {
     1: ["kind", "enum"], 2: ["legalName", "text"], 3: ["country", "text"],
     4: ["keys", ["KeyGrant"]], 5: ["delegate", "u64"], 6: ["delegateRoles", "u32"],
-    7: ["takeoverKey", "bytes"], 8: ["profileRoot", "bytes"],
+    7: ["takeoverKey", "bytes"], 8: ["profileRoot", "bytes"], 9: ["allowsRecovery", "bool"],
+    10: ["consent", "Consent"],
   },
   ChangeKeys: {
-    1: ["add", ["KeyGrant"]], 2: ["remove", ["bytes"]],
+    1: ["add", ["KeyGrant"]], 2: ["remove", ["bytes"]], 3: ["consent", "Consent"],
   },
   ChangeDelegation: {
     1: ["delegate", "u64"], 2: ["roles", "u32"],
@@ -192,6 +199,17 @@ export const MESSAGES = {
   ReplaceMeter: {
     1: ["device", "u64"], 2: ["at", "u64"], 3: ["meterHash", "bytes"], 4: ["meterKey", "bytes"],
     5: ["firstCounter", "u64"],
+  },
+  CommitDocument: {
+    1: ["document", "u64"], 2: ["kind", "enum"], 3: ["commitment", "bytes"],
+    4: ["readers", "packed"], 5: ["thread", "u64"],
+  },
+  ReviewDocument: {
+    1: ["document", "u64"], 2: ["commitment", "bytes"], 3: ["account", "u64"],
+    4: ["devices", ["DeviceRange"]], 5: ["revoke", "bool"],
+  },
+  ReplaceTakeoverKey: {
+    1: ["account", "u64"], 2: ["key", "bytes"], 3: ["allowsRecovery", "bool"],
   },
   SubmitReads: {
     1: ["deferMint", "bool"], 2: ["replaces", ["ReplacedReads"]],
@@ -267,6 +285,12 @@ export const MESSAGES = {
   ReduceOffer: {
     1: ["offer", "u64"], 2: ["units", "u64"],
   },
+  OpenSale: {
+    1: ["request", "u64"], 2: ["buyer", "u64"], 3: ["ranges", ["Range"]], 4: ["payBy", "u64"],
+  },
+  SettleSale: {
+    1: ["sale", "u64"], 2: ["step", "enum"],
+  },
   Event: {
     1: ["accountRegistered", "AccountRegistered"],
     2: ["accountStatusChanged", "AccountStatusChanged"], 3: ["keyChanged", "KeyChanged"],
@@ -281,7 +305,9 @@ export const MESSAGES = {
     26: ["energyFrozen", "EnergyFrozen"], 27: ["certificatesMoved", "CertificatesMoved"],
     28: ["sold", "Sold"], 29: ["unitsMoved", "UnitsMoved"],
     30: ["devicesAssigned", "DevicesAssigned"], 31: ["routeChanged", "RouteChanged"],
-    32: ["readsWithdrawn", "ReadsWithdrawn"],
+    32: ["readsWithdrawn", "ReadsWithdrawn"], 33: ["documentCommitted", "DocumentCommitted"],
+    34: ["saleChanged", "SaleChanged"], 35: ["documentReviewed", "DocumentReviewed"],
+    36: ["suspensionChanged", "SuspensionChanged"], 37: ["recoveryChanged", "RecoveryChanged"],
   },
   AuthorityValue: {
     1: ["account", "u64"], 2: ["name", "text"], 3: ["voteKey", "bytes"], 4: ["tlsKey", "bytes"],
@@ -338,6 +364,9 @@ export const MESSAGES = {
   },
   KeyGrant: {
     1: ["publicKey", "bytes"], 2: ["roles", "u32"],
+  },
+  Consent: {
+    1: ["notAfter", "u64"], 2: ["signatures", ["bytes"]],
   },
   DeviceRegistration: {
     1: ["externalIDHash", "bytes"], 2: ["details", "DeviceDetails"], 3: ["countsFrom", "u64"],
@@ -456,6 +485,24 @@ export const MESSAGES = {
   ReadsWithdrawn: {
     1: ["entry", "u64"], 2: ["count", "u32"], 3: ["wattHours", "u64"], 4: ["lostWattHours", "u64"],
     5: ["filled", ["SeriesIssue"]], 6: ["skipped", "u64"],
+  },
+  DocumentCommitted: {
+    1: ["document", "u64"], 2: ["author", "u64"], 3: ["kind", "enum"], 4: ["readers", "packed"],
+    5: ["thread", "u64"], 6: ["withdrawn", "bool"],
+  },
+  SaleChanged: {
+    1: ["sale", "u64"], 2: ["seller", "u64"], 3: ["buyer", "u64"], 4: ["request", "u64"],
+    5: ["status", "enum"], 6: ["count", "u64"],
+  },
+  DocumentReviewed: {
+    1: ["document", "u64"], 2: ["account", "u64"], 3: ["devices", "u64"], 4: ["revoked", "bool"],
+  },
+  SuspensionChanged: {
+    1: ["account", "u64"], 2: ["device", "u64"], 3: ["reason", "enum"],
+  },
+  RecoveryChanged: {
+    1: ["account", "u64"], 2: ["key", "bytes"], 3: ["due", "u64"], 4: ["allowed", "bool"],
+    5: ["cancelled", "bool"],
   },
   SeriesIssue: {
     1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["offset", "u64"], 4: ["length", "u64"],

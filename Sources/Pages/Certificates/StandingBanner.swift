@@ -64,6 +64,8 @@ struct StandingBanner {
                 "It cannot move until the registry has answered.",
                 plural: "They cannot move until the registry has answered.", count: total)
             return (tr("Valid, and requested from a registry."), .sentences([belongs, effect]))
+        case .offered where parts.allSatisfy { $0.notes.contains(.inEscrow) }:
+            return (tr("Valid, and in escrow for a buyer."), belongs)
         case .offered:
             let isExpired = parts.allSatisfy { $0.notes.contains(.offerExpired) }
             return (

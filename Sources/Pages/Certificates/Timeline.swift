@@ -174,7 +174,7 @@ struct Timeline {
                     "<b>Transferred</b> by {sender} to {owner}",
                     ["sender": sender, "owner": owner]),
                 .transfer)
-        case .moved(.sell):
+        case .moved(.sell), .moved(.deliver):
             let seller = try await names.link(step.from ?? step.account)
             return line(
                 tr("<b>Sold</b> by {seller} to {owner}", ["seller": seller, "owner": owner]),
@@ -201,15 +201,19 @@ struct Timeline {
                     ["registrar": registrar, "owner": owner]), .cross, "waiting")
         case .moved(.retire):
             return line(withdrawal(step, by: owner), .cross, "waiting")
-        case .moved(.offer):
-            return line(tr("<b>Offered</b> by {owner}", ["owner": owner]), .transfer)
-        case .moved(.withdrawOffer):
-            return line(tr("<b>Taken off the market</b> by {owner}", ["owner": owner]), .transfer)
-        case .moved(.request):
-            return line(
-                tr("<b>Requested from a registry</b> by {owner}", ["owner": owner]), .transfer)
-        case .moved(.unspecified), .moved(.UNRECOGNIZED):
-            return line(tr("<b>Moved</b> by {owner}", ["owner": owner]), .transfer)
+        case .moved(let action): return line(Self.statusChange(action, by: owner), .transfer)
+        }
+    }
+
+    /// A step after which the D-RECs are unspent and with the same owner.
+    private static func statusChange(_ action: ProtoLotsAction, by owner: HTML) -> HTML {
+        switch action {
+        case .offer: tr("<b>Offered</b> by {owner}", ["owner": owner])
+        case .withdrawOffer: tr("<b>Taken off the market</b> by {owner}", ["owner": owner])
+        case .request: tr("<b>Requested from a registry</b> by {owner}", ["owner": owner])
+        case .escrow: tr("<b>Put into escrow</b> by {owner}", ["owner": owner])
+        case .cancelSale: tr("<b>Sale cancelled</b>, and back with {owner}", ["owner": owner])
+        default: tr("<b>Moved</b> by {owner}", ["owner": owner])
         }
     }
 }

@@ -172,6 +172,9 @@ struct ActivityFeed {
                     "{who} transferred {amount} kWh to {recipient}",
                     ["who": who, "amount": count, "recipient": recipient])
             )
+        case .escrow: return (.transfer, tr("{who} put {amount} kWh into escrow", arguments))
+        case .deliver: return (.transfer, tr("{who} delivered {amount} kWh", arguments))
+        case .cancelSale: return (.cross, tr("{who} cancelled a sale of {amount} kWh", arguments))
         case .sell: return (.transfer, tr("{who} bought {amount} kWh", arguments))
         case .redeem:
             guard let beneficiary = try await otherBeneficiary(of: record) else {

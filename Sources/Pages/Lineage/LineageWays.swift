@@ -115,7 +115,7 @@ struct LineageWays {
         for index in active {
             switch kinds[index] {
             case .mint: mint = .mint(record.steps[index].entry, to: record.steps[index].to)
-            case .moved(.trade), .moved(.sell): trades.append(index)
+            case .moved(.trade), .moved(.sell), .moved(.deliver): trades.append(index)
             case .moved: break
             }
         }

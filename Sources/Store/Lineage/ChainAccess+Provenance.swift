@@ -52,6 +52,7 @@ extension ChainAccess {
                 try RedemptionRecord.read($0.rawValue, from: records)
             }, truncation: truncation, verified: verified)
         record.history = estimated.merged.map { .note(.estimated, $0) }
+        record.history += try suspendedSources(of: range)
         if verified?.isAttested == true { record.history += try evidenceHistory(of: range) }
         return record
     }

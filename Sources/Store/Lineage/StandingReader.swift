@@ -62,6 +62,9 @@ final class StandingReader {
         }
         if try isWithdrawn(lot) { facts.append(.verdict(.withdrawn, range)) }
         if try isExpired(lot) { facts.append(.note(.offerExpired, range)) }
+        if lot.status == .listed, try access.value(for: .sale(lot.entry)) != nil {
+            facts.append(.note(.inEscrow, range))
+        }
         if !lot.status.isSpent, try isSuspended(lot.owner) {
             facts.append(.note(.holderSuspended, range))
         }

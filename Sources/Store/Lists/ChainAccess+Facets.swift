@@ -81,7 +81,7 @@ struct FacetIndex {
     /// The leaves that lists are found by; projects before their series, as keys are ordered.
     static let kinds: [StateKind] = [
         .account, .device, .project, .series, .redemption, .retirement, .evidence, .reservation,
-        .verification, .offer,
+        .verification, .offer, .document, .sale,
     ]
 
     private let access: ChainAccess
@@ -224,6 +224,14 @@ struct FacetIndex {
         case .offer:
             let offer = try access.decode(ProtoOfferValue.self, value, key)
             indexed.post(OfferRecord(entry: LogIndex(item), value: offer))
+        case .document:
+            let document = try access.decode(ProtoDocumentValue.self, value, key)
+            let record: DocumentRecord = DocumentRecord(number: LogIndex(item), value: document)
+            indexed.post(record)
+            indexed.postings.insert(Posting(.documentCommitment, record.commitment.word0, item))
+        case .sale:
+            let sale = try access.decode(ProtoSaleValue.self, value, key)
+            indexed.post(SaleRecord(entry: LogIndex(item), value: sale))
         default: break
         }
         return indexed

@@ -8,7 +8,7 @@ import Wire
 /// of looks.
 package struct StoredRecords: RecordReader {
     let access: ChainAccess
-    let time: Timestamp
+    package let time: Timestamp
     let steps: ListSteps
     private let standing: StandingReader
 
@@ -22,6 +22,13 @@ package struct StoredRecords: RecordReader {
     package func message<Value: Message>(
         _ type: Value.Type, for key: StateKey
     ) throws -> Value? { try access.message(type, for: key) }
+
+    package func oversight(of subject: OversightSubject) throws -> Oversight {
+        var oversight: Oversight = Oversight()
+        oversight.review = try access.validReview(of: subject)
+        oversight.suspension = try access.suspension(of: subject)
+        return oversight
+    }
 
     package func transactionID(at entry: LogIndex) throws -> Digest? {
         try access.transactionID(at: entry)

@@ -117,9 +117,9 @@ extension ChainAccess {
         }
         if draft.depth.hasHistory { try collectReservations(of: ranges, &draft) }
         try collectKeys(&draft)
-        if draft.version == .sixth || withCountry == true {
+        if draft.version >= .sixth || withCountry == true {
             for range in ranges {
-                draft.version = .sixth
+                draft.version = max(draft.version, .sixth)
                 try addLeaf(.project(range.series.project), &draft)
             }
         }

@@ -77,7 +77,7 @@ struct ProofDraft {
 
     /// Raises the version if a leaf of the file needs that.
     mutating func note(_ value: some ExtendedLeaf) {
-        if value.needsSixthVersion { version = .sixth }
+        if value.needsSixthVersion { version = max(version, .sixth) }
     }
 
     private mutating func spend(_ bytes: Int) throws {

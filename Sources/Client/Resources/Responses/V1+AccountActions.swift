@@ -13,6 +13,8 @@ extension V1 {
         package let legalName: String?
         package let profileRoot: Digest?
         package let takeoverKey: PublicKey?
+        package var allowsRecovery: Bool?
+        package var consentUntil: Timestamp?
     }
 
     /// A key and its roles.
@@ -29,12 +31,14 @@ extension V1 {
     /// Suspends an account.
     package struct SuspendAccount: Response {
         package let account: AccountID
+        package var reason: ProtoSuspensionReason?
     }
 
     /// Adds and removes keys.
     package struct ChangeKeys: Response {
         package let add: [KeyGrant]
         package let remove: [PublicKey]
+        package var consentUntil: Timestamp?
     }
 
     /// Sets a delegate's roles; none ends the delegation.

@@ -17,6 +17,9 @@ extension V1 {
         package let sponsor: AccountID?
         package let status: ProtoAccountStatus
         package let takeoverKey: PublicKey?
+        package var review: Approval?
+        package var suspension: Suspension?
+        package var recovery: Recovery?
     }
 
     /// A signing key and the account that it belongs to.

@@ -51,6 +51,12 @@ extension V1 {
         case transferUnits(TransferUnits)
         case extendOffer(ExtendOffer)
         case reduceOffer(ReduceOffer)
+        case suspendDevice(SuspendDevice)
+        case commitDocument(CommitDocument)
+        case reviewDocument(ReviewDocument)
+        case replaceTakeoverKey(ReplaceTakeoverKey)
+        case openSale(OpenSale)
+        case settleSale(SettleSale)
         /// An action of a later version.
         case unknown(name: String)
     }
@@ -111,6 +117,12 @@ extension V1.Action {
         case .transferUnits: self = .transferUnits(try .init(from: decoder))
         case .extendOffer: self = .extendOffer(try .init(from: decoder))
         case .reduceOffer: self = .reduceOffer(try .init(from: decoder))
+        case .suspendDevice: self = .suspendDevice(try .init(from: decoder))
+        case .commitDocument: self = .commitDocument(try .init(from: decoder))
+        case .reviewDocument: self = .reviewDocument(try .init(from: decoder))
+        case .replaceTakeoverKey: self = .replaceTakeoverKey(try .init(from: decoder))
+        case .openSale: self = .openSale(try .init(from: decoder))
+        case .settleSale: self = .settleSale(try .init(from: decoder))
         case nil: self = .unknown(name: name)
         }
     }
@@ -166,6 +178,12 @@ extension V1.Action {
         case .transferUnits: .transferUnits
         case .extendOffer: .extendOffer
         case .reduceOffer: .reduceOffer
+        case .suspendDevice: .suspendDevice
+        case .commitDocument: .commitDocument
+        case .reviewDocument: .reviewDocument
+        case .replaceTakeoverKey: .replaceTakeoverKey
+        case .openSale: .openSale
+        case .settleSale: .settleSale
         case .unknown: nil
         }
     }

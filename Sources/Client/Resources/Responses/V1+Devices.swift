@@ -34,6 +34,8 @@ extension V1 {
         package let successor: DeviceID?
         package let typeCode: String
         package let wattHours: UInt64
+        package var review: Approval?
+        package var suspension: Suspension?
     }
 
     /// A device's generation and limits in one month.

@@ -65,6 +65,11 @@ extension EventName {
         case .unitsMoved: V1.UnitsMoved.self
         case .devicesAssigned: V1.DevicesAssigned.self
         case .routeChanged: V1.RouteChanged.self
+        case .documentCommitted: V1.DocumentCommitted.self
+        case .saleChanged: V1.SaleChanged.self
+        case .documentReviewed: V1.DocumentReviewed.self
+        case .suspensionChanged: V1.SuspensionChanged.self
+        case .recoveryChanged: V1.RecoveryChanged.self
         }
     }
 }

@@ -1,0 +1,51 @@
+package import Localization
+package import Wire
+
+/// The review and the suspension of an account or a device.
+package struct Oversight: Sendable {
+    /// Nil also if it has lapsed.
+    package var review: ProtoReviewValue?
+    package var suspension: ProtoSuspensionValue?
+
+    package init() {}
+
+    static let fields: Fields<Oversight> = Fields {
+        Field("review", "Review of papers", .later(.record(approval))) { $0.review }
+        Field("suspension", "Suspension", .later(.record(suspended))) { $0.suspension }
+    }
+
+    static let approval: Fields<ProtoReviewValue> = Fields("Approval") {
+        Field("reviewer", "Reviewer", .account) { $0.reviewer }
+        Field("document", "Document", .entry) { $0.document }
+        Field("time", "Time", .time) { $0.time }
+    }
+
+    private static let suspended: Fields<ProtoSuspensionValue> = Fields("Suspension") {
+        Field("by", "Suspended by", .account) { $0.account }
+        Field("reason", "Reason", .choice) { $0.reason }
+        Field("time", "Time", .time) { $0.time }
+    }
+
+    static let recovery: Fields<ProtoRecoveryValue> = Fields("Recovery") {
+        Field("allowed", "Allows recovery", .flag) { $0.allowed }
+        Field("pendingKey", "Next takeover key", .hashOrNone) { $0.key }
+        Field("proposer", "Proposed by", .accountOrNone) { $0.proposer }
+        Field("due", "In force from", .timeOrNone) { $0.due }
+        Field("vetoed", "Last veto", .timeOrNone) { $0.vetoed }
+        Field("takenOver", "Last takeover", .timeOrNone) { $0.takenOver }
+    }
+}
+
+extension ProtoSuspensionReason: Labelled {
+    package var phrase: Phrase {
+        switch self {
+        case .underInvestigation: Phrase("Under investigation")
+        case .falseData: Phrase("False data")
+        case .duplicate: Phrase("Duplicate")
+        case .falseIdentity: Phrase("False identity")
+        case .keyCompromised: Phrase("Key compromised")
+        case .other: Phrase("Another reason")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
+        }
+    }
+}

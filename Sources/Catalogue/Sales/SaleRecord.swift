@@ -1,0 +1,108 @@
+import Ledger
+package import Localization
+package import Primitives
+package import Wire
+
+/// A sale through escrow. Its price is in private documents.
+package struct SaleRecord: Sendable {
+    package let entry: LogIndex
+    package let value: ProtoSaleValue
+
+    package init(entry: LogIndex, value: ProtoSaleValue) {
+        self.entry = entry
+        self.value = value
+    }
+}
+
+extension SaleRecord: NumberedItem {
+    package static let fields: Fields<SaleRecord> = Fields("Sale") {
+        Field("entry", "Sale", .entry) { $0.entry.rawValue }
+        Field("seller", "Seller", .account) { $0.value.seller }
+        Field("buyer", "Buyer", .account) { $0.value.buyer }
+        Field("status", "Status", .choice) { $0.value.status }
+        Field("kilowattHours", "kWh", .kilowattHours) { $0.value.count }
+        Field("request", "Purchase request", .entry) { $0.value.request }
+        Field("opened", "Opened", .time) { $0.value.opened }
+        Field("payBy", "Payment due", .time) { $0.value.payBy }
+        Field("paid", "Marked as paid", .timeOrNone) { $0.value.paid }
+        Field("closed", "Settled", .timeOrNone) { $0.value.closed }
+        Field("ranges", "D-RECs", .list(.drecs), about: "While they are in escrow.") {
+            $0.value.ranges
+        }
+    }
+
+    package static let list: ListDescription<SaleRecord> = ListDescription(
+        "sales", Phrase("Sales"), verb: "sale escrows",
+        count: { Phrase("{count} sale", plural: "{count} sales", count: $0) },
+        filters: [
+            Filter(.saleSeller, "seller", "Seller", .account) { [.number($0.value.seller)] },
+            Filter(.saleBuyer, "buyer", "Buyer", .account) { [.number($0.value.buyer)] },
+            Filter(.saleStatus, "status", "Status", .choice(ProtoSaleStatus.self)) {
+                [.choice($0.value.status)]
+            },
+        ])
+
+    package static let numbers: ItemNumbers = .leaves(.sale)
+    package var position: UInt64 { entry.rawValue }
+
+    package static func read(
+        _ number: UInt64, from records: some RecordReader
+    ) throws -> SaleRecord? {
+        try records.message(ProtoSaleValue.self, for: .sale(LogIndex(number)))
+            .map { SaleRecord(entry: LogIndex(number), value: $0) }
+    }
+}
+
+/// The actions of a sale, and their event.
+enum SaleActions {
+    static let open: Action<ProtoOpenSale> = Action(
+        AnyAction.openSale, Phrase("Open a sale"),
+        sentence: Phrase("{who} accepted a purchase request")
+    ) {
+        Field("request", "Purchase request", .entry) { $0.request }
+        Field("buyer", "Buyer", .account) { $0.buyer }
+        Field("ranges", "D-RECs", .list(.drecs)) { $0.ranges }
+        Field("payBy", "Payment due", .time) { $0.payBy }
+    }
+
+    static let settle: Action<ProtoSettleSale> = Action(
+        AnyAction.settleSale, Phrase("Update a sale"), sentence: Phrase("{who} updated a sale")
+    ) {
+        Field("sale", "Sale", .entry) { $0.sale }
+        Field("step", "Step", .choice) { $0.step }
+    }
+
+    static let changed: Event<ProtoSaleChanged> = Event<ProtoSaleChanged>(
+        .saleChanged, Phrase("Sale changed"), .sale
+    ) {
+        Field("sale", "Sale", .entry) { $0.sale }
+        Field("seller", "Seller", .account) { $0.seller }
+        Field("buyer", "Buyer", .account) { $0.buyer }
+        Field("request", "Purchase request", .entry) { $0.request }
+        Field("status", "Status", .choice) { $0.status }
+        Field("kilowattHours", "kWh", .kilowattHours) { $0.count }
+    }.inHistories { [$0.seller, $0.buyer] }
+}
+
+extension ProtoSaleStatus: Labelled {
+    package var phrase: Phrase {
+        switch self {
+        case .unpaid: Phrase("Awaiting payment")
+        case .paid: Phrase("Marked as paid")
+        case .delivered: Phrase("Delivered")
+        case .cancelled: Phrase("Sale cancelled")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
+        }
+    }
+}
+
+extension ProtoSaleStep: Labelled {
+    package var phrase: Phrase {
+        switch self {
+        case .paid: Phrase("Mark as paid")
+        case .deliver: Phrase("Deliver the certificates")
+        case .cancel: Phrase("Cancel the sale")
+        case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
+        }
+    }
+}

@@ -1,0 +1,120 @@
+import Foundation
+import Primitives
+import Wire
+
+/// Commitments to documents whose contents stay off the chain (L39).
+extension BlockExecution {
+    mutating func commitDocument(_ action: ProtoCommitDocument, by id: AccountID) throws {
+        guard !action.kind.roles.isEmpty else { throw Refusal(.documentInvalid, "kind") }
+        try checkCommitment(action.commitment, "commitment")
+        let number: LogIndex = action.document == 0 ? nextIndex : LogIndex(action.document - 1)
+        let value: ProtoDocumentValue =
+            try action.commitment.isEmpty
+            ? withdrawn(number, action, by: id) : committed(number, action, by: id)
+        set(value, for: .document(number))
+        var event: ProtoDocumentCommitted = ProtoDocumentCommitted()
+        event.document = number.rawValue
+        event.author = value.author
+        event.kind = value.kind
+        event.readers = value.readers
+        event.thread = value.thread == 0 ? number.rawValue : value.thread - 1
+        event.withdrawn = value.withdrawn
+        record(.documentCommitted(event))
+    }
+
+    func requireDocument(_ number: LogIndex, _ field: String) throws -> ProtoDocumentValue {
+        guard let value = try state.document(number), !value.withdrawn else {
+            throw Refusal(.documentUnknown, field)
+        }
+        return value
+    }
+
+    private func committed(
+        _ number: LogIndex, _ action: ProtoCommitDocument, by id: AccountID
+    ) throws -> ProtoDocumentValue {
+        // A suspended account must be able to appeal.
+        try authorise(action.kind.roles, for: id, evenIfSuspended: action.kind == .case)
+        if action.document > 0 {
+            let old: ProtoDocumentValue = try requireDocument(number, "document")
+            guard old.author == id.rawValue else { throw Refusal(.documentUnknown, "document") }
+            guard old.kind == .page || old.kind == .evidence else {
+                throw Refusal(.documentFixed, "document")
+            }
+            guard old.kind == action.kind, old.thread == action.thread else {
+                throw Refusal(.documentInvalid, "kind", "A new version keeps its kind and thread.")
+            }
+        }
+        try checkReaders(of: action, author: id)
+        try checkThread(of: action, author: id)
+        var value: ProtoDocumentValue = ProtoDocumentValue()
+        value.author = id.rawValue
+        value.kind = action.kind
+        value.commitment = action.commitment
+        value.readers = action.readers
+        value.thread = action.thread
+        value.entry = nextIndex.rawValue
+        value.time = context.time.rawValue
+        return value
+    }
+
+    private func withdrawn(
+        _ number: LogIndex, _ action: ProtoCommitDocument, by id: AccountID
+    ) throws -> ProtoDocumentValue {
+        var value: ProtoDocumentValue = try requireDocument(number, "document")
+        if value.author == id.rawValue {
+            try authorise(value.kind.roles, for: id, evenIfSuspended: true)
+        } else if id == .initiative, value.kind == .page {
+            try requireInitiative(id)
+        } else {
+            throw Refusal(.documentUnknown, "document")
+        }
+        guard action.kind == value.kind, action.readers.isEmpty, action.thread == 0 else {
+            throw Refusal(
+                .documentInvalid, "kind", "A withdrawal names only the document and its kind.")
+        }
+        // The buyer learns that the seller was faster, before it sends new terms.
+        guard value.sale == 0 else {
+            throw Refusal(.requestUsed, "document", "It opened sale \(value.sale - 1).")
+        }
+        value.withdrawn = true
+        return value
+    }
+
+    private func checkReaders(of action: ProtoCommitDocument, author: AccountID) throws {
+        let readers: [UInt64] = action.readers
+        let allowed: ClosedRange<Int> =
+            action.kind == .page ? 0...0 : 1...LedgerLimits.documentReaders
+        guard allowed.contains(readers.count), !readers.contains(author.rawValue),
+            zip(readers, readers.dropFirst()).allSatisfy({ $0 < $1 })
+        else {
+            throw Refusal(
+                .documentInvalid, "readers",
+                "A page has no readers. Other documents name 1 to "
+                    + "\(LedgerLimits.documentReaders) other accounts, ascending.")
+        }
+        for reader in readers { _ = try requireAccount(AccountID(reader), "readers") }
+    }
+
+    private func checkThread(of action: ProtoCommitDocument, author: AccountID) throws {
+        func require(_ holds: Bool, _ detail: String) throws {
+            guard holds else { throw Refusal(.documentInvalid, "thread", detail) }
+        }
+        guard action.thread > 0 else {
+            return try require(action.kind != .message, "A message replies to a request.")
+        }
+        // A thread outlives its first document: accepting a counter-offer withdraws that.
+        guard let first = try state.document(LogIndex(action.thread - 1)) else {
+            throw Refusal(.documentUnknown, "thread")
+        }
+        try require(first.thread == 0, "A reply names the thread's first document.")
+        try require(
+            first.kind != .page && first.kind == (action.kind == .message ? .request : action.kind),
+            "The thread takes no document of this kind.")
+        try require(
+            ([author] + action.readers.map { AccountID($0) }).allSatisfy(first.parties.contains),
+            "Only the thread's participants write and read replies.")
+        try require(
+            action.kind != .request || first.author == author.rawValue,
+            "Only the buyer sends new terms.")
+    }
+}

@@ -1,0 +1,134 @@
+package import Primitives
+package import Wire
+
+extension StateKey {
+    package static func sale(_ entry: LogIndex) -> StateKey { StateKey(.sale, entry.rawValue) }
+}
+
+extension ProtoSaleStatus {
+    /// Whether the sale's D-RECs are in escrow.
+    package var isOpen: Bool { self == .unpaid || self == .paid }
+}
+
+extension ProtoSaleValue {
+    /// The last second in which the seller cannot cancel.
+    package var sellerBoundUntil: UInt64 {
+        paid == 0 ? payBy : paid + LedgerLimits.paidSaleSeconds
+    }
+}
+
+/// Sales that are paid outside the ledger, with the D-RECs in escrow meanwhile (L40).
+extension BlockExecution {
+    mutating func openSale(_ action: ProtoOpenSale, by id: AccountID) throws {
+        try authorise(.trading, for: id)
+        try useRequest(of: action, seller: id)
+        try requireActiveBuyer(AccountID(action.buyer))
+        let now: UInt64 = context.time.rawValue
+        guard action.payBy > now, LedgerLimits.paymentSeconds.contains(action.payBy - now) else {
+            throw Refusal(.escrowInvalid, "pay_by", "The deadline must be 7 to 60 days ahead.")
+        }
+        let ranges: [DRECRange] = try checkRanges(action.ranges)
+        // Attested energy can freeze, which must not happen between payment and delivery.
+        for project in Set(ranges.map(\.series.project)).sorted()
+        where try state.message(ProtoProjectValue.self, for: .project(project))?.kind == .attested {
+            throw Refusal(.escrowInvalid, "ranges", "\(project) is attested: offer it for EDM.")
+        }
+        try move(ranges, LotMovement(.escrow, from: id, into: .listed))
+        var sale: ProtoSaleValue = ProtoSaleValue()
+        sale.seller = id.rawValue
+        sale.buyer = action.buyer
+        sale.request = action.request
+        sale.payBy = action.payBy
+        sale.status = .unpaid
+        sale.ranges = action.ranges
+        sale.count = try ranges.reduce(0) { try checkedSum($0, $1.count, "ranges") }
+        sale.opened = now
+        store(sale, at: nextIndex)
+    }
+
+    private mutating func useRequest(of action: ProtoOpenSale, seller: AccountID) throws {
+        let number: LogIndex = LogIndex(action.request)
+        var request: ProtoDocumentValue = try requireDocument(number, "request")
+        guard request.kind == .request, request.author == action.buyer,
+            request.readers.contains(seller.rawValue)
+        else {
+            throw Refusal(
+                .documentUnknown, "request",
+                "It is not a request from \(AccountID(action.buyer)) to \(seller).")
+        }
+        guard request.sale == 0 else {
+            throw Refusal(.requestUsed, "request", "It opened sale \(request.sale - 1).")
+        }
+        let expiry: UInt64 = request.time + LedgerLimits.requestSeconds
+        guard context.time.rawValue <= expiry else {
+            throw Refusal(.requestUsed, "request", "It expired at \(Timestamp(expiry)).")
+        }
+        request.sale = indexAfter
+        set(request, for: .document(number))
+    }
+
+    private func requireActiveBuyer(_ buyer: AccountID) throws {
+        guard try state.account(buyer)?.status == .active else {
+            throw Refusal(.recipientInvalid, "buyer", "\(buyer)")
+        }
+    }
+
+    mutating func settleSale(_ action: ProtoSettleSale, by id: AccountID) throws {
+        // The role depends on the signer only, so that verifiers can check it without the sale.
+        try authorise(id == .initiative ? .admin : .trading, for: id)
+        let entry: LogIndex = LogIndex(action.sale)
+        guard var sale = try state.message(ProtoSaleValue.self, for: .sale(entry)),
+            sale.status.isOpen
+        else { throw Refusal(.saleClosed, "sale") }
+        try check(action.step, of: sale, by: id)
+        if action.step == .paid {
+            sale.status = .paid
+            sale.paid = context.time.rawValue
+            return store(sale, at: entry)
+        }
+        let delivers: Bool = action.step == .deliver
+        if delivers { try requireActiveBuyer(AccountID(sale.buyer)) }
+        try move(
+            try checkRanges(sale.ranges),
+            LotMovement(
+                delivers ? .deliver : .cancelSale, from: AccountID(sale.seller),
+                to: delivers ? AccountID(sale.buyer) : nil, outOf: .listed))
+        sale.status = delivers ? .delivered : .cancelled
+        sale.ranges = []
+        sale.closed = context.time.rawValue
+        store(sale, at: entry)
+    }
+
+    private func check(_ step: ProtoSaleStep, of sale: ProtoSaleValue, by id: AccountID) throws {
+        func require(_ holds: Bool, _ detail: String, limit: UInt64? = nil) throws {
+            guard holds else { throw Refusal(.stepNotAllowed, "step", detail, limit: limit) }
+        }
+        let isBuyer: Bool = sale.buyer == id.rawValue
+        let isSeller: Bool = sale.seller == id.rawValue
+        try require(isBuyer || isSeller || id == .initiative, "\(id) is not a party to the sale.")
+        switch step {
+        case .paid:
+            try require(isBuyer, "Only the buyer marks a sale as paid.")
+            try require(sale.status == .unpaid, "It is already marked as paid.")
+        case .deliver: try require(!isBuyer, "The buyer cannot deliver.")
+        case .cancel:
+            let bound: UInt64 = sale.sellerBoundUntil
+            try require(
+                !isSeller || bound < context.time.rawValue,
+                "The seller can cancel after \(Timestamp(bound)).", limit: bound)
+        case .unspecified, .UNRECOGNIZED: try require(false, "The step is unknown.")
+        }
+    }
+
+    private mutating func store(_ sale: ProtoSaleValue, at entry: LogIndex) {
+        set(sale, for: .sale(entry))
+        var event: ProtoSaleChanged = ProtoSaleChanged()
+        event.sale = entry.rawValue
+        event.seller = sale.seller
+        event.buyer = sale.buyer
+        event.request = sale.request
+        event.status = sale.status
+        event.count = sale.count
+        record(.saleChanged(event))
+    }
+}

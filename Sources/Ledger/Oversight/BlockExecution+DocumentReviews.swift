@@ -1,0 +1,91 @@
+import Foundation
+import Primitives
+import Wire
+
+/// Approvals of companies and devices on the basis of their papers (L41).
+extension BlockExecution {
+    mutating func reviewDocument(_ action: ProtoReviewDocument, by id: AccountID) throws {
+        guard (action.account == 0) != action.devices.isEmpty,
+            action.revoke == action.commitment.isEmpty
+        else {
+            throw Refusal(
+                .documentInvalid, "account",
+                "A review names either an account or devices, and a commitment unless it revokes.")
+        }
+        let devices: [DeviceID] =
+            try action.devices.isEmpty
+            ? []
+            : Array(
+                DeviceRanges(
+                    action.devices, "devices", limit: UInt64(LedgerLimits.devicesPerTransaction)
+                ).devices)
+        guard let document = try state.document(LogIndex(action.document)) else {
+            throw Refusal(.documentUnknown, "document")
+        }
+        let owner: AccountID = AccountID(devices.isEmpty ? action.account : document.author)
+        let subjects: [OversightSubject] =
+            devices.isEmpty ? [.account(owner)] : devices.map { .device($0) }
+        if action.revoke {
+            try revokeReviews(of: subjects, document: action.document, by: id)
+        } else {
+            try requireReviewer(id, of: owner, allowsSponsor: devices.isEmpty)
+            try check(document, against: action, devices, parties: [id, owner])
+            var review: ProtoReviewValue = ProtoReviewValue()
+            review.reviewer = id.rawValue
+            review.document = action.document
+            review.entry = nextIndex.rawValue
+            review.time = context.time.rawValue
+            for subject in subjects { set(review, for: .review(subject)) }
+        }
+        var event: ProtoDocumentReviewed = ProtoDocumentReviewed()
+        event.document = action.document
+        event.account = owner.rawValue
+        event.devices = UInt64(devices.count)
+        event.revoked = action.revoke
+        record(.documentReviewed(event))
+    }
+
+    private func requireReviewer(_ id: AccountID, of owner: AccountID, allowsSponsor: Bool) throws {
+        if allowsSponsor, try requireAccount(owner, "account").sponsor == id.rawValue,
+            try !isBanned(id)
+        {
+            try authorise(.admin, for: id)
+        } else if try !authoriseAttestor(id).kind.mayReview || !mayJudge(id, readingsOf: owner) {
+            throw Refusal(.reviewerNotIndependent, "account")
+        }
+    }
+
+    private func check(
+        _ document: ProtoDocumentValue, against action: ProtoReviewDocument, _ devices: [DeviceID],
+        parties: [AccountID]
+    ) throws {
+        guard !document.withdrawn, parties.allSatisfy(document.parties.contains) else {
+            throw Refusal(.documentUnknown, "document")
+        }
+        guard document.kind == (devices.isEmpty ? .case : .evidence) else {
+            throw Refusal(
+                .documentInvalid, "document", "An account needs a case, and devices need evidence.")
+        }
+        guard document.commitment == action.commitment else {
+            throw Refusal(.documentStale, "commitment", "The document has a newer version.")
+        }
+        let owner: AccountID = AccountID(document.author)
+        for device in devices
+        where try requireDevice(device, of: owner, "devices").value.entry > document.entry {
+            throw Refusal(.documentStale, "devices", "\(device) changed after the document.")
+        }
+    }
+
+    private mutating func revokeReviews(
+        of subjects: [OversightSubject], document: UInt64, by id: AccountID
+    ) throws {
+        try authorise([.admin, .attesting], for: id)
+        for subject in subjects {
+            guard let review = try state.message(ProtoReviewValue.self, for: .review(subject)),
+                review.document == document
+            else { throw Refusal(.alreadySo, "document", "There is no such review.") }
+            if review.reviewer != id.rawValue { try requireInitiative(id) }
+            state.set(nil, for: .review(subject))
+        }
+    }
+}

@@ -1,0 +1,98 @@
+import Foundation
+import Primitives
+import Wire
+
+/// A suspended device gains no energy, and cannot be changed or closed (L42).
+extension BlockExecution {
+    mutating func suspendDevice(_ action: ProtoSuspendDevice, by id: AccountID) throws {
+        try authorise(.admin, for: id)
+        try checkReason(action.reason)
+        let device: DeviceID = DeviceID(action.device)
+        guard let last = try state.lastRevision(of: device) else {
+            throw Refusal(.deviceUnknown, "device", "There is no device \(device).")
+        }
+        let owner: AccountID = AccountID(last.value.owner)
+        let old: ProtoSuspensionValue? = try state.suspension(of: .device(device))
+        if id != .initiative {
+            guard try requireAccount(owner, "device").sponsor == id.rawValue else {
+                throw Refusal(
+                    .accountKindNotPermitted, "account",
+                    "Only the initiative and the sponsor of \(owner) may do this.")
+            }
+            guard old?.account != AccountID.initiative.rawValue else {
+                throw Refusal(
+                    .accountKindNotPermitted, "account",
+                    "Only the initiative can change its own suspension.")
+            }
+        }
+        // The initiative may repeat a sponsor's reason, to keep the sponsor from lifting it.
+        let isSame: Bool =
+            old.map { $0.reason == action.reason && $0.account == id.rawValue }
+            ?? (action.reason == .unspecified)
+        guard !isSame else { throw Refusal(.alreadySo, "device") }
+        setSuspension(action.reason, of: .device(device), owner: owner, by: id)
+        hasSuspendedDevices = nil
+    }
+
+    func checkReason(_ reason: ProtoSuspensionReason) throws {
+        if case .UNRECOGNIZED = reason { throw Refusal(.reasonInvalid, "reason") }
+    }
+
+    /// An unspecified reason lifts the suspension.
+    mutating func setSuspension(
+        _ reason: ProtoSuspensionReason, of subject: OversightSubject, owner: AccountID,
+        by id: AccountID
+    ) {
+        var value: ProtoSuspensionValue = ProtoSuspensionValue()
+        if reason != .unspecified {
+            value.account = id.rawValue
+            value.reason = reason
+            value.time = context.time.rawValue
+        }
+        setUnlessEmpty(value, for: .suspension(subject))
+        var event: ProtoSuspensionChanged = ProtoSuspensionChanged()
+        event.account = owner.rawValue
+        if case .device(let device) = subject { event.device = device.rawValue }
+        event.reason = reason
+        record(.suspensionChanged(event))
+    }
+
+    mutating func requireNotSuspended(_ device: DeviceID, _ field: String) throws {
+        // One look-up for each block, instead of one for each reading.
+        if hasSuspendedDevices == nil {
+            hasSuspendedDevices = try hasRules8 && state.hasSuspendedDevices()
+        }
+        guard hasSuspendedDevices == true, let value = try state.suspension(of: .device(device))
+        else { return }
+        throw Refusal(.deviceSuspended, field, "\(device): \(value.reason.name).")
+    }
+
+    /// Refuses to issue energy that was recorded before its device was suspended.
+    mutating func requireNoneSuspended(
+        _ rows: [ReadRow], skipping skipped: RowMarks = RowMarks()
+    ) throws {
+        for (index, row) in rows.enumerated() where row.energy > .zero && !skipped.contains(index) {
+            try requireNotSuspended(row.device, "reads")
+        }
+    }
+
+    /// Attested readings are withdrawn by correcting them to zero, which a suspension allows.
+    func voidsEvidence(_ row: ReadRow) -> Bool {
+        guard row.energy == .zero, case .submitEvidence(let action) = transaction?.body.action
+        else { return false }
+        return action.corrects > 0
+    }
+}
+
+extension ProtoSuspensionReason {
+    fileprivate var name: String {
+        switch self {
+        case .underInvestigation: "under investigation"
+        case .falseData: "false data"
+        case .duplicate: "duplicate"
+        case .falseIdentity: "false identity"
+        case .keyCompromised: "key compromised"
+        case .other, .unspecified, .UNRECOGNIZED: "another reason"
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package import Primitives
+package import Wire
+
+/// An account or a device, which can be reviewed and suspended.
+package enum OversightSubject: Hashable, Sendable {
+    case account(AccountID)
+    case device(DeviceID)
+
+    fileprivate func key(_ kind: StateKind) -> StateKey {
+        switch self {
+        case .account(let id): StateKey(kind, 0, id.rawValue)
+        case .device(let id): StateKey(kind, 1, id.rawValue)
+        }
+    }
+}
+
+extension StateKey {
+    package static func review(_ subject: OversightSubject) -> StateKey { subject.key(.review) }
+
+    package static func suspension(_ subject: OversightSubject) -> StateKey {
+        subject.key(.suspension)
+    }
+}
+
+extension StateReader {
+    /// Nil also for an account that was suspended before rules 8.
+    package func suspension(of subject: OversightSubject) throws -> ProtoSuspensionValue? {
+        try message(ProtoSuspensionValue.self, for: .suspension(subject))
+    }
+
+    package func hasSuspendedDevices() throws -> Bool {
+        try first(
+            atOrAfter: .suspension(.device(DeviceID(0))),
+            upTo: .suspension(.device(DeviceID(.max)))) != nil
+    }
+
+    /// The latest review, unless it has lapsed: the device was revised since, or the reviewer is
+    /// suspended or banned.
+    package func validReview(of subject: OversightSubject) throws -> ProtoReviewValue? {
+        guard let review = try message(ProtoReviewValue.self, for: .review(subject)) else {
+            return nil
+        }
+        if case .device(let id) = subject,
+            try lastRevision(of: id)?.value.entry ?? .max > review.entry
+        {
+            return nil
+        }
+        let reviewer: AccountID = AccountID(review.reviewer)
+        let ban: UInt64? = try message(ProtoAttestorValue.self, for: .attestor(reviewer))?.bannedAt
+        return try account(reviewer)?.status == .active && ban ?? 0 == 0 ? review : nil
+    }
+}

@@ -1,0 +1,69 @@
+import Catalogue
+import GRDB
+import Ledger
+import Primitives
+import Wire
+
+extension ChainAccess {
+    /// The placements of series ?1 and ?2 that meet the watt-hours from ?3 up to ?4.
+    static let placementsMeeting: String = """
+        placement WHERE project = ?1 AND vintage = ?2 AND offset < ?4 AND offset >= ifnull((
+            SELECT max(offset) FROM placement
+            WHERE project = ?1 AND vintage = ?2 AND offset <= ?3), 0)
+        """
+
+    static func placementArguments(_ range: DRECRange) -> StatementArguments {
+        [
+            range.series.project.sql, Int64(range.series.vintage),
+            Int64(clamping: range.energy.lowerBound), Int64(clamping: range.energy.upperBound),
+        ]
+    }
+
+    func suspendedDevices() throws -> [UInt64] {
+        try leaves(
+            from: .suspension(.device(DeviceID(0))), upTo: .suspension(.device(DeviceID(.max))),
+            limit: .max
+        ).map(\.key.word1)
+    }
+
+    /// Notes on the D-RECs whose device or producer is suspended now.
+    func suspendedSources(of range: DRECRange) throws -> [Standing.Fact] {
+        try drecs(in: range, from: suspendedDevices()).map { .note(.deviceSuspended, $0) }
+            + ofSuspendedProducers(in: range).map { .note(.producerSuspended, $0) }
+    }
+
+    private func ofSuspendedProducers(in range: DRECRange) throws -> [DRECRange] {
+        func isSuspended(_ owner: UInt64?) throws -> Bool {
+            try owner.flatMap { try account(AccountID($0)) }?.status == .suspended
+        }
+        let status: UInt64 = UInt64(ProtoAccountStatus.suspended.rawValue)
+        guard try run(.accountStatus, status).seek(0) != nil,
+            let project = try message(ProtoProjectValue.self, for: .project(range.series.project))
+        else { return [] }
+        guard project.kind == .reservation else {
+            return try isSuspended(project.owner) ? [range] : []
+        }
+        // A reservation's project belongs to the buyer, and may have many producers.
+        let devices: [UInt64] = try UInt64.fetchAll(
+            db, sql: "SELECT DISTINCT device FROM \(Self.placementsMeeting) AND device > 0",
+            arguments: Self.placementArguments(range))
+        return try drecs(
+            in: range,
+            from: devices.filter { try isSuspended(lastRevision(of: DeviceID($0))?.value.owner) })
+    }
+
+    /// The D-RECs of a range that have any energy of some devices.
+    func drecs(in range: DRECRange, from devices: [UInt64]) throws -> [DRECRange] {
+        guard !devices.isEmpty else { return [] }
+        return try Row.fetchAll(
+            db,
+            sql: """
+                SELECT offset, offset + length FROM \(Self.placementsMeeting)
+                AND device IN (SELECT value FROM json_each(?5))
+                """, arguments: Self.placementArguments(range) + ["\(devices)"]
+        ).compactMap {
+            DRECRange(series: range.series, touching: unsigned($0[0])..<unsigned($0[1]))?
+                .intersection(range)
+        }.merged
+    }
+}
