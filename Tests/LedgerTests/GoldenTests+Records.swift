@@ -78,6 +78,9 @@ struct GoldenRecordTests {
         #expect(
             encodings(of: [.reservation])
                 == "95137330e59dc561a11af215c0b79e4ff251e3f2456634c4da72345de87c3f71")
+        #expect(
+            encodings(of: [.document, .sale, .review, .suspension, .recovery])
+                == "b6a34c2da91aab70ecd6f31bc733aa9cd85814ecf0b49a4008613587ca083497")
         let byBytes = keys.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }
         #expect(keys.sorted().map(\.bytes) == byBytes.map(\.bytes))
         #expect(StateKey(bytes: []) == nil && StateKey(bytes: [0]) == nil)
@@ -152,7 +155,10 @@ struct GoldenRecordTests {
             hash(of: first.filter { $0.rawValue > 617 })
                 == "6ab790ddf5b01075b8e015e10c7bb8e4d6a9ef327e772dd9bf30b0549bbd640d")
         #expect(
-            hash(of: RefusalCode.allCases.filter { $0.rawValue >= 700 })
+            hash(of: RefusalCode.allCases.filter { $0.rawValue >= 800 })
+                == "eef41b415d1f742ae42b4944788c65e7fad21515c33f3c6437b774a1b5bf3fd1")
+        #expect(
+            hash(of: RefusalCode.allCases.filter { (700..<800).contains($0.rawValue) })
                 == "b0e7df2ad72c476142b4634d1eb69546435f0a6715bd8e85d031ee9c49137a65")
         #expect(
             latest.map { "\($0.rawValue) \($0.name)" }.sorted() == [

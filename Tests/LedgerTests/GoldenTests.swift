@@ -10,7 +10,7 @@ import Wire
 /// One hash over many encodings of each format: a change of format that nobody meant fails here.
 struct GoldenTests {
     /// Values that are the same in every run, small and large ones.
-    private struct Source {
+    struct Source {
         var random: SmallRandom
         init(_ name: String) { random = SmallRandom(seed: UInt64(name.utf8.count) &* 7_919) }
 
@@ -43,7 +43,7 @@ struct GoldenTests {
         }
     }
 
-    private func hash(
+    func hash(
         _ name: String, _ make: (inout Source) -> [UInt8]
     ) -> String {
         var source = Source(name)
@@ -58,7 +58,7 @@ struct GoldenTests {
 
     /// Sets every field of a message by its proto name, with numbers, texts and enumerations that
     /// the wire format can hold: the message is built from wire bytes, so new fields stay outside.
-    private func wire<Value: SwiftProtobuf.Message>(
+    func wire<Value: SwiftProtobuf.Message>(
         _ type: Value.Type, _ fields: [Field], _ source: inout Source
     ) -> [UInt8] {
         var bytes = Data()
@@ -73,7 +73,7 @@ struct GoldenTests {
         return Array(value.canonicalBytes)
     }
 
-    private enum Field {
+    enum Field {
         case number(Int)
         case short(Int, UInt64)
         case text(Int)
@@ -113,7 +113,7 @@ struct GoldenTests {
         }
     }
 
-    private static let range: [Field] = [.number(1), .short(2, 10_000), .number(3), .number(4)]
+    static let range: [Field] = [.number(1), .short(2, 10_000), .number(3), .number(4)]
     private static let grant: [Field] = [.bytes(1), .short(2, 32)]
     private static let details: [Field] =
         [.short(1, 11), .text(2), .short(3, 200), .short(4, 200), .number(5), .number(6)]

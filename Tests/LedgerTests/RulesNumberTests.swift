@@ -19,6 +19,7 @@ struct RulesNumberTests {
         3: [26, 27, 28, 52, 53, 54, 71, 72, 73, 74, 96, 97, 98, 110, 111, 112, 113],
         5: [114],
         6: [115],
+        8: [29, 55, 56, 57, 116, 117],
     ]
 
     @Test("An action is refused until its rules are in force", arguments: ActionName.allCases)
@@ -30,6 +31,46 @@ struct RulesNumberTests {
         guard first > 0 else { return }
         let early = try refusal(of: name, rules: first - 1)
         #expect(early?.code == .rulesNotInForce && early?.limit == first)
+    }
+
+    @Test(
+        "Older actions gain their new fields and rights with rules 8",
+        arguments: [7, 8] as [UInt64])
+    func olderActions(rules: UInt64) throws {
+        var ledger = try Inhabited.network(rules: rules)
+        let asked = try ledger.apply(Reserving.reserve(1...2), as: 5, by: "buyer")
+        try ledger.suspend(6)
+        let consented = [
+            SampleNetwork.registration("new", .buyer),
+            .changeKeys(.with { $0.add = [SampleNetwork.grant("new")] }),
+        ].map {
+            $0.consented(
+                by: [key("new")], network: ledger.network, account: .initiative,
+                notAfter: ledger.now)
+        }
+        let recoverable = SampleNetwork.registration("new", .buyer) { $0.allowsRecovery = true }
+        let suspension = Action.suspendAccount(.with { ($0.account, $0.reason) = (5, .other) })
+        let release = Reserving.change(asked) { $0.release = [Reserving.range(1...1)] }
+        let takeover = Action.takeOver(.with { $0.keys = [SampleNetwork.grant("new")] })
+        let heir = Party(account: 6, keys: ["client takeover", "new"])
+        let table: [(Action, Party, RefusalCode)] = [
+            (consented[0], .initiative, .rulesNotInForce),
+            (consented[1], .initiative, .rulesNotInForce),
+            (recoverable, Party(account: 1, keys: ["initiative", "new"]), .rulesNotInForce),
+            (suspension, .initiative, .rulesNotInForce),
+            (release, .initiative, .reservationForeign),
+            (takeover, heir, .accountNotActive),
+        ]
+        for (action, party, code) in table {
+            try ledger.expect(rules < 8 ? code : nil, action, by: party)
+        }
+        try ledger.perform(.approveAccount(.with { $0.account = 6 }), by: .initiative)
+        try ledger.perform(takeover, by: heir)
+        try ledger.suspend(5)
+        // Older programs must compute the same leaves and receipts.
+        #expect(ledger.leaves.keys.count { $0.kind.rawValue > 45 } == (rules < 8 ? 0 : 2))
+        let events = ledger.history.flatMap(\.receipt.events)
+        #expect(events.count { $0.suspensionChanged.account > 0 } == (rules < 8 ? 0 : 3))
     }
 
     /// What the rules say to an action without any field.

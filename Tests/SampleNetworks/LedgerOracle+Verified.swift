@@ -136,7 +136,7 @@ extension LedgerOracle {
         expect(balances.allSatisfy { $0 > 0 })
         expect(balances.reduce(0, +) == supply.founded - supply.burnt, "money appeared or was lost")
         auditPayments()
-        var listed: [SeriesID: UInt64] = [:]
+        var listed = auditSales()
         for (key, offer) in all(.offer, ProtoOfferValue.self) {
             let range = offer.terms.range
             let id = SeriesID(project: ProjectID(range.project), vintage: range.vintage)

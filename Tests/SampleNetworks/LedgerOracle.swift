@@ -29,6 +29,7 @@ package final class LedgerOracle {
         auditVerified()
         auditMoney()
         auditDevices()
+        auditSuspensions()
         auditKeys()
         auditAuthorities()
         return faults

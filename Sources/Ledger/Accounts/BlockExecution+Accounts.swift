@@ -113,6 +113,8 @@ extension BlockExecution {
             try authorise(.devices, for: id)
             let device = DeviceID(action.device)
             var (effective, value) = try requireDevice(device, of: id, "device")
+            // A profile is part of the revision. Its owner may always remove personal data.
+            if !action.root.isEmpty { try requireNotSuspended(device, "device") }
             value.details.profileRoot = action.root
             value.entry = nextIndex.rawValue
             set(value, for: .device(device, effective: effective))

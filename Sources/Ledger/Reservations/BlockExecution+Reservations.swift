@@ -209,16 +209,12 @@ extension BlockExecution {
     }
 
     /// The initiative frees devices from a buyer who stopped paying, unless it is a party (L40).
+    /// It owns no devices, so it can be a party only as the buyer.
     private func mayArbitrate(_ action: ProtoChangeReservation, by id: AccountID) throws -> Bool {
         guard hasRules8, id == .initiative, action.add.isEmpty,
-            let reservation = try reservation(LogIndex(action.reservation)),
-            reservation.buyer != id.rawValue
+            let reservation = try reservation(LogIndex(action.reservation))
         else { return false }
-        // Only given devices count: a buyer could otherwise disqualify it by requesting one.
-        return try !reservation.devices.devices.contains { device in
-            try state.lastRevision(of: device)?.value.owner == id.rawValue
-                && state.assignment(of: device, to: reservation) != nil
-        }
+        return reservation.buyer != id.rawValue
     }
 
     /// What was generated before stays due, so the time that is over is not taken back.
