@@ -35,6 +35,27 @@ extension Defect {
             Defect.change(.routePolicy, &leaves) { (value: inout ProtoRoutePolicy) in
                 value.floor *= 2
             }
+        case .lostSale: leaves.removeAll { $0.key.kind == .sale }
+        default: for leaf in leaves { change(&leaves, given: leaf) }
+        }
+    }
+
+    /// Defects that depend on a sale, a suspension or a pending key.
+    private func change(_ leaves: inout [StateLeaf], given leaf: StateLeaf) {
+        switch (self, leaf.key.kind) {
+        case (.undelivered, .sale):
+            guard let sale = try? ProtoSaleValue(serializedBytes: leaf.value) else { return }
+            Defect.change(.lot, &leaves) { (value: inout ProtoLotValue) in
+                if value.owner == sale.buyer { value.owner = sale.seller }
+            }
+        case (.energyWhileSuspended, .suspension):
+            Defect.change(.deviceMonth, &leaves) { (value: inout ProtoDeviceMonthValue) in
+                value.dayWattHours.append(1)
+            }
+        case (.earlyTakeoverKey, .recovery):
+            Defect.change(.recovery, &leaves) { (value: inout ProtoRecoveryValue) in
+                if value.due > 0 { value.due -= 1 }
+            }
         default: return
         }
     }

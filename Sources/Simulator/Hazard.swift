@@ -72,12 +72,18 @@ package enum Defect: String, CaseIterable, Sendable {
     case lostEnergy = "S13"
     case energyTwice = "S14"
     case lostOffer = "S15"
+    case lostSale = "S15 in escrow"
     case certificateActive = "S16"
     case foundMoney = "S17"
     case burntTooMuch = "S18"
+    case undelivered = "S19"
+    case energyWhileSuspended = "S20"
+    case earlyTakeoverKey = "S21"
     case noProgress = "L1"
     case lostTransaction = "L2"
     case chatter = "L3"
     case starvedObserver = "L4"
     case hoarder = "L5"
+
+    package var rule: String { String(rawValue.prefix { $0 != " " }) }
 }

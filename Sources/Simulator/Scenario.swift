@@ -53,7 +53,7 @@ package struct Scenario: Sendable {
     package var lostDisks: [Int] = []
     /// A client goes from node to node, each time as soon as one has answered.
     package var travels = false
-    /// A school's energy is verified, doubted and sold.
+    /// A school's energy is verified, doubted and sold, and a farm sells through escrow.
     package var sells = false
     package var epochs: [EpochPlan] = []
     /// Instead of those: by transactions.

@@ -24,6 +24,7 @@ package final class Simulation {
     var workload: Workload
     var governor: Governor
     var school: School
+    var farm: Farm = Farm()
     var traveller = Traveller()
     /// How often clients have handed each transaction in.
     var handovers: [Digest: Int] = [:]

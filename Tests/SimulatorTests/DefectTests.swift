@@ -6,6 +6,7 @@ import Testing
 @Suite("Checkers") struct DefectTests {
     private static let ofMarket: Set<Defect> = [
         .lostEnergy, .energyTwice, .lostOffer, .certificateActive, .foundMoney, .burntTooMuch,
+        .lostSale, .undelivered, .energyWhileSuspended, .earlyTakeoverKey,
     ]
 
     private func scenario(_ defect: Defect?) -> Scenario {
@@ -25,7 +26,7 @@ import Testing
     func reported(_ defect: Defect) throws {
         let verdict = try Simulation(scenario(defect)).run()
         #expect(
-            verdict.violations.contains { $0.rule == defect.rawValue },
+            verdict.violations.contains { $0.rule == defect.rule },
             "\(defect): \(verdict.violations)")
     }
 

@@ -118,6 +118,7 @@ extension Auditor {
                 report("S7", "a log entry of block \(header.height) is not of its transaction")
             }
             entries[id] = UInt64(logRoots.size)
+            follow(signed, entry: logRoots.size, at: header.timeMilliseconds / 1_000)
             logRoots.append(entry)
             count(signed)
         }

@@ -10,7 +10,7 @@ extension Auditor {
         var series = ProtoSeriesValue()
         var standing: [Range<UInt64>] = []
         var holes: [Range<UInt64>] = []
-        /// D-RECs that offers name.
+        /// D-RECs that offers and open sales name.
         var offered: UInt64 = 0
         var active: [ClosedRange<UInt64>] = []
         var certificates: [ClosedRange<UInt64>] = []
@@ -43,6 +43,7 @@ extension Auditor {
                 try Auditor.collect(leaf, &axes)
                 try Auditor.collect(leaf, &money)
             }
+            try examineBusiness(leaves, of: node)
         } catch {
             report("S13", "node \(node) has a leaf that cannot be read: \(error)")
         }
@@ -59,14 +60,14 @@ extension Auditor {
         }
     }
 
-    private static func words(_ leaf: Entry) -> [UInt64] {
+    static func words(_ leaf: Entry) -> [UInt64] {
         stride(from: 1, to: leaf.key.count, by: 8).map { start in
             leaf.key[start..<start + 8].reduce(0) { $0 << 8 | UInt64($1) }
         }
     }
 
     private static func collect(_ leaf: Entry, _ axes: inout [AxisID: Axis]) throws {
-        guard let kind = leaf.key.first, [13, 15, 16, 38, 39, 43].contains(kind) else { return }
+        guard let kind = leaf.key.first, [13, 15, 16, 38, 39, 43, 47].contains(kind) else { return }
         let words = words(leaf)
         let id = AxisID(project: words[0], vintage: words.count > 1 ? words[1] : 0)
         switch kind {
@@ -89,6 +90,12 @@ extension Auditor {
             let last = try ProtoCertificateValue(serializedBytes: leaf.value).last
             axes[id, default: Axis()].certificates
                 .append((words[2] - 1) * 1_000 + 1...last * 1_000)
+        case 47:
+            let sale: ProtoSaleValue = try ProtoSaleValue(serializedBytes: leaf.value)
+            for range in sale.ranges where sale.status == .unpaid || sale.status == .paid {
+                let id: AxisID = AxisID(project: range.project, vintage: UInt64(range.vintage))
+                axes[id, default: Axis()].offered += range.last - range.first + 1
+            }
         default:
             let range = try ProtoOfferValue(serializedBytes: leaf.value).terms.range
             let id = AxisID(project: range.project, vintage: UInt64(range.vintage))

@@ -49,6 +49,7 @@ struct Auditor {
     var withdrawnAxis: UInt64 = 0
     /// Energy of all reads that are final, in watt-hours.
     var readEnergy: UInt64 = 0
+    var business: Business = Business()
     var nodes: [NodeView]
 
     /// What is known of a process from outside.
