@@ -30,13 +30,19 @@ extension ProofStatement {
     /// A sentence for each thing that a reader might wrongly take as proved.
     package var limits: [String] {
         guard subject.hasEnergy else { return [] }
-        let general = "A proof cannot show that no other range has the same energy."
+        return depthLimits + [
+            "A proof of D-RECs omits reviews and suspensions of accounts and devices.",
+            "A proof cannot show that no other range has the same energy.",
+        ]
+    }
+
+    private var depthLimits: [String] {
         switch depth {
-        case .readings: return [general]
+        case .readings: return []
         case .issuance:
             return [
                 "This file stops at the entries that issued the energy. It shows no readings, "
-                    + "devices or dates of generation; proofs of smaller ranges do.", general,
+                    + "devices or dates of generation; proofs of smaller ranges do."
             ]
         case .holdings, .totals:
             let frozen = unlocated.sorted { $0.key < $1.key }.map { series, energy in
@@ -46,8 +52,7 @@ extension ProofStatement {
             return frozen + [
                 "This file shows only the present state. It shows no readings, earlier owners, "
                     + "attestors, or registry numbers of redeemed D-RECs; "
-                    + "proofs of smaller ranges do.",
-                general,
+                    + "proofs of smaller ranges do."
             ]
         }
     }

@@ -63,14 +63,22 @@ def event(entry, name):
     return found[0] if len(found) == 1 else None
 
 
+def has_seventh_field(body, events):
+    """Whether an older action or event has a field or a value of the seventh version."""
+    fields = [("register_account", "allows_recovery"), ("register_account", "consent"), ("change_keys", "consent"),
+              ("suspend_account", "reason")]
+    return any(body[action] and body[action][name] for action, name in fields) \
+        or any(told["lots_moved"] and 9 <= told["lots_moved"]["action"] <= 11 for told in events)
+
+
 def version_of(entry):
     """The first version of proof files that knows all of an entry."""
     body, events = entry["body"], entry["receipt"]["events"]
     is_cancelled = any((told["certificates_moved"] or {}).get("status") == 5 for told in events)
+    found = [7 if has_seventh_field(body, events) else 1]
     if is_cancelled or has_sixth_field(BODY, body) or has_sixth_field(RECEIPT, entry["receipt"]):
-        return 6
+        found.append(6)
     changed = (body["set_parameters"] or {}).get("parameters") or {}
-    found = [1]
     for message, values in (("TransactionBody", body), ("Parameters", changed), *(("Event", told) for told in events)):
         found += [version for name, version in SINCE[message].items() if values.get(name)]
     if any(issue["reservation"] for told in events if told["energy_placed"]

@@ -128,6 +128,7 @@ class Standing:
             yield (f"{total} Wh of DREC{project}-{vintage} are frozen, and this file does not show where. "
                    "So it counts these D-RECs as doubted; the node and smaller proofs can tell.")
         yield from LIMITS[self.depth]
+        yield "A proof of D-RECs omits reviews and suspensions of accounts and devices."
         yield "A proof cannot show that no other range has the same energy."
 
     def standing_lines(self):

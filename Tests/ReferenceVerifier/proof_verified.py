@@ -9,6 +9,7 @@ from proof_axes import (
     EPOCH, LAST_SECOND, Movement, appended, check_moved, check_range, check_runs, common, created_as, event, joined,
     missing, movement, parts_of, ranges, run_with, sides_of, span_of)
 from proof_pieces import ACCOUNT, MESSAGES, decode, need, numbers, u64
+from proof_sales import INITIATIVE, sale_movement
 
 ATTESTING = 16
 # As in `verify_proofs.ROLES`. Who takes another's attestation back does so as an admin.
@@ -36,6 +37,8 @@ def role_for(entry):
     if action == "revoke_attestation":
         is_own = body[action]["attestor"] == body["account"]
         return (ATTESTING, True) if is_own else (1, False)
+    if action == "settle_sale":
+        return (1 if body["account"] == INITIATIVE else 8), False
     role = ROLES.get(action, 0)
     return role, role == ATTESTING
 
@@ -119,6 +122,8 @@ class VerifiedEnergy:
         """What an event of an entry may do."""
         index, account, name = entry["index"], entry["body"]["account"], entry["actions"][0]
         body = entry["body"][name]
+        if name in ("open_sale", "settle_sale"):
+            return sale_movement(entry, change, self.by_index)
         if name == "offer":
             need(body["range"], "no range")
             before = {lot["status"] for lot in change["consumed"]}

@@ -3,7 +3,7 @@
 Sources/drec/Manual/Proof-format.md and the .proto files alone. The steps are here; proof_pieces.py has what
 files are made of, proof_axes.py what entries did with energy and D-RECs, proof_verified.py what verified energy needs
 besides, proof_standing.py the D-RECs' standing, proof_disclosed.py fields of profiles, proof_fields.py the
-messages' fields.
+messages' fields, proof_sales.py escrow and consents.
 
     verify_proofs.py FILE --genesis genesis.json [--require-witness K] [--min-checkpoint FILE]
 
@@ -19,6 +19,7 @@ import sys
 import urllib.parse
 
 import proof_disclosed
+import proof_sales
 import proof_standing
 import proof_verified
 from proof_axes import (
@@ -36,7 +37,7 @@ MEDIA_TYPES = [f"application/vnd.drec.proof.v{place + 1}+json" for place in rang
 # What an action needs a signer for: admin 1, devices 2, metering 4, trading 8.
 ROLES = {"submit_reads": 4, "withdraw_reads": 4, "mint": 4, "trade": 8, "redeem": 8, "retire": 8, "reserve": 8,
          "register_account": 1, "change_delegation": 1, "register_devices": 2, "update_device": 2, "close_device": 2,
-         "hand_over_meter": 2, "commit_profile": 2}
+         "hand_over_meter": 2, "commit_profile": 2, "open_sale": 8}
 ACTIONS = [name for number, (name, _) in BODY.items() if number >= 16]
 
 
@@ -258,8 +259,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                  and receipt["time"] <= seconds, "a receipt of another moment")
             last_index, last_height = entry["index"], receipt["height"]
         # The sixth version may be needed for leaves instead, which the lineage step checks.
-        need(self.version in (6, max([1, *(entry["version"] for entry in self.entries)])),
-             "not the first version that knows all of it")
+        needed = max([1, *(entry["version"] for entry in self.entries)])
+        need(self.version in (needed, max(needed, 6)), "not the first version that knows all of it")
 
     def check_signatures(self):
         for entry in self.entries:
@@ -271,6 +272,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             for key, signature in zip(keys, entry["signatures"]):
                 need(is_signed_as("drec/transaction/v1", signature, key, entry["raw"]),
                      "a signature that is none")
+            proof_sales.check_consent(entry)
 
     def check_state(self):
         kinds = {2: ("account", 8), 3: ("key", 32), 4: ("delegation", 16), 5: ("device", 16),
@@ -370,7 +372,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         if self.kind in ("account", "device"):
             self.ranges = []
             self.check_origin()
-            need(self.version < 6 or any(entry["version"] == 6 for entry in self.entries)
+            need(self.version != 6 or any(entry["version"] == 6 for entry in self.entries)
                  or self.kind == "device" and has_sixth_field(DEVICE, self.leaf(self.leaf_key, DEVICE)),
                  "not the first version that knows all of it")
         pending, self.retired = [], []

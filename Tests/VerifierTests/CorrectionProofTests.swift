@@ -242,7 +242,7 @@ struct CorrectionProofTests {
         #expect(file.depth == depth && file.bytes.count < 20_000)
         let statement = try #require(plant.chain.report(file.bytes).statement)
         #expect(statement.worst?.verdict == .redeemed && statement.kilowattHours == 165)
-        #expect(statement.limits.count == 2 && statement.projects.map(\.country) == ["ZAF"])
+        #expect(statement.limits.count == 3 && statement.projects.map(\.country) == ["ZAF"])
         try plant.chain.keep(file.bytes, as: "\(depth)", in: "large")
         #expect(try plant.chain.proof(7, 7).reads.count == 7)
         try plant.chain.remove()

@@ -271,8 +271,8 @@ struct ForgeryTests {
         #expect(chain.report(honest).holds, "\(chain.report(honest).lines)")
         try defect.make(&forger)
         let forged = try forger.file().bytes
-        try keep(honest, "holds without a defect", chain)
-        try keep(forged, "\(defect.step.rawValue) \(defect.name)", chain)
+        try Self.keep(honest, "holds without a defect", chain)
+        try Self.keep(forged, "\(defect.step.rawValue) \(defect.name)", chain)
         let report = chain.report(forged)
         let failed = report.lines.filter { $0.verdict == .fails }.map(\.step)
         #expect(failed == [defect.step], "\(defect.name): \(report.lines)")
@@ -281,7 +281,7 @@ struct ForgeryTests {
     }
 
     /// Keeps a file for verifiers in other languages, where the environment names a folder.
-    private func keep(_ bytes: [UInt8], _ name: String, _ chain: ProofChain) throws {
+    static func keep(_ bytes: [UInt8], _ name: String, _ chain: ProofChain) throws {
         guard let folder = ProcessInfo.processInfo.environment["DREC_PROOFS"] else { return }
         try FileManager.default.createDirectory(
             atPath: folder, withIntermediateDirectories: true)

@@ -3,7 +3,8 @@ import { H, ZERO, bigAt, hex, isEqual, isSignedAs, joined, need, order, u64 }
   from "./bytes.js";
 import { ATTESTING, NO_ROLE, ROLES, roleOf } from "./kinds.js";
 import {
-  ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, decode, hasSixthField, onlyEvent, versionOf,
+  ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, consentPayload, decode, hasSixthField, onlyEvent,
+  versionOf,
 } from "./messages.js";
 import { rangeOf } from "./proof-file.js";
 import { isInLog, isInState } from "./trees.js";
@@ -65,6 +66,18 @@ export async function checkSignatures(entries, network) {
       "drec/transaction/v1", signatures[place], key, rawBody)));
     need(valid.every(Boolean), `entry #${index} is not signed by its named signers`);
   }));
+  await Promise.all(entries.filter(({ body }) => body.register_account?.consent).map(checkConsent));
+}
+
+/** Each key that an account is registered with has signed its consent, which had not expired. */
+async function checkConsent(entry) {
+  const { keys, consent } = entry.body.register_account;
+  const reason = `entry #${entry.index} lacks its new keys' consent`;
+  need(keys.length === consent.signatures.length && entry.receipt.time <= consent.notAfter, reason);
+  const payload = consentPayload(entry);
+  for (const [at, { publicKey }] of keys.entries()) {
+    need(await isSignedAs("drec/consent/v1", consent.signatures[at], publicKey, payload), reason);
+  }
 }
 
 // Number to name and bytes of an id.

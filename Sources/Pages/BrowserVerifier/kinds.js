@@ -21,6 +21,7 @@ export const FORMATS = [
   },
   { TransactionBody: [115], Parameters: [], Event: [] },
   { TransactionBody: [], Parameters: [], Event: [] },
+  { TransactionBody: [116, 117], Parameters: [], Event: [33, 34, 35, 36, 37] },
 ];
 
 /** The fields that the sixth version added to other messages, by number. */
@@ -31,6 +32,7 @@ export const SIXTH_FIELDS = {
   VerificationValue: [12, 13, 14],
 };
 
+export const INITIATIVE = 1n;
 const [ADMIN, DEVICES, METERING, TRADING] = [1, 2, 4, 8];
 export const [NO_ROLE, ATTESTING] = [0, 16];
 /** What an action needs a signer for. */
@@ -38,6 +40,7 @@ export const ROLES = {
   submit_reads: METERING, withdraw_reads: METERING, mint: METERING, submit_evidence: METERING,
   trade: TRADING, redeem: TRADING, retire: TRADING, reserve: TRADING, offer: TRADING,
   withdraw_offer: TRADING, reduce_offer: TRADING, buy: TRADING, request_certificates: TRADING,
+  open_sale: TRADING, settle_sale: TRADING,
   register_account: ADMIN, change_delegation: ADMIN, revoke_attestation: ADMIN,
   register_devices: DEVICES, update_device: DEVICES, close_device: DEVICES,
   hand_over_meter: DEVICES, replace_meter: DEVICES, commit_profile: DEVICES,
@@ -47,6 +50,7 @@ export const ROLES = {
 
 export function roleOf({ action, body }) {
   if (action === "commit_profile" && body.commit_profile.device === 0n) return ADMIN;
+  if (action === "settle_sale" && body.account === INITIATIVE) return ADMIN;
   if (action === "revoke_attestation" && body.revoke_attestation.attestor === body.account) {
     return ATTESTING;
   }

@@ -130,10 +130,14 @@ const CANCELLED = 5;
 
 /** The first version of proof files that knows all of an entry. */
 export function versionOf({ action, body, receipt }) {
-  if (hasSixthField(BODY, body) || hasSixthField(RECEIPT, receipt)
-    || receipt.events.some((event) => event.certificatesMoved?.status === CANCELLED)) return 6;
-  const { rules, expectationSigmasPpm } = body.set_parameters?.parameters ?? {};
   const versions = [1, BROUGHT.TransactionBody[action] ?? 1];
+  if (hasSixthField(BODY, body) || hasSixthField(RECEIPT, receipt)
+    || receipt.events.some((event) => event.certificatesMoved?.status === CANCELLED)) {
+    versions.push(6);
+  }
+  if (body[action]?.consent || body.register_account?.allowsRecovery
+    || body.suspend_account?.reason) versions.push(7);
+  const { rules, expectationSigmasPpm } = body.set_parameters?.parameters ?? {};
   if (rules > 0n) versions.push(BROUGHT.Parameters.rules);
   if (expectationSigmasPpm > 0n) versions.push(BROUGHT.Parameters.expectationSigmasPpm);
   for (const event of receipt.events) {
@@ -141,6 +145,8 @@ export function versionOf({ action, body, receipt }) {
     versions.push(BROUGHT.Event[name] ?? 1);
     if (event.energyPlaced?.issues.some((issue) => issue.reservation > 0n)) versions.push(3);
     if (event.lotsMoved !== null && isOfMarket(event.lotsMoved)) versions.push(4);
+    // Escrow, delivery and cancellation.
+    if ([9, 10, 11].includes(event.lotsMoved?.action)) versions.push(7);
   }
   return Math.max(...versions);
 }
@@ -162,6 +168,29 @@ export function encodeAuthorities(authorities) {
   return joined(...authorities.map((authority) => framed(1, joined(
     Uint8Array.of(8), encodedVarint(authority.account), framed(2, authority.name),
     framed(3, authority.voteKey), framed(4, authority.tlsKey), framed(5, authority.logKey)))));
+}
+
+/** The bytes that the new keys of a registration sign as their consent. */
+export function consentPayload({ body, rawBody }) {
+  const action = rawField(rawBody, 40n).content;
+  // The consent is the action's last field.
+  const unsigned = action.subarray(0, rawField(action, 10n).start);
+  const numbers = [[3n, body.account], [5n, body.register_account.consent.notAfter]]
+    .filter(([, value]) => value > 0n).flatMap(([field, value]) => [field << 3n, value]);
+  return joined(framed(2, body.network),
+    ...[...numbers, (40n << 3n) | 2n, BigInt(unsigned.length)].map(encodedVarint), unsigned);
+}
+
+/** The offset and the content of a field that a canonical message is known to have. */
+function rawField(raw, field) {
+  const reader = { raw, at: 0 };
+  for (;;) {
+    const start = reader.at;
+    const [tag, value] = [varint(reader), varint(reader)];
+    const end = reader.at + ((tag & 7n) === 2n ? Number(value) : 0);
+    if (tag >> 3n === field) return { start, content: raw.subarray(reader.at, end) };
+    reader.at = end;
+  }
 }
 
 function framed(field, content) {

@@ -1,5 +1,6 @@
 // What entries did to lots, each found consistent in itself: a part of step 9.
 import { need } from "./bytes.js";
+import { INITIATIVE } from "./kinds.js";
 import { onlyEvent } from "./messages.js";
 import { withdrawalOf, withdraws } from "./mints.js";
 import { ascending, common, count, covers, joinedRanges, meetings, runOf } from "./ranges.js";
@@ -9,6 +10,7 @@ const FREE = [ACTIVE, LOCKED];
 /** What a receipt calls an action, by its number. */
 const ACTIONS_OF_LOTS = [
   null, "trade", "redeem", "retire", "offer", "withdrawOffer", "sell", "request", "release",
+  "escrow", "deliver", "cancelSale",
 ];
 
 /** The movements of an entry: one, or those that it made one after the other. */
@@ -152,8 +154,29 @@ function ruleOf(replay, entry, event, consumed, created) {
       if (!retired.every((range) => covers(runOf(value), range))) return null;
       return { ranges: ascending(retired), before: [LOCKED], status: RETIRED };
     default:
-      return null;
+      return escrowRule(replay, entry, event, consumed);
   }
+}
+
+/** As `ruleOf`, for escrow and its end. Deadlines rest on the quorum's word. */
+function escrowRule(replay, { index, action, body }, event, consumed) {
+  const [signer, value, movement] = [body.account, body[action], ACTIONS_OF_LOTS[event.action]];
+  if (action === "open_sale" && movement === "escrow") {
+    return { ranges: ascending(value.ranges), from: signer, before: [ACTIVE], status: LISTED };
+  }
+  if (action !== "settle_sale") return null;
+  const delivers = value.step === 2 && movement === "deliver";
+  if (!delivers && !(value.step === 3 && movement === "cancelSale")) return null;
+  const opening = replay.entries.get(value.sale);
+  need(opening?.action === "open_sale" && opening.index < index,
+    `entry #${index}: entry #${value.sale} opened no sale`);
+  const { account: seller, open_sale: { buyer, ranges } } = opening.body;
+  need([seller, buyer, INITIATIVE].includes(signer) && !(delivers && signer === buyer),
+    `entry #${index}: A${signer} may not settle the sale this way`);
+  need(consumed.every((lot) => lot.entry === opening.index),
+    `entry #${index}: these lots were not in the sale's escrow`);
+  return { ranges: ascending(ranges), from: seller, to: delivers ? buyer : seller,
+    before: [LISTED], status: ACTIVE };
 }
 
 /** What a seller gets back of an offer is one range. */

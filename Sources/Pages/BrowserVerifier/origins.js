@@ -32,7 +32,7 @@ export function proveDevice(replay, state) {
 
 /** The proof of an account or a device is of the sixth version only if it has a field of it. */
 export function needVersionOfOrigin({ version, entries, device }) {
-  need(version < 6 || [...entries.values()].some((entry) => versionOf(entry) === 6)
+  need(version !== 6 || [...entries.values()].some((entry) => versionOf(entry) === 6)
     || (device !== undefined && hasSixthField(DEVICE, device)),
   "an older version of the format can express all of this");
 }

@@ -13,7 +13,10 @@ const DEPTH_LIMITS = {
     + "owners, attestors, or registry numbers of redeemed D-RECs; proofs of smaller ranges do.")],
 };
 DEPTH_LIMITS.totals = DEPTH_LIMITS.holdings;
-const GENERAL_LIMIT = new Phrase("A proof cannot show that no other range has the same energy.");
+const GENERAL_LIMITS = [
+  new Phrase("A proof of D-RECs omits reviews and suspensions of accounts and devices."),
+  new Phrase("A proof cannot show that no other range has the same energy."),
+];
 
 export const ACCOUNT_KINDS = [
   "unknown", "initiative", "authority", "developer", "aggregator", "buyer", "intermediary",
@@ -108,7 +111,7 @@ function limitsOf({ unlocated, depth }) {
     + "So it counts these D-RECs as doubted; the node and smaller proofs can tell.",
     { total, series: `DREC${project}-${vintage}` }));
   const distinct = new Map(frozen.map((limit) => [limit.english, limit]));
-  return [...distinct.values(), ...DEPTH_LIMITS[depth], GENERAL_LIMIT];
+  return [...distinct.values(), ...DEPTH_LIMITS[depth], ...GENERAL_LIMITS];
 }
 
 /** The steps in their order, with one of those that an entry did to neighbours. */

@@ -79,6 +79,7 @@ const LABELS = {
   retire: tr("Withdrawn without a claim"), offer: tr("Offered"),
   withdrawOffer: tr("Taken off the market"), sell: tr("Sold"),
   request: tr("Requested from a registry"), release: tr("Refused or cancelled by the registry"),
+  escrow: tr("Put into escrow"), deliver: tr("Delivered"), cancelSale: tr("Sale cancelled"),
 };
 
 export function labelOf(word) {

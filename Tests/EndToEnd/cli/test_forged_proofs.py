@@ -110,5 +110,6 @@ class ForgedVerifiedEnergyTests(ForgedProofTests):
                 [sys.executable, "-B", verify_proofs.__file__, paths[0], "--genesis", paths[1]], capture_output=True,
                 encoding="utf-8", timeout=processes.PATIENCE)
             self.assertEqual(result.stdout.splitlines()[len(verify_proofs.STEPS):],
-                             [*lines, "A proof cannot show that no other range has the same energy."], result)
+                             [*lines, "A proof of D-RECs omits reviews and suspensions of accounts and devices.",
+                              "A proof cannot show that no other range has the same energy."], result)
             self.assertEqual(result.returncode, 0)

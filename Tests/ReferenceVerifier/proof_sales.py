@@ -1,0 +1,60 @@
+"""Version 7, for the verifier in Python: sales in escrow and the consent of new keys."""
+
+from proof_axes import Movement, ranges
+from proof_pieces import is_signed_as, need, varint
+
+INITIATIVE = 1
+ACTIVE, LISTED = 1, 2
+DELIVER, CANCEL = 2, 3
+
+
+def sale_movement(entry, change, by_index):
+    """The movement that an `open_sale` or a `settle_sale` permits."""
+    body = entry["body"]
+    signer, settled = body["account"], body["settle_sale"]
+    if not settled:
+        return Movement(9, ranges(body["open_sale"]["ranges"]), signer, {ACTIVE}, LISTED)
+    opening = by_index.get(settled["sale"])
+    need(opening and opening["index"] < entry["index"] and opening["actions"] == ["open_sale"], "no sale")
+    seller, sale = opening["body"]["account"], opening["body"]["open_sale"]
+    need(all(lot["entry"] == opening["index"] for lot in change["consumed"]), "lots outside the sale's escrow")
+    need(signer in (seller, sale["buyer"], INITIATIVE), "settled by a stranger")
+    if settled["step"] == CANCEL:
+        return Movement(11, ranges(sale["ranges"]), seller, {LISTED}, ACTIVE)
+    need(settled["step"] == DELIVER and signer != sale["buyer"], "not delivered by the seller or the initiative")
+    return Movement(10, ranges(sale["ranges"]), seller, {LISTED}, ACTIVE, sale["buyer"])
+
+
+def raw_fields(raw):
+    """The fields of a canonical message, as pairs of a number and an integer or bytes."""
+    at = 0
+    while at < len(raw):
+        tag, at = varint(raw, at)
+        value, at = varint(raw, at)
+        if tag & 7 == 2:
+            value, at = raw[at:at + value], at + value
+        yield tag >> 3, value
+
+
+def encoded(fields):
+    """The inverse of `raw_fields`. Omits integers that are 0."""
+    def integer(value):
+        return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + integer(value >> 7)
+
+    return b"".join(integer(number << 3) + integer(value) if isinstance(value, int)
+                    else integer(number << 3 | 2) + integer(len(value)) + value
+                    for number, value in fields if value != 0)
+
+
+def check_consent(entry):
+    """If a registration has a consent, each of its keys signed it, and it had not expired."""
+    body = entry["body"]
+    if not body["register_account"] or not body["register_account"]["consent"]:
+        return
+    keys, consent = body["register_account"]["keys"], body["register_account"]["consent"]
+    need(len(keys) == len(consent["signatures"]), "a consent of another number of keys")
+    need(entry["receipt"]["time"] <= consent["not_after"], "an expired consent")
+    action = encoded(field for field in raw_fields(dict(raw_fields(entry["raw"]))[40]) if field[0] != 10)
+    payload = encoded([(2, body["network"]), (3, body["account"]), (5, consent["not_after"]), (40, action)])
+    for key, signature in zip(keys, consent["signatures"]):
+        need(is_signed_as("drec/consent/v1", signature, key["public_key"], payload), "a key that did not consent")
