@@ -128,6 +128,9 @@ let package = Package(
             ], swiftSettings: house),
         // What SQLite can be told from C only.
         .target(name: "CStorage", dependencies: [sqlite]),
+        // Re-encodes photos with libturbojpeg, and reads their orientation with libexif.
+        .target(
+            name: "CPhotos", linkerSettings: [.linkedLibrary("turbojpeg"), .linkedLibrary("exif")]),
         .target(
             name: "Wire", dependencies: [protobuf],
             exclude: [
@@ -207,15 +210,20 @@ let package = Package(
                 .embedInCode("Styles/graphics.css"), .embedInCode("Styles/tables.css"),
                 .embedInCode("Styles/forms.css"), .embedInCode("Styles/navigation.css"),
                 .embedInCode("Styles/components.css"), .embedInCode("Styles/phone.css"),
-                .embedInCode("Styles/print.css"),
+                .embedInCode("Styles/market.css"), .embedInCode("Styles/print.css"),
             ],
+            swiftSettings: house),
+        // The market's cards and filters, which public pages and the portal share.
+        .target(
+            name: "MarketViews",
+            dependencies: ["Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Markup"],
             swiftSettings: house),
         .target(
             name: "Pages",
             dependencies: [
                 "Localization", "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier",
                 "Gateway",
-                "Markup", hummingbird, httpTypes, nioCore,
+                "Markup", "MarketViews", hummingbird, httpTypes, nioCore,
             ],
             exclude: ["Map/make-world.py"],
             resources: [
@@ -283,7 +291,8 @@ let package = Package(
                 "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
                 "Workflows",
                 "Markup",
-                "CSodium", "CZxcvbn", crypto, grdb, hummingbird, httpTypes, lifecycle, logging,
+                "MarketViews", "CPhotos", "CSodium", "CZxcvbn", crypto, grdb, hummingbird,
+                httpTypes, lifecycle, logging,
                 nioCore,
                 nioPosix, protobuf, subprocess, system,
             ], swiftSettings: house),

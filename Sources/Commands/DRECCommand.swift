@@ -8,6 +8,7 @@ public enum Program {
         FirstProcess.hearSignals()
         drec_storage_stop_counting_memory()
         do {
+            try PortalWorker.encodePhotoIfRequested()
             if PortalWorker.isRequested { return try await PortalWorker.run() }
             var command = try await DRECCommand.asyncParseAsRoot()
             guard var verb = command as? any AsyncParsableCommand else { return try command.run() }
@@ -57,7 +58,7 @@ struct DRECCommand: AsyncParsableCommand {
                 name: "Attestation and sales",
                 subcommands: [
                     VerificationCommand.self, EACCommand.self, MarketCommand.self,
-                    UnitsCommand.self,
+                    UnitsCommand.self, PageCommand.self, SaleCommand.self, DocumentCommand.self,
                 ]),
             CommandGroup(
                 name: "Audit",

@@ -9,6 +9,8 @@ package import Wire
 package protocol LedgerGateway: Sendable {
     /// The network's name, hash and founding document.
     var network: NetworkIdentity { get }
+    var documents: (any DocumentGateway)? { get }
+    var market: (any MarketGateway)? { get }
 
     func status() async throws -> NodeStatus
     /// What operators ask.

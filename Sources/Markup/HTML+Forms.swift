@@ -8,6 +8,10 @@ extension HTML {
             case input(HTML)
             /// Values and their names.
             case choice([(value: String, name: String)])
+            case paragraphs(rows: Int)
+            /// Sends `yes` first if it is ticked, and always `no`.
+            case check
+            case files(accept: String)
         }
 
         package let name: String
@@ -50,32 +54,45 @@ extension HTML {
             notes.isEmpty ? .empty : " aria-describedby=\"\(notes.joined(separator: " "))\""
         // Browsers go to the first one that is wrong, also where it is far down the page.
         let wrong: HTML = isWrong ? " aria-invalid=\"true\" autofocus" : .empty
-        var control: HTML
-        switch field.control {
-        case .input(let type):
-            let list: HTML = field.suggestions.isEmpty ? .empty : " list=\"\(id)-list\""
-            control = """
-                <input id="\(id)" name="\(field.name)" type="\(type)" value="\(field.value)" \
-                autocomplete="\(field.completion)"\(required)\(described)\(wrong)\(list)>
-                """
-            if !field.suggestions.isEmpty {
-                let options = field.suggestions.map { "<option value=\"\($0)\">" as HTML }
-                control += "<datalist id=\"\(id)-list\">\(options)</datalist>"
-            }
-        case .choice(let choices):
-            let options = options(choices, selected: field.value)
-            control = """
-                <select id="\(id)" name="\(field.name)"\(required)\(described)\(wrong)>\(options)\
-                </select>
-                """
-        }
+        var control: HTML = control(of: field, id: id, "\(required)\(described)\(wrong)")
         if !field.hint.isEmpty {
             control += "<p class=\"hint\" id=\"\(id)-hint\">\(field.hint)</p>"
         }
         if let problem = field.problem {
             control += "<p class=\"problem\" id=\"\(id)-problem\">\(problem)</p>"
         }
+        if case .check = field.control { return "<div class=\"field\">\(control)</div>\n" }
         return "<div class=\"field\"><label for=\"\(id)\">\(field.label)</label>\(control)</div>\n"
+    }
+
+    private static func control(of field: FormField, id: String, _ marks: HTML) -> HTML {
+        let name: HTML = "id=\"\(id)\" name=\"\(field.name)\""
+        switch field.control {
+        case .input(let type):
+            let options: [HTML] = field.suggestions.map { "<option value=\"\($0)\">" }
+            let list: HTML = options.isEmpty ? .empty : " list=\"\(id)-list\""
+            let input: HTML = """
+                <input \(name) type="\(type)" value="\(field.value)" \
+                autocomplete="\(field.completion)"\(marks)\(list)>
+                """
+            return options.isEmpty
+                ? input : "\(input)<datalist id=\"\(id)-list\">\(options)</datalist>"
+        case .choice(let choices):
+            return "<select \(name)\(marks)>\(options(choices, selected: field.value))</select>"
+        case .paragraphs(let rows):
+            return """
+                <textarea \(name) rows="\(rows)" dir="auto" autocomplete="\(field.completion)"\
+                \(marks)>\(HTML(lines: field.value))</textarea>
+                """
+        case .check:
+            return """
+                <label class="choice"><input \(name) type="checkbox" value="yes"\(marks)\
+                \(field.value == "yes" ? " checked" : "")> \(field.label)</label>\
+                \(hidden(field.name, "no"))
+                """
+        case .files(let accept):
+            return "<input \(name) type=\"file\" accept=\"\(accept)\" multiple\(marks)>"
+        }
     }
 
     /// - Parameter form: its name, where a page has several.

@@ -11,7 +11,7 @@ package enum Stylesheet {
             PackageResources.base_css, PackageResources.parts_css, PackageResources.graphics_css,
             PackageResources.tables_css, PackageResources.forms_css,
             PackageResources.navigation_css, PackageResources.components_css,
-            PackageResources.phone_css, PackageResources.print_css,
+            PackageResources.market_css, PackageResources.phone_css, PackageResources.print_css,
         ].joined())
 
     /// Its URL, which changes with its content, so that a new page never gets an old style.

@@ -11,7 +11,7 @@ package import Store
 /// A node's parts, joined: what answers outsiders, and the services that drive the chain and keep
 /// the connections.
 package struct DRECNode: Sendable {
-    package let gateway: NodeGateway
+    package private(set) var gateway: NodeGateway
     package let driver: ReplicaDriver
     /// Nil where the node is its whole network.
     package let peering: PeeringService?
@@ -21,6 +21,7 @@ package struct DRECNode: Sendable {
     /// Nil where there is nobody to hear from.
     package let erasures: ErasureFollower?
     package let health: NodeHealth
+    private let documentMailbox: DocumentMailbox
 
     /// Transactions that were received and are not final yet.
     package var pendingTransactions: Int { gateway.inbox.pendingCount }
@@ -71,6 +72,7 @@ package struct DRECNode: Sendable {
             network: genesis.hash, inbox: inbox, checked: checked, store: store,
             questions: questions, shelf: shelf, erasures: mailbox, audience: audience,
             logger: logger)
+        documentMailbox = reception.documents
         peering = try peers.map {
             try DRECNode.peering(
                 $0, genesis, try store.authorities(), reception, version, environment, logger)
@@ -107,6 +109,19 @@ package struct DRECNode: Sendable {
             word: try authority?.word?.resolved(in: store.authorities()), peers: peers,
             peering: peering, inbox: inbox, checked: checked, signers: signers, exchange: exchange,
             health: health, environment: environment, logger: logger)
+    }
+
+    /// Adds documents and the market to the gateway. Call it before the gateway is handed out.
+    package mutating func addDocuments(_ settings: DocumentSettings, logger: Logger)
+        -> DocumentService
+    {
+        let key: PublicKey? = gateway.audience.source ?? driver.peers?.tlsKey.publicKey
+        let vault: DocumentVault = DocumentVault(
+            gateway: gateway, settings: settings, mailbox: documentMailbox,
+            node: key?.words ?? .zero, acceptsUploads: peering == nil || follower != nil)
+        let market: Marketplace = Marketplace(vault)
+        (gateway.documents, gateway.market) = (vault, market)
+        return DocumentService(vault: vault, market: market, logger: logger)
     }
 
     private static func peering(

@@ -12,6 +12,10 @@ package protocol HostLedger: Sendable {
     /// The accounts with a seat among the authorities.
     func members() async throws -> Set<AccountID>
 
+    func search(_ query: MarketQuery) async throws -> MarketResults
+
+    func page(_ number: LogIndex) async throws -> MarketListing?
+
     /// Whether transactions cannot become final now.
     func isStalled() async throws -> Bool
 }

@@ -12,6 +12,9 @@ package struct HostNode: Sendable {
     /// The roots of all erased profiles; nil if there are still as many as the argument says.
     let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
     let devicesWithProfiles: @Sendable (Set<Digest>) async throws -> [Device]
+    /// An owner's devices, each with the fields of its profile that prefill a project page.
+    package var deviceProfiles: @Sendable (AccountID) async throws -> [DeviceID: [String: String]] =
+        { _ in [:] }
 
     /// - Parameter catchUp: returns when the node has every block that was final at the call, and
     ///   throws if too few authorities answer.

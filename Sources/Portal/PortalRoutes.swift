@@ -53,6 +53,7 @@ package struct PortalRoutes: Sendable {
             }
         }
         addTrading(to: router)
+        addSales(to: router)
         addReviews(to: router)
         addAccounts(to: router)
         addNotifications(to: router)
@@ -84,7 +85,14 @@ package struct PortalRoutes: Sendable {
         open(.get, "/my/code", router) { _, _ in .page(LoginView().code) }
         open(.post, "/my/code", router) { try await pages.confirm($0, cookie(of: $1)) }
         open(.get, "/my/register", router) { _, _ in try await apply.page() }
-        open(.post, "/my/register", router) { form, _ in try await apply.apply(form) }
+        router.post("/my/register") { request, _ in
+            try await answer(request) { _ in
+                try await FileForm.receive(request, limit: CompanyPapers.byteLimit, apply.apply)
+            }
+        }
+        let move: MovePages = MovePages(routes: self)
+        open(.get, RouterPath(MovePages.path), router) { _, _ in move.page() }
+        open(.post, RouterPath(MovePages.path), router) { form, _ in try await move.request(form) }
         open(.get, "/my/recover", router) { _, _ in recovery.page() }
         open(.post, "/my/recover", router) { form, _ in try await recovery.recover(form) }
         router.get("/my/login") { request, _ in
@@ -222,14 +230,16 @@ package struct PortalRoutes: Sendable {
                 ).response(for: nil, isSecure: isSecure)
             }
             let cookie = cookie(of: request)
-            let isAlwaysOpen = ["/my/leave", HelpView.path, EmailPage.confirmationPath]
-                .contains(request.uri.path)
+            let isAlwaysOpen = [
+                "/my/leave", HelpView.path, EmailPage.confirmationPath, ReportPage.path,
+            ]
+            .contains(request.uri.path)
             if let cookie { visitor = try await self.visitor(cookie) }
             if visitor == nil, let cookie, !isAlwaysOpen,
                 let application = try await authenticator.application(cookie)
             {
-                let address: String? = try await unconfirmedAddress(of: application.publicKey)
-                answer = .page(ApplicationView.status(of: application, unconfirmed: address))
+                answer = try await ApplyPages(routes: self).status(
+                    of: application, cookie, at: request.uri.path)
             } else if let visitor, visitor.needsSecond, !visitor.hasSecond,
                 !isAlwaysOpen, request.uri.path != SettingsModel.path
             {

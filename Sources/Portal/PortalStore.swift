@@ -76,6 +76,9 @@ package struct PortalStore: Sendable {
                 try db.execute(sql: change)
             }
         }
+        migrator.registerMigration("14: papers, reports, basket") { db in
+            for change in paperTables + [reportTable, basketTable] { try db.execute(sql: change) }
+        }
         return migrator
     }
 

@@ -15,14 +15,19 @@ package struct ProfileStore: Sendable {
     ///
     /// - Throws: ``RegistryError``.
     package init(path: String) throws {
+        queue = try ProfileStore.open(path, ProfileStore.migrator)
+    }
+
+    /// Opens a private file whose deleted contents are overwritten.
+    static func open(_ path: String, _ migrator: DatabaseMigrator) throws -> DatabaseQueue {
         ProfileStore.makePrivate(path)
         do {
-            queue = try DatabaseQueue(path: path, configuration: ProfileStore.configuration)
-            let migrator = ProfileStore.migrator
+            let queue = try DatabaseQueue(path: path, configuration: ProfileStore.configuration)
             guard try !queue.read({ try migrator.hasBeenSuperseded($0) }) else {
                 throw RegistryError.newer
             }
             try migrator.migrate(queue)
+            return queue
         } catch let error as DatabaseError {
             throw RegistryError(error)
         }
@@ -33,7 +38,7 @@ package struct ProfileStore: Sendable {
     ///
     /// What an operator has opened to the group alone, for backups, stays so.
     private static func makePrivate(_ path: String) {
-        let new = open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0o600)
+        let new = Foundation.open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0o600)
         guard new < 0 else {
             Foundation.close(new)
             return

@@ -84,12 +84,16 @@ struct RunningNode {
             path: directory.safety, network: network.genesis.hash, key: voteKey.publicKey,
             creating: FileManager.default.fileExists(atPath: directory.safety) ? nil : .complete,
             durable: false)
-        node = try DRECNode(
+        var node = try DRECNode(
             genesis: network.genesis, store: store, profiles: profiles,
             authority: DRECNode.Authority(
                 voteKey: voteKey, safety: safety,
                 word: resumes ? ResumeConfirmation(givesUpLostBlocks: true) : nil), version: "test",
             limits: limits, environment: .standing(clock), logger: Logger(label: "test"))
+        let documents = try DocumentStore(path: directory.path + "/documents.sqlite")
+        _ = node.addDocuments(
+            DocumentSettings(store: documents) { photo, _ in photo }, logger: Logger(label: "test"))
+        self.node = node
     }
 
     func close() throws {

@@ -50,6 +50,7 @@ struct ImportMatrix {
             Row("CMinizip", level: 0, own: []),
             Row("CExpat", level: 0, own: []),
             Row("CStorage", level: 0, own: []),
+            Row("CPhotos", level: 0, own: []),
             Row("Wire", level: 0, own: [], others: ["SwiftProtobuf"]),
             Row("Primitives", level: 1, own: zero, others: ["Crypto"]),
             Row("CTranslations", level: 0, own: []),
@@ -97,8 +98,13 @@ struct ImportMatrix {
             // Knows proof files, since a page may hold one.
             Row("Markup", level: 4, own: ["Localization", "Primitives", "Verifier", "CQRCode"]),
             Row(
+                "MarketViews", level: 5,
+                own: toOne.union(["Localization", "Ledger", "Catalogue", "Markup"])),
+            Row(
                 "Pages", level: 6,
-                own: toThree.union(["Localization", "Catalogue", "Gateway", "Markup"]),
+                own: toThree.union([
+                    "Localization", "Catalogue", "Gateway", "Markup", "MarketViews",
+                ]),
                 others: ["Hummingbird", "Mustache"]),
             Row(
                 "Webhooks", level: 7, own: ["Primitives", "Catalogue", "Gateway", "API"],
@@ -122,7 +128,7 @@ struct ImportMatrix {
                 own: [
                     "Localization", "CSodium", "Primitives", "Wire", "Ledger", "Catalogue",
                     "Intake", "Client",
-                    "Workflows", "Markup", "CZxcvbn",
+                    "Workflows", "Markup", "MarketViews", "CPhotos", "CZxcvbn",
                 ],
                 // Mutex and atomics come with the toolchain.
                 others: [

@@ -29,6 +29,11 @@ enum EnergyAnswers {
         Field("standingParts", .list(.record(Standing.Part.fields))) { $0.parts }
     }
 
+    static let delivery: Fields<(key: CivilMonth, value: UInt64)> = Fields("Delivery") {
+        Field("month", .month) { $0.key }
+        Field("wattHours", .wattHours) { $0.value }
+    }
+
     static let matching = Fields<ListPage<DRECRange, LotPosition>>("Matching") {
         Field("kilowattHours", .kilowattHours) { $0.items.reduce(0) { $0 + $1.count } }
         Field("ranges", .list(.drecs)) { $0.items.map { ProtoRange($0) } }

@@ -14,6 +14,9 @@ extension Problem {
             case let problem as Problem: problem
             case let refusal as Refusal: Problem(refusal)
             case let error as GatewayError: Problem(error)
+            case let error as DocumentError: Problem(error)
+            case let error as InvalidFilter:
+                .badParameter(error.name, wanted: "valid values, separated by commas")
             case let error as RangeTooWideError: .rangeTooWide(error)
             case let error as ProofUnavailableError: .unavailable(error)
             case is NIOTooManyBytesError: .bodyTooLarge

@@ -17,6 +17,18 @@ extension OpenAPI {
                 "account": .account, "reads": .open("ReadColumns in Protobuf's JSON."),
                 "replaces": .list(.open("ReplacedReads in Protobuf's JSON: withdrawn first.")),
             ], optional: ["replaces"]),
+        "ContentsNode": .object(["network": .hash, "node": .hash]),
+        "ContentsQuery": .object([
+            "documents": .list(
+                .object(["number": .number, "authorization": .text("A signed request.")]))
+        ]),
+        "Contents": .object([
+            "documents": .list(
+                .object([
+                    "status": .words(["erased", "forbidden", "found", "unavailable", "unknown"]),
+                    "contents": .orNull(.ref("Profile")),
+                ]))
+        ]),
         "ExternalIds": .object(["externalIdHashes": .list(.hash)]),
         "ResolvedDevices": .object([
             "resolved": .small, "index": requestIndices, "device": .list(.number),

@@ -41,7 +41,7 @@ extension OpenAPI {
         ]
     }
 
-    private struct TokenOperation {
+    struct TokenOperation {
         var id: String
         var summary: String
         let parameters: [CanonicalJSON]
@@ -86,11 +86,11 @@ extension OpenAPI {
         "503": "The node cannot handle the request now. Retry with the same Idempotency-Key.",
     ]
 
-    private static let actingAccount = parameter(
+    static let actingAccount = parameter(
         "account", in: "path", .account, isRequired: true,
         "The token's account, or an account that has delegated to it.")
 
-    private static let idempotencyKey = parameter(
+    static let idempotencyKey = parameter(
         "Idempotency-Key", in: "header",
         .text("Requests with the same key run once. Keys are remembered for a week."),
         isRequired: false)
@@ -150,7 +150,7 @@ extension OpenAPI {
             ])
     }
 
-    private static func response(
+    static func response(
         _ description: String, _ shape: Shape, as type: String = "application/json"
     ) -> CanonicalJSON {
         ["description": .string(description), "content": [type: ["schema": shape.schema]]]

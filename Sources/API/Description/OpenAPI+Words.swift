@@ -1,3 +1,4 @@
+import Catalogue
 import Ledger
 
 /// What parameters and bodies are, in words.
@@ -41,6 +42,19 @@ extension OpenAPI {
         "depth": "How far back the proof goes. By default, as far as fits 1 MB.",
         "withCountry": "Whether to prove the country even if only that needs format 6.",
         "q": "An identifier: A17, a DID, D5, P101, DREC101-2021-42, #12, a block's height, a hash.",
+        "region": "Any of \(Region.allCases.map(\.rawValue).joined(separator: ", ")).",
+        "goal": "Numbers of Sustainable Development Goals.",
+        "reviewed": "`true` for independently reviewed devices only.",
+        "forward": "`true` for projects that sell future energy.",
+        "order": "available, newest, people or price.",
+        "/v1/market q": "Words of the name, story, region or seller.",
+        "/v1/market seller": "Only listings of these accounts.",
+        "/v1/files/{id} offset": "Of the chunk in its file.",
+        "page": "Only the devices of this project page.",
+        "sale": "Searches this sale's escrow instead.",
+        "author": "The document's author.", "commitment": "The document's commitment.",
+        "document": "The document's number.", "file": "The photo's hash.",
+        "small": "Whether 720 pixels are enough.",
         "leastWatts": "Not smaller.",
         "mostWatts": "Not larger.",
         "commissionedFrom": "Not older: a second of Unix time.",

@@ -72,6 +72,7 @@ enum OpenAPI {
         var schemes = isSigned ? [signedRequest.name: signedRequest.scheme] : [:]
         if audience == .portal {
             paths.merge(tokenPaths) { own, _ in own }
+            paths.merge(procedurePaths) { own, _ in own }
             schemas.merge(tokenSchemas) { own, _ in own }
             schemes[bearerToken.name] = bearerToken.scheme
             tags.insert(.tokens)
@@ -129,8 +130,12 @@ enum OpenAPI {
         _ name: String, at path: String, _ domain: (shape: Shape, about: String?)?
     ) -> CanonicalJSON {
         let own = path == PublicRoutes.eventsPath ? eventQueryShapes[name] : nil
+        let takesSeveral: Bool =
+            ["/v1/market", "/v1/selection", "/v1/accounts/{id}/supply"].contains(path)
+            && OriginFilter.names.contains(name)
+        let several: Shape? = takesSeveral ? .text("Values, separated by commas.") : nil
         return parameter(
-            name, in: "query", own ?? domain?.shape ?? queryShapes[name] ?? .text(name),
+            name, in: "query", own ?? several ?? domain?.shape ?? queryShapes[name] ?? .text(name),
             isRequired: path == "/v1/search" && name == "q",
             domain?.about ?? words(name, at: path))
     }
@@ -233,6 +238,9 @@ enum OpenAPI {
         "sort": .words(FleetQuery.Order.allCases.map(\.rawValue)),
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
         "meterHash": .hash, "likeness": .hash, "facilityHash": .hash,
+        "author": .account, "commitment": .hash, "file": .hash, "document": .entry, "page": .entry,
+        "sale": .entry,
+        "small": .words(["false", "true"]),
         "ids": .text("Ids of the list's items."),
         "registry": .text("A name."), "block": .text("A name."),
         "numbers": .form("^(0|[1-9][0-9]{0,19})\\.\\.(0|[1-9][0-9]{0,19})$", example: "501..504"),

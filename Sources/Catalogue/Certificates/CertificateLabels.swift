@@ -45,7 +45,7 @@ extension ProtoLotsAction: Labelled {
 extension ProtoProjectKind: Labelled {
     package var phrase: Phrase {
         switch self {
-        case .default: Phrase("Default project of its owner and country")
+        case .default: Phrase("Default pool of its owner and country")
         case .reservation: Phrase("Reservation")
         case .attested: Phrase("Attested")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")

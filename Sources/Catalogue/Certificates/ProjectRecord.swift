@@ -80,8 +80,8 @@ extension ProjectRecord: NumberedItem {
     }
 
     package static let list = ListDescription<ProjectRecord>(
-        "projects", Phrase("Projects"), verb: "project list",
-        count: { Phrase("{count} project", plural: "{count} projects", count: $0) },
+        "projects", Phrase("Pools"), verb: "project list",
+        count: { Phrase("{count} pool", plural: "{count} pools", count: $0) },
         filters: [
             Filter(.projectCountry, "country", "Country", .country) {
                 [.country($0.value.country)]

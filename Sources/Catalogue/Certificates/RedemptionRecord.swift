@@ -1,5 +1,5 @@
 import Ledger
-import Localization
+package import Localization
 package import Primitives
 package import Wire
 
@@ -11,11 +11,23 @@ package struct RedemptionRecord: Sendable {
     package let value: ProtoRedemptionValue
     /// The facts that the state adds to the redemption, such as energy that was frozen since.
     package var findings: [DRECRange: [Standing.Fact]] = [:]
+    /// The redeemer's legal name or id, if that is not the beneficiary.
+    package var agent: String?
 
     package init(entry: LogIndex, transaction: Digest?, value: ProtoRedemptionValue) {
         self.entry = entry
         self.transaction = transaction
         self.value = value
+    }
+
+    /// Anybody can name any beneficiary, so another's name never stands alone.
+    package var claim: Phrase {
+        let name: PhraseValue = .user(value.beneficiary)
+        return agent.map {
+            Phrase(
+                "{account}, on behalf of {beneficiary}",
+                ["account": PhraseValue.user($0), "beneficiary": name])
+        } ?? Phrase(value: name)
     }
 
     /// kWh redeemed.
@@ -29,6 +41,11 @@ package struct RedemptionRecord: Sendable {
     }
 
     package var parts: [Standing.Part] { ranges.flatMap { standing(of: $0).parts } }
+
+    /// With the notes that need the history.
+    package func parts(with generation: GenerationSummary) -> [Standing.Part] {
+        ranges.flatMap { standing(of: $0, adding: generation.history).parts }
+    }
 }
 
 extension RedemptionRecord: NumberedItem {
@@ -45,6 +62,9 @@ extension RedemptionRecord: NumberedItem {
         Field("periodEnd", "Period until", .time) { $0.value.periodEnd }
         Field("time", "Time", .time) { $0.value.time }
         Standing.fields.of { (record: Self) in record.parts }
+        Field(
+            "claim", "Redeemed by", .text, about: "`X`, or `X, on behalf of Y` for another's name."
+        ) { $0.claim.description }
     }
 
     package static let list = ListDescription<RedemptionRecord>(
@@ -57,6 +77,13 @@ extension RedemptionRecord: NumberedItem {
                 isExact: false
             ) {
                 [.text($0.value.beneficiary)]
+            },
+            Filter(
+                .redemptionClaimant, "claimant", "Claimed by",
+                .choice(Claimant.allCases.map { Choice($0) }),
+                about: "Whether the beneficiary is the redeemer's legal name.", isExact: false
+            ) {
+                [.number(UInt64(($0.agent == nil ? Claimant.own : .other).rawValue))]
             },
             Filter(.redemptionLocation, "location", "Country of consumption", .country) {
                 [.country($0.value.location)]
@@ -82,11 +109,25 @@ extension RedemptionRecord: NumberedItem {
         else { return nil }
         var record = RedemptionRecord(
             entry: entry, transaction: try records.transactionID(at: entry), value: value)
+        let account: AccountID = AccountID(value.account)
+        let name: String =
+            try records.message(ProtoAccountValue.self, for: .account(account))?.legalName ?? ""
+        if name != value.beneficiary { record.agent = name.isEmpty ? "\(account)" : name }
         for range in record.ranges {
             record.findings[range] = try records.findings(
                 about: LotRecord(
                     range: range, owner: AccountID(value.account), status: .redeemed, entry: entry))
         }
         return record
+    }
+}
+
+/// Whether a company redeemed for itself.
+package enum Claimant: Int, CaseIterable, Sendable {
+    case own = 1
+    case other
+
+    package var phrase: Phrase {
+        self == .own ? Phrase("The company itself") : Phrase("Others, in its name")
     }
 }

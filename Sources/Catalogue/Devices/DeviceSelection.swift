@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 package import Localization
 package import Primitives
 package import Wire
@@ -19,6 +19,12 @@ package struct DeviceCriteria: Hashable, Sendable {
     package var freeUntil: Timestamp?
     /// Who would ask: it cannot be given its own devices.
     package var buyer: AccountID?
+    /// Filters with several values. Its vintages do not apply to devices.
+    package var origins: OriginFilter = OriginFilter()
+    package var isReviewed: Bool = false
+    /// A project page, and its devices once the node has looked them up.
+    package var page: LogIndex?
+    package var among: DeviceRanges?
     /// The search goes on behind this number.
     package var after: UInt64?
 
@@ -26,7 +32,7 @@ package struct DeviceCriteria: Hashable, Sendable {
 
     /// Whether a device is one of them, but for whether it is free.
     package func takes(_ device: DeviceOutline) -> Bool {
-        device.isActive
+        device.isActive && origins.accepts(device)
             && (country.map { device.country == $0 } ?? true)
             && (kind.map { device.kind == UInt64($0.rawValue) } ?? true)
             && (offTaker.map { device.offTaker == UInt64($0.rawValue) } ?? true)

@@ -27,6 +27,10 @@ package struct Choice: Phrased, Sendable {
         tone = value.tone
     }
 
+    init(_ claimant: Claimant) {
+        (number, name, phrase, tone) = (claimant.rawValue, "\(claimant)", claimant.phrase, .plain)
+    }
+
     package init(_ action: ActionName) {
         number = Int(action.rawValue)
         name = "\(action)"

@@ -93,7 +93,7 @@ extension Kind where Value == String {
 }
 
 extension Kind<CivilMonth> {
-    static var month: Self {
+    package static var month: Self {
         Self(.code(pattern: "^[0-9]{4,}-[0-9]{2}$", example: "2021-11")) { .code($0.text) }
     }
 }

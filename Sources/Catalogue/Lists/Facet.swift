@@ -67,6 +67,8 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case certificateLastNumber = -14
     /// The registrar who has yet to answer or retire.
     case certificateAwaiting = -15
+    /// Not indexed: each item is compared.
+    case redemptionClaimant = -16
 
     /// Facets that a query may name although its list has no filter for them.
     package static let lookups: [Facet] = [

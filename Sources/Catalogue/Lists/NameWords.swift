@@ -10,11 +10,11 @@ package enum NameWords {
     ///
     /// Unicode never changes how characters that it has come apart, so that all versions of this
     /// program find the same words.
-    package static func words(of text: String) -> [String] {
+    package static func words(of text: String, limit: Int = wordLimit) -> [String] {
         var words: Set<String> = []
         var word = String.UnicodeScalarView()
         func end() {
-            guard !word.isEmpty, words.count < wordLimit else { return word.removeAll() }
+            guard !word.isEmpty, words.count < limit else { return word.removeAll() }
             words.insert(String(word).lowercased())
             word.removeAll()
         }

@@ -126,6 +126,7 @@ package enum OpenWork: String, CaseIterable, Sendable {
     case reviewsToDecide, verificationsToAttest, attestationsGiven
     case registryRequests, certificatesToRetire
     case pendingAccounts
+    case requestsToAnswer, salesToInvoice, salesToPay, salesToDeliver, papersToReview
 
     var about: String {
         switch self {
@@ -142,6 +143,11 @@ package enum OpenWork: String, CaseIterable, Sendable {
         case .registryRequests: "For a registrar: unanswered requests in its programmes."
         case .certificatesToRetire: "For a registrar: MWh spent here and not yet retired there."
         case .pendingAccounts: "For the initiative: accounts that await approval."
+        case .requestsToAnswer: "Valid purchase requests that it has not replied to."
+        case .salesToInvoice: "Its unpaid sales without a message since the escrow."
+        case .salesToPay: "Its purchases that are not marked as paid."
+        case .salesToDeliver: "Its sales that are marked as paid."
+        case .papersToReview: "For a reviewer: device papers without an approval or a reply."
         }
     }
 }

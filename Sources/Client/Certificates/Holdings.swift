@@ -63,24 +63,9 @@ package struct Holdings {
         var found = lots
         if origin.kind != nil || origin.offTaker != nil {
             let runs = try await runs(of: origin, of: account, upTo: .max, client)
-            found = intersection(lots, runs.sorted())
+            found = lots.intersecting(runs.sorted())
         }
-        return found.sorted { ($0.series.vintage, $0) < ($1.series.vintage, $1) }
-    }
-
-    /// The common parts of two ascending lists of disjoint ranges.
-    private static func intersection(_ left: [DRECRange], _ right: [DRECRange]) -> [DRECRange] {
-        var (left, right) = (left[...], right[...])
-        var common: [DRECRange] = []
-        while let one = left.first, let other = right.first {
-            if let part = one.intersection(other) { common.append(part) }
-            if (one.series, one.last) < (other.series, other.last) {
-                left.removeFirst()
-            } else {
-                right.removeFirst()
-            }
-        }
-        return common
+        return found.oldestFirst
     }
 
     /// The start of a result of ``all(of:of:_:)`` that one transaction can move, at most `count`
@@ -184,7 +169,8 @@ package struct Holdings {
         }
     }
 
-    private static func take(_ count: UInt64, from ranges: [DRECRange]) -> [DRECRange] {
+    /// The first D-RECs of some ranges, ascending; fewer if they have fewer.
+    package static func take(_ count: UInt64, from ranges: [DRECRange]) -> [DRECRange] {
         var missing = count
         var taken: [DRECRange] = []
         for range in ranges where missing > 0 {

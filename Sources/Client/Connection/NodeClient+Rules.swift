@@ -1,9 +1,15 @@
 import Catalogue
+import Ledger
 import Wire
 
 extension NodeClient {
     /// The number of the ledger's rules that are in force; 0 on a network that never set it.
     package func rulesInForce() async throws -> UInt64 {
         try await all(.parameters).first { $0.status == .inForce }?.parameters.rules ?? 0
+    }
+
+    /// Whether the rules for documents, sales and consents are in force.
+    package func hasDocuments() async throws -> Bool {
+        try await rulesInForce() >= ActionName.commitDocument.firstRules
     }
 }

@@ -73,6 +73,8 @@ extension RefusalCode {
         case .counterNotLater:
             Phrase("The last counter was read at {time} (UTC).", ["time": Timestamp(limit)])
         case .windowInFuture: Phrase("The time now is {time} (UTC).", ["time": Timestamp(limit)])
+        case .stepNotAllowed, .recoveryRefused:
+            Phrase("It is possible after {time} (UTC).", ["time": Timestamp(limit)])
         case .historyTooOld, .tooSoon, .claimedElsewhere:
             Phrase("The earliest possible time is {time} (UTC).", ["time": Timestamp(limit)])
         case .countInvalid, .tooManyKeys, .tooManyLots, .tooManySeats, .tooManyChanges:

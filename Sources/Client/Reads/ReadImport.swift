@@ -112,6 +112,8 @@ package struct ReadImport: Sendable {
 
     /// Entries with submitted rows that are pending a review, by their owner.
     var entriesUnderReview: [AccountID: Set<LogIndex>] = [:]
+    /// By owner.
+    var pagesOfDevices: [AccountID: [DeviceID: UInt64]] = [:]
 
     mutating func submit(_ items: [ReadRows.Item]) async throws {
         (replaced, withKnownCounter, assignments) = ([], [], [:])
@@ -132,7 +134,7 @@ package struct ReadImport: Sendable {
     {
         try await act(for: owner)
         let earlier = report.entriesUnderReview.count
-        let (distinct, repeated) = ReadImport.apart(records)
+        let (distinct, repeated) = ReadImport.apart(try await groupedByPage(records))
         try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
         // Recorded by now, unless they were refused.
         try await submitAll(repeated)

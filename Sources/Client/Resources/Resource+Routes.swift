@@ -85,8 +85,10 @@ extension Resource<V1.Selection> {
                 "owner": criteria.owner, "leastWatts": criteria.leastWatts,
                 "mostWatts": criteria.mostWatts, "commissionedFrom": criteria.commissionedFrom,
                 "freeFrom": criteria.freeFrom, "freeUntil": criteria.freeUntil,
-                "buyer": criteria.buyer, "after": criteria.after,
-            ])
+                "buyer": criteria.buyer, "after": criteria.after, "page": criteria.page,
+                "reviewed": criteria.isReviewed ? true : nil,
+            ]
+        ).adding(criteria.origins.parameters.filter { $0.key != "vintage" })
     }
 }
 

@@ -11,6 +11,10 @@ package struct Resource<Value>: Hashable, Sendable {
     package init(_ path: String, _ query: URLQuery = [:]) {
         self.path = query.reduce(path) { $0.appendingQuery($1.key, $1.value) }
     }
+
+    func adding(_ parameters: [String: String]) -> Self {
+        Self(parameters.sorted(by: <).reduce(path) { $0.appendingQuery($1.key, $1.value) })
+    }
 }
 
 /// A paged list of a node's public API, and the type of its items.

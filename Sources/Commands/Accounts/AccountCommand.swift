@@ -12,8 +12,8 @@ struct AccountCommand: AsyncParsableCommand {
         abstract: "Register and show accounts; change their keys, delegates and profiles.",
         subcommands: [
             Register.self, Show.self, List.self, Keys.self, Delegation.self, TakeOver.self,
-            ProfileCommand.self, Approve.self, Suspend.self,
-        ])
+            ProfileCommand.self, Approve.self, Suspend.self, Request.self, Admit.self,
+        ] + Procedures.account)
 
     struct ProfileCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

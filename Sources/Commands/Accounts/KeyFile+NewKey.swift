@@ -9,7 +9,8 @@ extension KeyFile {
     static func refusePublicKey(_ path: String, option: String) throws {
         if [UInt8](hex: path)?.count == 32, !FileManager.default.fileExists(atPath: path) {
             throw ValidationError(
-                "\(option): this is a public key. Give a key file, since the new key signs too")
+                "\(option): this is a public key. Give a key file, since the new key signs too. "
+                    + "For a key on another machine, see “drec account request”")
         }
     }
 }

@@ -33,6 +33,7 @@ struct NodeBackup {
         // Uploads and profiles that have come since the first pass.
         try copyLooseFiles()
         try copyDatabase("registry.sqlite")
+        if exists("documents.sqlite") { try copyDatabase("documents.sqlite") }
         let genesis = try GenesisFile.load(configuration.genesis)
         let chain = try ChainStore(path: NodeFiles.chain(target), genesis: genesis, creating: false)
         let (height, authorities) = (try chain.load().head.height, try chain.authorities())

@@ -12,7 +12,7 @@ struct DeviceCommand: AsyncParsableCommand {
             HandOver.self, ReplaceMeter.self,
             ProfileCommand.self, Show.self, List.self, Reads.self, Months.self,
             Template.self, Doubles.self,
-        ])
+        ] + Procedures.device)
 
     struct ProfileCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(

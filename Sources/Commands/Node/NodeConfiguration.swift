@@ -6,6 +6,7 @@ package import Node
 package import Pages
 import Peering
 package import Primitives
+package import Registry
 
 /// How one process of a node is set up. What all nodes of a network share is the genesis document.
 package struct NodeConfiguration: Equatable, Sendable {
@@ -45,6 +46,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var profilesFrom: String?
     /// How much the public and the member port take on.
     package var limits: ServerLimits
+    package var documents: DocumentStore.Quota
     /// trace, debug, info, notice, warning, error or critical.
     package var logLevel: String
     /// The operator's word that an authority whose record of its votes is lost may sign again. It
@@ -95,6 +97,9 @@ package struct NodeConfiguration: Equatable, Sendable {
         "limits.loopback": "DREC_NODE_LIMITS_LOOPBACK",
         "limits.clientHeader": "DREC_NODE_LIMITS_CLIENT_HEADER",
         "limits.proxies": "DREC_NODE_LIMITS_PROXIES",
+        "documents.publicMegabytes": "DREC_NODE_DOCUMENTS_PUBLIC_MEGABYTES",
+        "documents.privateMegabytes": "DREC_NODE_DOCUMENTS_PRIVATE_MEGABYTES",
+        "documents.perDay": "DREC_NODE_DOCUMENTS_PER_DAY",
         "public.address": "DREC_NODE_PUBLIC_ADDRESS",
         "public.members": "DREC_NODE_PUBLIC_MEMBERS",
         "portal.host": "DREC_NODE_PORTAL_HOST", "portal.port": "DREC_NODE_PORTAL_PORT",
@@ -160,6 +165,7 @@ package struct NodeConfiguration: Equatable, Sendable {
             peers: reader.optionalPath("peers"), observers: reader.observers("observers"),
             profileReaders: reader.optionalPath("profileReaders"),
             profilesFrom: reader.name("profilesFrom"), limits: reader.limits(),
+            documents: reader.documentQuota(),
             logLevel: reader.level("log.level", default: "info"))
         reader.checkKeys()
         reader.checkPorts(of: configuration)

@@ -33,20 +33,21 @@ enum NodeRunner {
         let store = try NodeFiles.openChain(at: NodeFiles.chain(configuration.data), genesis)
         let profiles = try registry(at: NodeFiles.registry(configuration.data))
         let authority = try authority(configuration, network: genesis.hash)
-        let node = try DRECNode(
+        var node = try DRECNode(
             genesis: genesis, store: store, profiles: profiles, authority: authority,
             peers: try peers(configuration, store, network: genesis.hash, logger: logger),
             logKey: try configuration.logKey.map { try KeyFile.load($0) },
             checkpointFile: NodeFiles.checkpoint(configuration.data),
             audience: try audience(configuration, store),
             version: ProgramVersion.number, environment: SystemClock.environment, logger: logger)
+        let documents = node.addDocuments(try DocumentSettings(configuration), logger: logger)
         var limits = configuration.limits
         limits.connections = DescriptorLimit.connections(
             wanted: limits.connections, of: DescriptorLimit.raise())
         let events = EventFeed(gateway: node.gateway)
         // Stopped in the reverse of this order: first it is said, then the ports close, and the
         // driver goes last.
-        let optional: [(any Service)?] = [node.peering, node.follower, node.erasures]
+        let optional: [(any Service)?] = [node.peering, node.follower, node.erasures, documents]
         var services: [any Service] = [node.driver, DamageWatch(node, logger: logger)]
         services += optional.compactMap(\.self) + [ClaimIndexer(node, logger: logger)]
         services += [node.cosigner, webhooks(node, events, configuration, logger)]

@@ -47,5 +47,13 @@ struct GatewayLedger: HostLedger {
         return Set(sets.filter(\.isPresent).flatMap(\.set.members).map { AccountID($0.account) })
     }
 
+    func search(_ query: MarketQuery) async throws -> MarketResults {
+        try await gateway.market?.search(query) ?? MarketResults()
+    }
+
+    func page(_ number: LogIndex) async throws -> MarketListing? {
+        try await gateway.market?.page(number)
+    }
+
     func isStalled() async throws -> Bool { try await gateway.operation().stalledBecause != nil }
 }

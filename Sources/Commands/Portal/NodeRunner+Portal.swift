@@ -1,13 +1,17 @@
 import API
+import Catalogue
 import Client
 import Hummingbird
+import Ledger
 import Logging
 import Node
 import Peering
 import Portal
+import Primitives
 import Registry
 import ServiceLifecycle
 import Store
+import Wire
 
 extension NodeRunner {
     /// The portal: its port, and what works while nobody looks.
@@ -58,6 +62,28 @@ extension HostNode {
             devicesWithProfiles: { roots in
                 try await store.read { try $0.devices(withProfiles: roots) }
             })
+        deviceProfiles = { try await Self.deviceProfiles(of: $0, node.gateway, profiles) }
+    }
+
+    private static func deviceProfiles(
+        of owner: AccountID, _ gateway: NodeGateway, _ profiles: ProfileStore
+    ) async throws -> [DeviceID: [String: String]] {
+        let query: ListQuery<DeviceRecord> = ListQuery([.deviceOwner: .number(owner.rawValue)])
+        var (found, position): ([DeviceID: [String: String]], UInt64?) = ([:], nil)
+        repeat {
+            let page = try await gateway.list(query, behind: position, limit: 500)
+            let stored = try await profiles.lookUp(
+                page.items.map { Digest(bytes: $0.value.details.profileRoot) ?? .zero })
+            for (device, profile) in zip(page.items, stored) {
+                let fields: [Profile.Field] =
+                    profile.json.flatMap { Profile(parsing: Array($0)) }?.fields ?? []
+                found[device.id] = fields.filter {
+                    ProjectPresentation.profileFields.contains($0.name)
+                }.reduce(into: [:]) { $0[$1.name] = $1.value }
+            }
+            position = page.next
+        } while position != nil
+        return found
     }
 }
 

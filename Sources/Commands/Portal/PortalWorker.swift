@@ -28,6 +28,18 @@ enum PortalWorker {
         try FileHandle.standardOutput.write(contentsOf: await task.perform())
     }
 
+    /// Re-encodes a photo and exits, if this process was started for that.
+    static func encodePhotoIfRequested() throws {
+        let arguments: [String] = CommandLine.arguments
+        guard arguments.count == 3, arguments[1] == PhotoEncoder.argument,
+            let side = Int16(arguments[2])
+        else { return }
+        limit(RLIMIT_DATA.rawValue, to: PhotoEncoder.memoryBytes)
+        limit(RLIMIT_CPU.rawValue, to: PhotoEncoder.processorSeconds)
+        limit(RLIMIT_CORE.rawValue, to: 0)
+        _exit(try PhotoEncoder.runChild(side: Int32(side)))
+    }
+
     /// Lowers a soft limit.
     private static func limit(_ resource: UInt32, to value: UInt64) {
         var limit = rlimit()

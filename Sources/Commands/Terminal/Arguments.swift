@@ -1,4 +1,5 @@
 import ArgumentParser
+import Catalogue
 import Client
 import Foundation
 import Ledger

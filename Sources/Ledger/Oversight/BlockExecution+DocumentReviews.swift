@@ -30,6 +30,7 @@ extension BlockExecution {
         } else {
             try requireReviewer(id, of: owner, allowsSponsor: devices.isEmpty)
             try check(document, against: action, devices, parties: [id, owner])
+            if document.author != owner.rawValue { try requireNoOtherReview(of: owner, than: id) }
             var review: ProtoReviewValue = ProtoReviewValue()
             review.reviewer = id.rawValue
             review.document = action.document
@@ -53,6 +54,15 @@ extension BlockExecution {
         } else if try !authoriseAttestor(id).kind.mayReview || !mayJudge(id, readingsOf: owner) {
             throw Refusal(.reviewerNotIndependent, "account")
         }
+    }
+
+    /// Otherwise a reviewer could remove another's approval unasked, by approving and revoking.
+    private func requireNoOtherReview(of owner: AccountID, than id: AccountID) throws {
+        guard let review = try state.validReview(of: .account(owner)),
+            review.reviewer != id.rawValue
+        else { return }
+        throw Refusal(
+            .documentInvalid, "document", "Only a case from \(owner) replaces another's review.")
     }
 
     private func check(

@@ -2,7 +2,7 @@ package import Primitives
 package import Wire
 
 /// Devices by their numbers, in ascending runs that neither meet nor overlap.
-package struct DeviceRanges: Equatable, Sendable {
+package struct DeviceRanges: Hashable, Sendable {
     package private(set) var runs: [ClosedRange<UInt64>]
 
     /// Those of a leaf, which were checked before.

@@ -86,6 +86,7 @@ extension HTML {
                 """
             case .choice(let choices):
                 "<select \(name)>\(options(choices, selected: field.value))</select>"
+            case .paragraphs, .check, .files: HTML.field(field)
             }
         }
         let submit: HTML = "<button class=\"button\">\(tr("Filter"))</button>"

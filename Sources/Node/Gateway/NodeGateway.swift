@@ -25,6 +25,8 @@ package struct NodeGateway: LedgerGateway {
     let gate: ReadGate
     let shelf: CosignatureShelf
     let audience: ProfileAudience
+    package var documents: (any DocumentGateway)?
+    package var market: (any MarketGateway)?
 
     var claims: ClaimIndex { ClaimIndex(of: store, network: network.hash) }
     var now: Timestamp { Timestamp(environment.time() / 1_000) }

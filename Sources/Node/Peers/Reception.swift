@@ -18,6 +18,7 @@ final class Reception: Sendable {
     /// An input for the driver, once it has room in its sender's window.
     private typealias Delivery = (PeerWindow.Share) -> Input
 
+    let documents: DocumentMailbox = DocumentMailbox()
     private let network: Digest
     private let inbox: Inbox
     private let checked: CheckedTransactions
@@ -126,6 +127,10 @@ final class Reception: Sendable {
             return { .profileAsked(root, from: key, $0) }
         case .profileAnswer(let answer): questions.deliver(answer, from: key)
         case .erasureQuestion, .erasures, .erase: take(message, of: key, sender)
+        case .documentRequest, .documentChunk:
+            if isMember(key, sender), !documents.take(message, from: key) {
+                inbox.put(.misbehaved(key, "sent an invalid message about a document"))
+            }
         case .cosign(let cosignature):
             // Only authorities cosign, and send those of others to who has just come.
             if sender.role == .authority { shelf.put(cosignature, from: key) }

@@ -35,6 +35,11 @@ struct AccountPage: Sendable {
                 tr("Latest activity"), entries,
                 all("/transactions?account=\(id)", tr("All its entries in the ledger"))),
         ]
+        let status: [HTML] = [
+            try await renderer.feed.names.suspension(of: record),
+            try await renderer.feed.names.pendingRecovery(of: record),
+            try await renderer.feed.names.verification(of: record), try await projects(of: id),
+        ]
         let value = record.value
         let unnamed = Phrase("Account {id}", ["id": id.description])
         let heading = value.legalName.isEmpty ? HTML(unnamed) : HTML(user: value.legalName)
@@ -45,12 +50,22 @@ struct AccountPage: Sendable {
                 ? heading : "\(heading) \(HTML.badge(value.status))",
             body: """
                 <p class="lead">\(record.inWords) · \(id.description)</p>
-                \(sections)\
+                \(status)\(sections)\
                 \(HTML.folded(
                     tr("Who may act for it, keys and proof"),
                     try await facts(record, &renderer.feed.names)))
                 """,
             json: "/v1/accounts/\(id)", path: "/accounts/\(id)", commands: ["drec show \(id)"])
+    }
+
+    private func projects(of id: AccountID) async throws -> HTML {
+        var query: MarketQuery = MarketQuery()
+        query.sellers = [id]
+        guard let count = try await gateway.market?.search(query).matches, count > 0 else {
+            return .empty
+        }
+        return all(
+            "/pages?seller=\(id)", tr("{count} project", plural: "{count} projects", count: count))
     }
 
     /// The first of an account's items in a list.

@@ -11,10 +11,10 @@ struct ProjectPage: Sendable {
     let gateway: any LedgerGateway
 
     func page(_ asked: PageRequest) async throws -> Page {
-        let id = try asked.identified(Phrase("Enter a project’s id, such as P101.")) {
+        let id = try asked.identified(Phrase("Enter a pool’s id, such as P101.")) {
             if case .project(let id) = $0 { id } else { nil }
         }
-        let title = Phrase("Project {id}", ["id": id.description])
+        let title = Phrase("Pool {id}", ["id": id.description])
         guard let record = try await gateway.project(id) else {
             return Notices.notFound(title)
         }

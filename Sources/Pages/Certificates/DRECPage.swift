@@ -41,7 +41,7 @@ struct DRECPage: Sendable {
         return Page(
             title: Phrase(verbatim: range.description),
             body: """
-                <p class="lead">\(origin)</p>
+                \(HTML.suspensions(record.standing.parts))<p class="lead">\(origin)</p>
                 \(verdict.html(checking: range.description))\(truncation(of: record))\
                 <div class="grid">
                 <section class="w7"><h2>\(isOne ? tr("Its history") : tr("Their history"))</h2>
@@ -99,7 +99,7 @@ struct DRECPage: Sendable {
             ),
             (tr("Year"), HTML(String(range.series.vintage))),
             (tr("Device"), devices.isEmpty ? .empty : device),
-            (tr("Project"), HTML.link(range.series.project)), (tr("Owner"), owner),
+            (tr("Pool"), HTML.link(range.series.project)), (tr("Owner"), owner),
             (tr("Evidence"), try await DRECPage.evidence(record, &names)),
             (tr("Notes"), HTML.lines(HTML.notes(record.standing.parts))),
             (tr("Registry certificate"), isOfficial ? DRECPage.officialName(of: range) : .empty),
@@ -194,7 +194,7 @@ struct DRECPage: Sendable {
             (tr("Proof"), HTML.proof(of: range.description, at: "/v1/drecs/\(range)/proof")),
             (tr("Held in"), HTML.lines(held)),
             (
-                tr("Position in the project’s output"),
+                tr("Position in the pool’s output"),
                 tr(
                     "{first} to {last} Wh",
                     ["first": range.energy.lowerBound, "last": range.energy.upperBound])

@@ -26,6 +26,14 @@ extension HTML {
         return "<p class=\"notice bad\"><strong>\(warning)</strong></p>\n"
     }
 
+    /// A notice for each suspension of the parts' devices, producers or holders.
+    static func suspensions(_ parts: [Standing.Part]) -> HTML {
+        let grave: [Standing.Note] = [.deviceSuspended, .producerSuspended, .holderSuspended]
+        return parts.noted.filter { grave.contains($0.note) }.map {
+            notice("<strong>\($0.phrase(kilowattHours: $1)).</strong>", .bad)
+        }.joined(by: .empty)
+    }
+
     /// A line for each note, with its amount. Registries' numbers have rows of their own.
     static func notes(_ parts: [Standing.Part]) -> [HTML] {
         parts.noted.filter { $0.note != .registryNumber }.map { note, count in

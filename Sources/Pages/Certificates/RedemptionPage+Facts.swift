@@ -27,9 +27,7 @@ extension RedemptionPage {
                 "{account}, on behalf of {beneficiary}",
                 ["account": redeemer, "beneficiary": HTML(user: value.beneficiary)])
         }
-        let parts = record.ranges.flatMap {
-            record.standing(of: $0, adding: generation.history).parts
-        }
+        let parts = record.parts(with: generation)
         return HTML.facts([
             (
                 tr("Energy"),

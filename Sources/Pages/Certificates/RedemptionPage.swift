@@ -51,6 +51,7 @@ struct RedemptionPage: Sendable {
             title: title,
             body: """
                 <article class="statement\(try await density(record, generation, &names))">
+                \(HTML.suspensions(record.parts(with: generation)))\
                 \(HTML.warning(record.parts))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, generation, countries)))\
                 \(try await facts(record, generation, countries, &names))\
@@ -122,7 +123,7 @@ struct RedemptionPage: Sendable {
     private func whom(
         _ record: RedemptionRecord, _ generation: GenerationSummary, _ countries: [String]
     ) -> HTML {
-        let beneficiary: HTML = "<span class=\"whom\">\(user: record.value.beneficiary)</span>"
+        let beneficiary: HTML = "<span class=\"whom\">\(record.claim)</span>"
         let energy = Words.energy(record.count &* WattHours.perDREC)
         let scope = record.scope(of: generation, in: countries)
         let origin = Words.countries(countries)

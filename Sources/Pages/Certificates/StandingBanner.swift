@@ -106,7 +106,7 @@ struct StandingBanner {
         return tr(
             "{beneficiary}, for electricity used {during} ({country}) · <a>statement {number}</a>",
             [
-                "beneficiary": HTML(user: value.beneficiary), "during": use.during,
+                "beneficiary": use.claim, "during": use.during,
                 "country": Words.country(value.location), "number": String(use.entry.rawValue),
             ], link: "/redemptions/\(use.entry.rawValue)")
     }

@@ -65,6 +65,7 @@ struct StatementSheet: Sendable {
             title: Phrase("Redemption statements"),
             body: """
                 <article class="statement\(records.count > 12 ? " densest" : " dense")">
+                \(HTML.suspensions(zip(records, generations).flatMap { $0.parts(with: $1) }))\
                 \(HTML.warning(records.flatMap(\.parts)))\
                 \(RedemptionPage.permalink(address, words))\(try await table(records, generations))
                 \(note)</article>
@@ -135,7 +136,7 @@ struct StatementSheet: Sendable {
             zip(records, origins).map { record, origin in
                 let value = record.value
                 return [
-                    "\(user: value.beneficiary) \(HTML.faultBadge(record.parts))",
+                    "\(record.claim) \(HTML.faultBadge(record.parts))",
                     HTML(Digits.grouped(record.count)), origin,
                     HTML(Words.country(value.location)),
                     HTML(record.days),

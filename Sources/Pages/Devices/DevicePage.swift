@@ -48,7 +48,7 @@ struct DevicePage: Sendable {
             heading: record.value.status == .active
                 ? "\(record.inWords)" : "\(record.inWords) \(HTML.badge(record.value.status))",
             body: """
-                \(lead)\(try await promises(id, &names))\
+                \(try await oversight(of: record, &names))\(lead)\(try await promises(id, &names))\
                 <div class="plots">\(HTML.section(tr("Generation by month"), monthly))
                 \(days(months, reads, of: id))</div>
                 <div class="grid"><section class="w7"><h2>\(tr("About this device"))</h2>
@@ -63,6 +63,24 @@ struct DevicePage: Sendable {
                 \(revisions.count > 1 ? changes(revisions) : .empty)
                 """,
             json: "/v1/devices/\(id)", path: "/devices/\(id)", commands: ["drec show \(id)"])
+    }
+
+    /// Its suspension and its owner's, its project, and its review.
+    private func oversight(of record: DeviceRecord, _ names: inout AccountNames) async throws
+        -> HTML
+    {
+        let project: HTML? = try await gateway.market?.page(of: record).map {
+            .paragraph(
+                tr(
+                    "Part of <a>{name}</a>.", ["name": HTML(user: $0.presentation.name)],
+                    link: $0.path))
+        }
+        let parts: [HTML] = [
+            try await names.suspension(of: record),
+            try await names.suspension(of: gateway.account(AccountID(record.value.owner))),
+            project ?? .empty, try await names.review(record.oversight.review),
+        ]
+        return "\(parts)"
     }
 
     private func generation(of record: DeviceRecord, owner: HTML, isComplete: Bool) -> HTML {

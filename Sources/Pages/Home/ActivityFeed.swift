@@ -41,7 +41,7 @@ struct ActivityFeed {
                 "/redemptions/\(number)",
                 tr(
                     "{who} redeemed {amount} kWh",
-                    ["who": HTML(user: value.beneficiary), "amount": record.count]))
+                    ["who": record.claim, "amount": record.count]))
                 + (fault.isEmpty ? .empty : " \(fault)"),
             tr(
                 "Origin: {countries} · for {days} · statement {number}",

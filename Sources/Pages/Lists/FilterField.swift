@@ -75,9 +75,10 @@ struct FilterField {
         case .domain(.series):
             """
             <input \(field) maxlength="31" size="10" pattern="([Dd][Rr][Ee][Cc])?[0-9]+-[0-9]{4}" \
-            placeholder="101-2021" title="\(tr("A project and a year"))" autocomplete="off">
+            placeholder="101-2021" title="\(tr("A pool and a year"))" autocomplete="off">
             """
-        case .domain(.name), .domain(.entry): "<input \(field) maxlength=\"200\" size=\"20\" autocomplete=\"off\">"
+        case .domain(.name), .domain(.entry):
+            "<input \(field) maxlength=\"200\" size=\"20\" autocomplete=\"off\">"
         }
     }
 
@@ -102,7 +103,7 @@ extension FilterDomain {
         case .account: Phrase("Enter a participant’s full name, or an id such as A17.")
         case .country: Phrase("Enter a country’s name, or its three letters such as KEN.")
         case .year: Phrase("Enter a year from 1970 on, such as 2021.")
-        case .series: Phrase("Enter a project and a year, such as 101-2021.")
+        case .series: Phrase("Enter a pool and a year, such as 101-2021.")
         case .entry: Phrase("Enter an entry’s number, such as 12.")
         case .name: Phrase("Enter a shorter name.")
         case .choice: Phrase("Choose one of the listed values.")

@@ -98,9 +98,15 @@ struct Page: Sendable {
 
     /// The portal has these pages, so a node without one has no links.
     private func help(_ site: PublicSite) -> HTML {
-        guard let portal = site.isInPortal ? "" : site.portal else { return .empty }
-        let links = [("", tr("Help")), ("#contact", tr("Contact")), ("#privacy", tr("Privacy"))]
+        guard let portal = site.portalPrefix else { return .empty }
+        var links = [("", tr("Help")), ("#contact", tr("Contact")), ("#privacy", tr("Privacy"))]
             .map { HTML.link("\(portal)/my/help\($0)", $1) }
+        let isSubject: Bool = ["/devices/", "/accounts/", "/pages/"].contains {
+            path?.hasPrefix($0) == true
+        }
+        let about: String =
+            isSubject ? "?about=" + (path?.split(separator: "/").dropFirst().first ?? "") : ""
+        links.append(.link("\(portal)/my/report\(about)", tr("Report a problem")))
         return "<p class=\"screen\">\(links.joined(by: " · "))</p>\n"
     }
 
@@ -119,6 +125,7 @@ struct Page: Sendable {
     }
 
     private static let places: [(name: Phrase, path: HTML, folders: Set<Substring>)] = [
+        (Phrase("Projects"), "/pages", ["pages"]),
         (Phrase("Certificates"), "/lots", ["lots", "drecs", "offers"]),
         (Phrase("Statements"), "/redemptions", ["redemptions", "retirements", "reservations"]),
         (

@@ -10,6 +10,7 @@ struct PageRequest: Sendable {
     /// What was asked, host and port; it may be anything.
     let host: String?
     private var query: [String: String] = [:]
+    private var lists: [String: [String]] = [:]
 
     init(_ request: Request, _ context: some RequestContext) {
         let raw = context.parameters.get("id") ?? ""
@@ -21,6 +22,7 @@ struct PageRequest: Sendable {
                     return text.removingPercentEncoding ?? text
                 }
             query[parts[0]] = parts.count > 1 ? parts[1] : ""
+            lists[parts[0], default: []] += parts.dropFirst()
         }
         // Every page takes this parameter, so no list may mistake it for a filter.
         query[LanguageChoice.parameter] = nil
@@ -33,6 +35,9 @@ struct PageRequest: Sendable {
         let text = query[name]?.trimmingCharacters(in: .whitespacesAndNewlines)
         return text?.isEmpty == false ? text : nil
     }
+
+    /// All values of a repeated parameter, separated by commas.
+    func list(_ name: String) -> String? { lists[name]?.joined(separator: ",") }
 
     mutating func set(_ name: String, to value: String) { query[name] = value }
 

@@ -16,6 +16,9 @@ package struct PublicSite: Equatable, Sendable {
         self.members = members
     }
 
+    /// The start of links into the portal; nil without one.
+    var portalPrefix: String? { isInPortal ? "" : portal }
+
     /// The address by which a reader comes back.
     ///
     /// - Parameter host: what he asked, which may be anything that he cares to write.

@@ -95,11 +95,15 @@ struct Search: Sendable {
                 .people, "/accounts/\(account.id)", HTML(user: account.value.legalName),
                 account.inWords)
         }
-        rows += matches.beneficiaries.map { record in
-            Search.row(
-                .document,
-                ListView.address("/redemptions", [("beneficiary", record.value.beneficiary)]),
-                HTML(user: record.value.beneficiary), tr("Redemption statements"))
+        for record in matches.beneficiaries {
+            rows += try await claims(for: record.value.beneficiary)
+        }
+        var query: MarketQuery = MarketQuery()
+        query.text = text
+        let projects: MarketResults? =
+            NameWords.words(of: text).isEmpty ? nil : try await gateway.market?.search(query)
+        rows += (projects?.listings ?? []).filter { $0.offer == nil }.compactMap(\.page).map {
+            Search.row(.sun, $0.path, HTML(user: $0.presentation.name), tr("Project page"))
         }
         rows += countries.map { code in
             Search.row(
@@ -107,13 +111,35 @@ struct Search: Sendable {
                 tr("Devices there"))
         }
         guard !rows.isEmpty else { return .page(Notices.nothingFound(text)) }
-        let isCut = max(matches.accounts.count, matches.beneficiaries.count) >= Search.shown
+        let isCut =
+            max(matches.accounts.count, matches.beneficiaries.count) >= Search.shown
+            || projects?.matches ?? 0 > query.limit
         let more = isCut ? HTML.note(tr("There may be more. Type more of the name.")) : .empty
         return .page(
             Page(
                 title: Phrase("Search"),
                 heading: tr("Results for “{text}”", ["text": HTML(user: text)]),
                 body: "<section>\(HTML.feed(rows))\(more)</section>\n"))
+    }
+
+    /// A company's own claims, apart from those that other accounts made in its name.
+    private func claims(for name: String) async throws -> [HTML] {
+        var rows: [HTML] = []
+        for claimant in Claimant.allCases {
+            let query: ListQuery<RedemptionRecord> = ListQuery([
+                .redemptionBeneficiary: .text(name),
+                .redemptionClaimant: .number(UInt64(claimant.rawValue)),
+            ])
+            let found = try await gateway.list(query, behind: nil, limit: 1)
+            guard !found.items.isEmpty || found.next != nil else { continue }
+            let url: String = ListView.address(
+                "/redemptions", [("beneficiary", name), ("claimant", "\(claimant)")])
+            rows.append(
+                Search.row(
+                    .document, url, HTML(user: name),
+                    "\(tr("Redemption statements")) · \(claimant.phrase)"))
+        }
+        return rows
     }
 
     /// Whether a text is a country's code or name, or starts its name; two letters are too few.

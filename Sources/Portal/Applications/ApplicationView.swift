@@ -18,8 +18,10 @@ struct ApplicationView {
                         "{name} reviews your application and approves it, or tells you why not.",
                         ["name": HTML(user: sponsorName)])),
                 .form(
-                    "/my/register", tr("Apply for an account"),
-                    AccountForm.fields(values, problems) + CredentialFields.html(values, problems)),
+                    "/my/register", tr("Apply for an account"), files: true,
+                    AccountForm.fields(values, problems) + CompanyPapers.html(values, problems)
+                        + CredentialFields.html(values, problems)
+                        + CompanyPapers.consents(values, problems)),
                 .note(
                     tr(
                         """

@@ -5,6 +5,7 @@ import Localization
 import Primitives
 import SwiftProtobuf
 import Wire
+import Workflows
 
 /// A new user's login, name and password.
 struct Credentials: Sendable {
@@ -50,19 +51,32 @@ extension Authenticator {
     static func sheet(_ login: String) -> Seal.Place { Seal.Place(table: "sheet", id: login) }
 
     /// Stores an application, and returns the new session's cookie.
-    func apply(_ request: AccountRequest, to sponsor: AccountID, as credentials: Credentials)
+    func apply(
+        _ request: AccountRequest, papers: CompanyPapers = CompanyPapers(), to sponsor: AccountID,
+        as credentials: Credentials
+    )
         async throws -> String
     {
         let (key, takeover) = (try KeyFile.random(), try KeyFile.random())
         let (person, box) = try await newcomer(credentials, AccountID(0), key, sheet: takeover)
-        let application = Application(
+        let takesConsent: Bool = try await client.hasDocuments()
+        var application = Application(
             id: 0, applicant: credentials.name, kind: request.kind, legalName: request.legalName,
             country: request.country.description, publicKey: key.publicKey,
-            seed: Seal.encrypt(key.seed, nodeKey, at: Application.place(key.publicKey)),
-            takeoverKey: takeover.publicKey, made: SystemClock.seconds, declined: nil)
+            seed: takesConsent
+                ? [] : Seal.encrypt(key.seed, nodeKey, at: Application.place(key.publicKey)),
+            takeoverKey: takeover.publicKey, made: SystemClock.seconds, declined: nil,
+            details: papers.fields)
+        if takesConsent {
+            var action: ProtoRegisterAccount = application.registration
+            action.allowsRecovery = papers.allowsRecovery && request.kind.mayBeIndividual
+            application.request = RequestFile(
+                .registerAccount(action), signedBy: key, for: sponsor,
+                network: try await client.network())
+        }
         guard
             let id = try await store.apply(
-                person, application, to: sponsor, at: SystemClock.seconds)
+                person, application, files: papers.files, to: sponsor, at: SystemClock.seconds)
         else {
             throw Refusal.loginTaken
         }
@@ -72,24 +86,20 @@ extension Authenticator {
     /// Registers the account that was asked for.
     ///
     /// - Parameter signer: an admin key of the sponsor.
-    func accept(_ application: Application, by signer: Signer) async throws -> AccountID {
+    func register(_ application: Application, by signer: Signer) async throws -> AccountID {
         // The account exists if only the response to an earlier attempt was lost.
-        if let account = try await account(of: application.publicKey) {
-            try await store.accept(application, as: account)
-            return account
+        if let account = try await account(of: application.publicKey) { return account }
+        if let request = application.request, let action = request.registration {
+            guard request.expiry > SystemClock.now else {
+                throw ClientFailure.refused(
+                    Phrase("The application has expired. It is renewed when the applicant logs in.")
+                )
+            }
+            return try await register(action, nil, by: signer)
         }
         let place = Application.place(application.publicKey)
         guard let key = signingKey(application.seed, at: place) else { throw Refusal.codeUnknown }
-        let action = ProtoRegisterAccount.with {
-            $0.kind = application.kind
-            $0.legalName = application.legalName
-            $0.country = application.country
-            $0.keys = [ProtoKeyGrant(key.publicKey, .all)]
-            $0.takeoverKey = Data(application.takeoverKey.bytes)
-        }
-        let account = try await register(action, key, by: signer)
-        try await store.accept(application, as: account)
-        return account
+        return try await register(application.registration, key, by: signer)
     }
 
     /// Nil if the ledger does not know the key.
@@ -97,11 +107,11 @@ extension Authenticator {
         try await client.find(.key(key))?.account
     }
 
-    /// Registers an account whose first key is here; the key signs too.
+    /// Registers an account. Its first key signs too, unless the action has its consent.
     func register(
-        _ action: ProtoRegisterAccount, _ key: SigningKey, by signer: Signer
+        _ action: ProtoRegisterAccount, _ key: SigningKey?, by signer: Signer
     ) async throws -> AccountID {
-        let receipt = try await signer.joined(by: key)
+        let receipt = try await (key.map(signer.joined) ?? signer)
             .submit(.registerAccount(action), channel: .web)
         guard let account = receipt.events.first(V1.AccountRegistered.self)?.account else {
             throw ClientFailure.failed(Phrase("The node did not report the new account’s number."))

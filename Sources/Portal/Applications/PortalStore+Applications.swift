@@ -4,6 +4,7 @@ import GRDB
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 /// A request for an account, which the sponsor must accept.
 struct Application: Sendable {
@@ -15,12 +16,26 @@ struct Application: Sendable {
     let legalName: String
     let country: String
     let publicKey: PublicKey
-    /// The account's first key, encrypted with `portal.key`. It co-signs the registration.
+    /// Before rules 8: the first key, encrypted with `portal.key`, to co-sign the registration.
     let seed: [UInt8]
     let takeoverKey: PublicKey
     let made: UInt64
     /// Why it was declined; nil while it waits.
     let declined: String?
+    /// From rules 8 on, the key's consent takes the place of the key.
+    var request: RequestFile?
+    var details: [String: String] = [:]
+
+    /// Whether it asks an existing account for access.
+    var isMove: Bool { kind == .unspecified }
+
+    var registration: ProtoRegisterAccount {
+        var action: ProtoRegisterAccount = ProtoRegisterAccount()
+        (action.kind, action.legalName, action.country) = (kind, legalName, country)
+        action.keys = [ProtoKeyGrant(publicKey, .all)]
+        action.takeoverKey = Data(takeoverKey.bytes)
+        return action
+    }
 
     /// The company's, or else the applicant's.
     var name: String { legalName.isEmpty ? applicant : legalName }
@@ -78,11 +93,15 @@ extension PortalStore {
     /// - Returns: the user's number; nil if the login is taken.
     /// - Throws: ``Authenticator/Refusal/tooManyApplications``.
     func apply(
-        _ newcomer: Newcomer, _ application: Application, to sponsor: AccountID, at now: UInt64
+        _ newcomer: Newcomer, _ application: Application, files: [DocumentFile] = [],
+        to sponsor: AccountID?, at now: UInt64
     ) async throws -> Int64? {
         try await queue.write { db in
             let waiting = "SELECT count(*) FROM application WHERE declined IS NULL"
-            guard try Int.fetchOne(db, sql: waiting) ?? 0 < PortalStore.applicationLimit else {
+            let stored: String = "SELECT sum(length(bytes)) FROM application_file"
+            guard try Int.fetchOne(db, sql: waiting) ?? 0 < PortalStore.applicationLimit,
+                try Int.fetchOne(db, sql: stored) ?? 0 < PortalStore.paperBytes || files.isEmpty
+            else {
                 throw Authenticator.Refusal.tooManyApplications
             }
             guard try !PortalStore.isTaken(newcomer.login, db) else { return nil }
@@ -91,8 +110,15 @@ extension PortalStore {
                 literal: """
                     INSERT INTO application VALUES (\(id), \(application.kind.rawValue),
                         \(application.legalName), \(application.country), \(application.publicKey),
-                        \(Data(application.seed)), \(application.takeoverKey), \(now), NULL)
+                        \(Data(application.seed)), \(application.takeoverKey), \(now), NULL,
+                        \(application.request?.text), \(JSONEncoder().encode(application.details)))
                     """)
+            for file in files {
+                try db.execute(
+                    sql: "INSERT INTO application_file VALUES (?, ?, ?)",
+                    arguments: [id, file.name, Data(file.bytes)])
+            }
+            guard let sponsor else { return id }
             let notice: Notice = Notice(
                 kind: .applicationReceived, account: sponsor, source: application.publicKey.hex,
                 time: Timestamp(now), amount: 1)
@@ -103,7 +129,7 @@ extension PortalStore {
 
     /// Pending applications, oldest first.
     func applications() async throws -> [Application] {
-        try await applications("WHERE declined IS NULL ORDER BY made")
+        try await applications("WHERE declined IS NULL AND kind != 0 ORDER BY made")
     }
 
     func application(of person: Int64) async throws -> Application? {
@@ -124,7 +150,13 @@ extension PortalStore {
                 kind: ProtoAccountKind(rawValue: row["kind"]) ?? .unspecified,
                 legalName: row["legal_name"], country: row["country"], publicKey: publicKey,
                 seed: row.bytes("seed"), takeoverKey: takeoverKey, made: row.unsigned("made"),
-                declined: row["declined"])
+                declined: row["declined"],
+                request: try (row["request"] as String?).map {
+                    try RequestFile(parsing: Array($0.utf8))
+                },
+                details: try (row["details"] as Data?).map {
+                    try JSONDecoder().decode([String: String].self, from: $0)
+                } ?? [:])
         }
     }
 
@@ -149,19 +181,20 @@ extension PortalStore {
             """)
     }
 
-    /// Deletes old applications, with the logins and keys of their applicants.
+    /// Deletes old reports and applications, with the logins and keys of their applicants.
     func forgetOldApplications(at now: UInt64) async throws {
         try await write(
             """
             DELETE FROM person WHERE id IN (
                 SELECT person FROM application
                 WHERE made < \(now) - \(PortalStore.applicationSeconds))
-            """)
+            """, "DELETE FROM report WHERE time < \(now) - \(PortalStore.applicationSeconds)")
     }
 
     func decline(_ id: Int64, because reason: String) async throws {
         try await write(
             "UPDATE application SET declined = \(reason) WHERE person = \(id)",
+            "DELETE FROM application_file WHERE person = \(id)",
             notifying: notices(.applicationDeclined, forPerson: id))
     }
 

@@ -16,7 +16,8 @@ struct CertificatesView {
         PortalPage(
             Phrase("Certificates"), menu: CertificatesPage.path,
             subtitle: tr("Each certificate is 1 kWh of solar energy."),
-            actions: .linkButton(OrdersPage.path, tr("Monthly orders"), icon: .clock)
+            actions: .linkButton("/my/sell", tr("Sell certificates"), icon: .tag)
+                + .linkButton(OrdersPage.path, tr("Monthly orders"), icon: .clock)
                 + .linkButton(RegistryCertificatesPage.path, tr("Registry certificates")),
             hasProblems: form.hasProblems,
             body: "\(form.notice)\(form.alert("drecs"))\(figures)\(faults)\(forms)\(lots)")

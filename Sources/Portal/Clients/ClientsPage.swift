@@ -15,6 +15,8 @@ struct ClientsModel: Sendable {
         let kind: ProtoAccountKind
         let country: String
         let applied: Timestamp
+        var details: [String: String] = [:]
+        var papers: [String] = []
     }
 
     let own: AccountID
@@ -38,10 +40,12 @@ struct ClientsPage: VisitorPage {
         var model = ClientsModel(
             own: visitor.own, maySponsor: visitor.maySponsor, clients: try await clients(values))
         if decidesApplications {
+            let papers: [Int64: [String]] = try await routes.store.paperNames()
             model.applicants = try await routes.store.applications().map {
                 .init(
                     id: $0.id, company: $0.name, person: $0.applicant, kind: $0.kind,
-                    country: $0.country, applied: Timestamp($0.made))
+                    country: $0.country, applied: Timestamp($0.made), details: $0.details,
+                    papers: papers[$0.id] ?? [])
             }
         }
         return .page(
@@ -120,7 +124,7 @@ struct ClientsPage: VisitorPage {
 
     private func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
         guard decidesApplications, let application = try await routes.store.application(of: id),
-            application.declined == nil
+            application.declined == nil, !application.isMove
         else {
             return .problem(
                 Phrase("This application is already answered"),
@@ -128,7 +132,8 @@ struct ClientsPage: VisitorPage {
         }
         if values["answer"] == "accept" {
             if let warning = try await warning(about: application, values) { return warning }
-            let account = try await routes.authenticator.accept(application, by: ownSigner)
+            let account = try await Admission(routes, visitor).admit(
+                application, verifies: values["verified"] == "yes")
             let text = tr(
                 "{name} can now start working, as {account}.",
                 ["name": HTML(user: application.name), "account": account.description])

@@ -17,7 +17,9 @@ struct ClientsView {
             Phrase("Clients"), menu: "/my/clients",
             subtitle: model.clients.contains { $0.roles != nil }
                 ? tr("Select a client’s name to act for it.") : .empty,
-            actions: model.maySponsor && !model.clients.isEmpty ? add : .empty,
+            actions: model.maySponsor
+                ? .linkButton(KeysPage.path, tr("Request files and recovery"))
+                    + (model.clients.isEmpty ? .empty : add) : .empty,
             hasProblems: !problems.isEmpty,
             body: notice + applications + ClientTable(model.clients, values).card + forms)
     }
@@ -52,7 +54,7 @@ struct ClientsView {
         guard !model.applicants.isEmpty else { return .empty }
         return .card(
             tr("Applications"), note: tr("You are responsible for the accounts that you admit."),
-            .tasks(model.applicants.map(application)))
+            "<ul class=\"thread\">\(model.applicants.map(application))</ul>")
     }
 
     private func application(_ applicant: ClientsModel.Applicant) -> HTML {
@@ -68,9 +70,18 @@ struct ClientsView {
         let reason = HTML.fields(
             [.init("reason", tr("Reason, for the applicant"))], of: "a\(applicant.id)")
         let decline = form("decline", tr("Decline"), reason)
-        return .task(
-            .people, .good, HTML(user: applicant.company), facts.joined(by: " · "),
-            action: form("accept", tr("Admit"))
-                + "<details><summary>\(tr("Decline"))</summary>\(decline)</details>")
+        let papers: [HTML] = applicant.papers.enumerated().map {
+            .link("/my/applications/\(applicant.id)?file=\($0)", HTML(user: $1))
+        }
+        let check: HTML = .check(
+            "verified", "yes",
+            tr("I have checked these papers: show the account as verified by us"), isOn: false)
+        return """
+            <li><b>\(user: applicant.company)</b>\(HTML.small(facts.joined(by: " · ")))
+            \(ThreadView.facts(applicant.details))\
+            \(HTML.paragraph(papers.isEmpty ? tr("No papers.") : papers.joined(by: ", ")))\
+            \(form("accept", tr("Admit"), papers.isEmpty ? .empty : check))\
+            \(HTML.folded(tr("Decline"), decline))</li>
+            """
     }
 }

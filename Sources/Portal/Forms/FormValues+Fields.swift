@@ -25,6 +25,9 @@ extension FormValues {
         fields.map { field in
             var field = field
             if let value = filled(field.name) { field.value = value }
+            if case .paragraphs = field.control, let text = all(field.name).first {
+                field.value = text
+            }
             field.problem = problems[field.name]
             return field
         }
@@ -56,6 +59,17 @@ extension FormValues {
         let country = Country.named(self[name])
         if country == nil { problems[name] = Phrase("No country has this code or name.").localized }
         return country
+    }
+
+    /// The values of a group of check boxes, separated by commas.
+    func list(_ name: String) -> String? {
+        all(name).isEmpty ? nil : all(name).joined(separator: ",")
+    }
+
+    func checkLengths(_ limits: [String: Int], _ problems: inout [String: String]) {
+        for (name, limit) in limits where exact(name).unicodeScalars.count > limit {
+            problems[name] = Phrase("Enter at most {limit} characters.", ["limit": limit]).localized
+        }
     }
 
     /// Where a form is that has these values already.

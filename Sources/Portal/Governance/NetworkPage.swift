@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import HTTPTypes
 import Localization
@@ -73,7 +74,14 @@ struct NetworkPage: VisitorPage {
         guard ConfirmationPage.isConfirmed(values) else {
             return NetworkView.confirmSuspension(of: account, values)
         }
-        try await signed(Administration.suspend(id).action)
+        let hasRules8: Bool = try await routes.client.hasDocuments()
+        let reason: ProtoSuspensionReason? = hasRules8 ? .init(typed: values["reason"]) : nil
+        try await signed(Administration.suspend(id, reason ?? .unspecified).action)
+        if hasRules8, let note = values.filled("note") {
+            let subject: String = Phrase("Suspension of {id}", ["id": "\(id)"]).localized
+            _ = try await business.openCase(
+                ["subject": subject, "note": note, "about": "\(id)"], to: [id])
+        }
         return try await page(
             notice: .done(tr("The account of {name} is suspended.", ["name": name])))
     }

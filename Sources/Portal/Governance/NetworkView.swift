@@ -116,11 +116,15 @@ struct NetworkView {
                 ("suspend", Phrase("Suspend").localized),
                 ("approve", Phrase("Reactivate").localized),
             ]))
+        let form: ProcedureForm = ProcedureForm(.suspend, at: NetworkModel.path, FormState())
+        let note: HTML.FormField = .init(
+            "note", tr("Message"), hint: tr("A private explanation, which the owner can answer."),
+            isRequired: false)
         return .card(
             tr("Suspend or reactivate an account"),
             .form(
                 NetworkModel.path, tr("Change status"), isPrimary: false,
-                values.html([.account(), action], problems)))
+                values.html([.account(), action, form.field(.reason), note], problems)))
     }
 
     static func confirmSuspension(of account: V1.Account, _ values: FormValues) -> PortalAnswer {

@@ -17,6 +17,7 @@ struct LoginView {
         ])
         var links = [HTML.link("/my/recover", tr("Forgot your password?"))]
         if takesApplications { links.append(.link("/my/register", tr("Open an account"))) }
+        links.append(.link(MovePages.path, tr("Move an account here")))
         return page(
             Phrase("Log in"),
             .narrow(

@@ -4,12 +4,10 @@ import Primitives
 import Wire
 import Workflows
 
-/// The offers of others, and an account's own offers, balance and attested readings.
+/// An account's own offers, balance and attested readings.
 struct MarketModel: Sendable {
     let now: Timestamp
     let balance: V1.Units
-    /// Other sellers' offers that have not expired.
-    let offers: PagedList<V1.Offer>
     let ownOffers: PagedList<V1.Offer>
     let verifications: PagedList<V1.Verification>
     let sellers: AccountNames
@@ -20,13 +18,10 @@ struct MarketModel: Sendable {
     init(_ trading: Trading, _ values: FormValues) async throws {
         let (client, account, now) = (trading.client, trading.account, trading.now)
         let location = ListLocation(
-            path: MarketPage.path, values: values, filters: ["vintage", "status"],
+            path: MarketPage.path, values: values, filters: ["status"],
             sortingRequests: 2)
         self.now = now
         balance = try await client.get(.balance(of: account)).amount
-        offers = try await location.page(
-            of: .offers(vintage: location.year("vintage")), client, requests: 2,
-            where: { $0.seller != account && $0.until >= now })
         ownOffers = try await location.page(
             of: .offers(seller: account), client, cursor: "ownAfter")
         verifications = try await location.page(
@@ -34,11 +29,11 @@ struct MarketModel: Sendable {
                 account: account, status: VerificationStatus(rawValue: values["status"])),
             client, cursor: "readingsAfter")
         // A user who sorts is not filling in the form, and the page has no request to spare.
-        let isSorted = [offers.sorting, ownOffers.sorting, verifications.sorting].contains {
+        let isSorted = [ownOffers.sorting, verifications.sorting].contains {
             $0?.order != nil
         }
         let lots = isSorted ? [] : try await client.page(.lots(owner: account)).items
-        let shown = offers.items + ownOffers.items
+        let shown = ownOffers.items
         sellers = try await client.names(of: shown.map(\.seller))
         let projects = try await client.projects(
             (shown.map(\.range) + lots.map(\.range)).map(\.series.project))

@@ -17,7 +17,10 @@ struct MarketPage: VisitorPage {
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         let model = try await MarketModel(trading, form.values)
-        return .page(MarketView(model: model, mayTrade: isTrader, form: form).page)
+        return .page(
+            MarketView(
+                model: model, mayTrade: isTrader, form: form, catalogue: try await catalogue(form)
+            ).page)
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {

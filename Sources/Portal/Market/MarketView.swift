@@ -10,41 +10,25 @@ struct MarketView {
     let model: MarketModel
     let mayTrade: Bool
     var form = FormState()
+    /// The cards of project pages and offers.
+    var catalogue: HTML = .empty
 
     var page: PortalPage {
-        PortalPage(
+        let balance: HTML = tr(
+            "You have {balance}. EDM is the market’s own currency, issued by the initiative.",
+            ["balance": HTML.edm(model.balance.micro)])
+        let usesEDM: Bool =
+            model.balance.micro > 0 || !model.verifications.isEmpty || !model.ownOffers.isEmpty
+            || !model.suggestions.isEmpty || form.values.filled("do") != nil
+            || form.values.filled("range") != nil
+        return PortalPage(
             Phrase("Market"), menu: MarketPage.path,
-            subtitle: tr(
-                "You have {balance}. EDM is the market’s own currency, issued by the initiative.",
-                ["balance": HTML.edm(model.balance.micro)]),
-            actions: .linkButton(RegistryCertificatesPage.path, tr("Registry certificates")),
+            subtitle: usesEDM
+                ? balance : tr("Buy certificates directly from the people who run the projects."),
+            actions: mayTrade ? .linkButton("/my/sell", tr("Sell certificates")) : .empty,
             hasProblems: form.hasProblems,
-            body:
-                "\(form.notice)\(forSale)\(blocked)\(own)\(verifications)"
-                + (mayTrade ? forms : .empty)
-        )
-    }
-
-    private var forSale: HTML {
-        let filters = form.values.filling(
-            [.init("vintage", tr("Year generated"), .input("number"))], [:])
-        let rows = model.offers.items.filter { !$0.isBlocked }.map {
-            row($0) + [.linkButton($0.path, tr("View offer"))]
-        }
-        return .card(
-            tr("For sale"), note: model.offers.newestFirst,
-            actions: model.offers.filterBar(MarketPage.path, filters),
-            model.offers.table(
-                tr("For sale"), columns(model.offers) + [.text(tr("Offer"))], rows,
-                empty: tr("No offers found.")))
-    }
-
-    private var blocked: HTML {
-        let rows = model.offers.items.filter(\.isBlocked).map(row)
-        guard !rows.isEmpty else { return .empty }
-        return .card(
-            tr("Not for sale now"),
-            .table(tr("Not for sale now"), columns(PagedList()), rows, showsCaption: false))
+            body: "\(form.notice)\(catalogue)\(own)\(verifications)"
+                + (mayTrade && usesEDM ? forms : .empty))
     }
 
     private var own: HTML {
@@ -126,10 +110,8 @@ struct MarketView {
             !model.suggestions.isEmpty || form.values["do"] == "sell"
             || form.values.filled("range") != nil
         let note = tr(
-            """
-            Only attested certificates of a registry’s programme are sold here; ask the initiative \
-            how to join one. Other certificates go to their buyer <a>by a transfer</a>.
-            """, link: CertificatesPage.path + "#transfer")
+            "Attested certificates are offered for EDM. Sell others with a <a>project page</a>.",
+            link: ProjectsPage.path)
         let sell = HTML.card(
             tr("Sell certificates"), note: note, id: "sell",
             .folded(tr("New offer"), isOpen: isSelling, offer))

@@ -59,7 +59,7 @@ struct LedgerFollower {
                         kind: news.kind, account: account,
                         source: "E\(entry.index.rawValue).\(number)",
                         time: Timestamp(entry.receipt.time), amount: amount, party: news.party,
-                        entry: entry.index)
+                        entry: entry.index, page: news.page)
                     if let key = news.key {
                         guard local.contains(account) else { continue }
                         let holder: KeyHolder? = try await store.keyHolders(in: account)[key]

@@ -22,6 +22,8 @@ struct LedgerNews: Equatable, Sendable {
     var party: AccountID?
     /// The key that was added or removed.
     var key: PublicKey?
+    /// Replaces the kind's page.
+    var page: String?
 
     /// An account hears of its own actions only if they change access, or have a result that it
     /// did not choose.
@@ -31,7 +33,7 @@ struct LedgerNews: Equatable, Sendable {
             return [LedgerNews(kind: .accountRecovered, audience: .account(actor))]
         }
         return receipt.events.compactMap(\.event).flatMap { event -> [LedgerNews] in
-            let byOthers: [LedgerNews] = (decisions(event) + trades(event, body))
+            let byOthers: [LedgerNews] = (decisions(event) + trades(event, body) + business(event))
                 .filter { $0.audience != .account(actor) }
                 .map { news in
                     var news: LedgerNews = news
@@ -42,7 +44,7 @@ struct LedgerNews: Equatable, Sendable {
         }
     }
 
-    private static func to(_ account: UInt64, _ kind: NoticeKind, _ amount: UInt64 = 1) -> Self {
+    static func to(_ account: UInt64, _ kind: NoticeKind, _ amount: UInt64 = 1) -> Self {
         LedgerNews(kind: kind, audience: .account(AccountID(account)), amount: amount)
     }
 
@@ -61,6 +63,13 @@ struct LedgerNews: Equatable, Sendable {
         case (.accountStatusChanged(let change), _):
             let isActive: Bool = change.status == .active
             return [to(change.account, isActive ? .accountApproved : .accountSuspended)]
+        case (.recoveryChanged(let change), _):
+            let days: UInt64 = LedgerLimits.recoverySeconds / Timestamp.secondsPerDay
+            return [
+                change.due > 0
+                    ? to(change.account, .recoveryPending, days)
+                    : to(change.account, .recoveryChanged)
+            ]
         case (.accountRegistered(let new), _) where new.status == .pending:
             return [to(AccountID.initiative.rawValue, .accountPending)]
         case (.authorityChangeMoved, .proposeAuthorityChange):

@@ -22,6 +22,11 @@ enum NoticeKind: String, CaseIterable, Sendable {
     case applicationReceived, applicationAccepted, applicationDeclined, accountPending
     case tokenExpiring, webhookStopped, authorityChangeProposed, networkStalled, networkResumed
 
+    case requestReceived, saleMessage, saleOpened, salePaid, saleDelivered, saleCancelled
+    case paymentDue, paymentOverdue, invoiceDue
+    case papersReceived, papersApproved, approvalRevoked, caseMessage, reportReceived
+    case pageWithdrawn, deviceSuspended, deviceReinstated, recoveryPending, recoveryChanged
+
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
         case single
@@ -50,6 +55,16 @@ enum NoticeKind: String, CaseIterable, Sendable {
         case .accountApproved: Rule(.security, .all, .single, "/my")
         case .passwordChanged, .codesTurnedOn, .codesTurnedOff:
             Rule(.security, .all, .single, SettingsModel.path)
+        case .recoveryPending, .recoveryChanged: Rule(.security, .admin, .single, KeysPage.path)
+        case .pageWithdrawn, .deviceSuspended, .deviceReinstated:
+            Rule(.security, [.admin, .devices], .single, ProjectsPage.path)
+        case .requestReceived, .saleMessage, .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
+            .paymentDue, .paymentOverdue, .invoiceDue:
+            Rule(.trading, .trading, .single, SalesPage.path)
+        case .papersReceived, .papersApproved, .approvalRevoked:
+            Rule(.administration, [.devices, .attesting], .single, "/my/papers")
+        case .caseMessage: Rule(.administration, .admin, .single, "/my/cases")
+        case .reportReceived: Rule(.administration, .admin, .summed, "/my/cases")
         case .webhookAdded: Rule(.security, .admin, .single, WebhooksPage.path)
         case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
             Rule(.security, .trading, .summed, "/my/certificates")
@@ -90,7 +105,8 @@ enum NoticeKind: String, CaseIterable, Sendable {
         switch self {
         case .accountRecovered, .accountSuspended, .certificatesFrozen, .certificatesWithdrawn,
             .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
-            .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled:
+            .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
+            .deviceSuspended, .pageWithdrawn, .approvalRevoked, .paymentOverdue:
             true
         default: false
         }
@@ -110,7 +126,7 @@ enum NoticeTopic: String, CaseIterable, Sendable {
         case .readings: Phrase("Imports, and decisions on your readings")
         case .issuance: Phrase("Issued certificates, once a day")
         case .oversight: Phrase("Work that awaits you, once a day")
-        case .administration: Phrase("Applications, tokens and the network")
+        case .administration: Phrase("Applications, cases, papers, tokens and the network")
         }
     }
 

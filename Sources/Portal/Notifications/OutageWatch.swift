@@ -21,7 +21,8 @@ struct OutageWatch {
         else { return }
         let kind: NoticeKind = isStalled ? .networkStalled : .networkResumed
         let members: Set<AccountID> = try await ledger.members().union([.initiative])
-        for account in try await store.accountsInUse().intersection(members) {
+        // The notice for no account records the outage even if no member logs in here.
+        for account in try await store.accountsInUse().intersection(members).union([AccountID(0)]) {
             guard try await lastReport(to: account) != kind else { continue }
             try await store.write(notifying: [
                 Notice(kind: kind, account: account, source: "\(since)", time: Timestamp(now))
@@ -39,5 +40,15 @@ struct OutageWatch {
             ORDER BY id DESC LIMIT 1
             """
         ) { NoticeKind(rawValue: $0["kind"]) }.first ?? .networkResumed
+    }
+}
+
+extension PortalStore {
+    /// Whether an outage has ended since a time.
+    func hadOutage(since time: UInt64) async throws -> Bool {
+        let kind: String = NoticeKind.networkResumed.rawValue
+        return try await !read(
+            "SELECT 1 FROM notice WHERE kind = \(kind) AND time >= \(time) LIMIT 1"
+        ) { _ in true }.isEmpty
     }
 }

@@ -30,7 +30,10 @@ struct Reminders: Sendable {
                 source: row.bytes("public_key").hex, time: now,
                 name: Phrase(value: .user(row["name"])))
         }
-        for (id, account) in try await client.accounts(store.accountsInUse()) {
+        let local: Set<AccountID> = try await store.accountsInUse()
+        notices += try await sales(of: local, at: now)
+        for (id, account) in try await client.accounts(local) {
+            if let pending = Self.recovery(of: account, at: now) { notices.append(pending) }
             let kind: ProtoAccountKind = account.kind
             let own: [OpenWork] =
                 (kind.mayReview ? [.reviewsToDecide] : [])

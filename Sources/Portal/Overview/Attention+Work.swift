@@ -54,13 +54,14 @@ extension Attention {
                     "{count} reservation is waiting for your reply.",
                     plural: "{count} reservations are waiting for your reply.", count: count),
                 Phrase("Review requests"), to: "/my/reservations")
-        default: nil
+        default: sales(kind, count)
         }
     }
 
     /// Work that the account does for others.
     static func duty(_ kind: OpenWork, _ count: UInt64) -> Attention? {
         switch kind {
+        case .papersToReview: papers(count)
         case .reviewsToDecide:
             Attention(
                 .scales, .waiting,

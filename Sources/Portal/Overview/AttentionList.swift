@@ -56,7 +56,7 @@ struct AttentionList {
                 .bell, .neutral, Phrase("Confirm your email address"), EmailView.pending($0),
                 Phrase("Email settings"), to: EmailPage.path)
         }
-        return (model.hasUnprintedSheet ? [sheet] : [])
+        return model.reminders + (model.hasUnprintedSheet ? [sheet] : [])
             + (model.applications > 0 ? [applications] : []) + (address.map { [$0] } ?? [])
     }
 

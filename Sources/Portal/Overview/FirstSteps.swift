@@ -37,6 +37,7 @@ struct FirstSteps {
             tr(
                 "Each kWh is issued as a certificate, which you can <a>transfer or redeem</a>.",
                 link: "/my/certificates"),
+            tr("To sell them, <a>publish a project page</a>.", link: ProjectsPage.path),
         ]
     }
 

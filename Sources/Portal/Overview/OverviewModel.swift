@@ -25,6 +25,8 @@ struct OverviewModel: Sendable {
     var network: Network?
     var hasUnprintedSheet = false
     var applications = 0
+    /// Entries that follow from neither the totals nor the uploads.
+    var reminders: [Attention] = []
     /// The results of standing orders' latest runs.
     var orders: [(note: Phrase, hasFailed: Bool)] = []
     /// The account's recent reservations that ended before their time.
@@ -48,7 +50,7 @@ struct OverviewPage: VisitorPage {
         var model = try await accounts(query, at: SystemClock.now)
         model.hasUnprintedSheet = visitor.sheet != nil && !visitor.isClient
         if visitor.isAttestor { model.duties += [.verificationsToAttest, .attestationsGiven] }
-        if visitor.isReviewer { model.duties += [.reviewsToDecide] }
+        if visitor.isReviewer { model.duties += [.reviewsToDecide, .papersToReview] }
         if visitor.isRegistry { model.duties += [.registryRequests, .certificatesToRetire] }
         if visitor.isInitiative {
             model.duties += [.pendingAccounts]
@@ -61,6 +63,14 @@ struct OverviewPage: VisitorPage {
         }
         if ClientsPage(routes, visitor).decidesApplications {
             model.applications = try await routes.store.applications().count
+        }
+        if CasesPage(routes, visitor).handlesReports, try await routes.store.reportCount() > 0 {
+            model.reminders.append(.reports)
+        }
+        if isTrader,
+            try await routes.store.basket(of: visitor.account).contains(where: \.isConfirmed)
+        {
+            model.reminders.append(.unsentRequests)
         }
         model.orders = try await routes.store.orders(of: visitor.account).compactMap { order in
             order.result.map { ($0.phrase, order.hasFailed) }
@@ -88,15 +98,17 @@ struct OverviewPage: VisitorPage {
     private func accounts(_ query: FormValues, at now: Timestamp) async throws -> OverviewModel {
         let (loader, totals) = (FleetLoader(routes, visitor), try await totals(query))
         let clients = totals.clients == 0 ? [] : try await loader.managedClients(year: totals.year)
+        let account: V1.Account = try await routes.client.get(.account(visitor.account))
         var own = FleetAccount(
-            try await routes.client.get(.account(visitor.account)), roles: visitor.roles,
+            account, roles: visitor.roles,
             totals: totals)
         if !clients.isEmpty {
             own.totals = try await routes.client.totals(TotalsQuery(own.id, year: totals.year))
         }
         let all = try await loader.withUploads([own] + clients, at: now)
         return OverviewModel(
-            now: now, account: all[0], totals: totals, clients: Array(all.dropFirst()))
+            now: now, account: all[0], totals: totals, clients: Array(all.dropFirst()),
+            reminders: account.recovery?.due == nil ? [] : [.pendingRecovery])
     }
 
     private func endedReservations(

@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Foundation
 import HTTPTypes
@@ -6,6 +7,7 @@ import Intake
 import Ledger
 import Localization
 import Primitives
+import Workflows
 
 /// The routes for API tokens. The target `API` describes them in `OpenAPI+Tokens.swift`.
 struct PartnerRoutes: Sendable {
@@ -35,7 +37,9 @@ struct PartnerRoutes: Sendable {
             _ handle: @escaping @Sendable (PartnerRequest) async throws -> any PartnerResponse
         ) {
             router.on(RouterPath(path), method: method) { request, context in
-                try await respond { try await handle(authenticate(request, context.parameters)) }
+                try await respond {
+                    try await handle(authenticate(request, context.parameters)).response
+                }
             }
         }
         let acting = PartnerRoutes.path(actingFor: "{account}")
@@ -46,6 +50,22 @@ struct PartnerRoutes: Sendable {
                 case .trading(let kind): try await request.sign(kind)
                 }
             }
+        }
+        for procedure in Procedure.allCases {
+            route(.post, "\(acting)/\(procedure.rawValue)") { try await $0.perform(procedure) }
+        }
+        route(.get, "\(acting)/sales") { try await $0.sales() }
+        route(.get, "\(acting)/sales/{id}") {
+            ResultResponse(json: .object(try await $0.business(.trading).report($0.number)))
+        }
+        route(.get, "\(acting)/earnings") {
+            ResultResponse(json: try await $0.business(.trading).earnings().json)
+        }
+        route(.get, "\(acting)/documents/{id}") {
+            ResultResponse(json: try await $0.business(.all).document($0.number).json)
+        }
+        router.get(RouterPath("\(acting)/documents/{id}/{hash}")) { request, context in
+            try await respond { try await authenticate(request, context.parameters).file() }
         }
         route(.post, "\(acting)/{other}") {
             PartnerProblem(
@@ -94,16 +114,19 @@ struct PartnerRoutes: Sendable {
             jobs: jobs)
     }
 
-    private func respond(_ handle: () async throws -> any PartnerResponse) async throws -> Response
-    {
+    private func respond(_ handle: () async throws -> Response) async throws -> Response {
         do {
-            return try await handle().response
+            return try await handle()
         } catch let problem as PartnerProblem {
             return problem.response
         } catch let failure as ClientFailure {
             return PartnerProblem(
                 failure.isRefusal ? .conflict : .serviceUnavailable, "\(failure.reason.phrase)"
             ).response
+        } catch let error as UnreadableDocument {
+            return PartnerProblem(error.httpStatus, "\(error.phrase)").response
+        } catch let form as FileForm.Rejected {
+            return PartnerProblem(.contentTooLarge, "\(form.phrase)").response
         } catch let full as UploadQuota.Exceeded {
             return PartnerProblem(.tooManyRequests, full.description).response
         } catch let error where FullDisk.isCause(of: error) {

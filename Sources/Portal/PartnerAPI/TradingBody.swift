@@ -1,3 +1,4 @@
+import Catalogue
 import Foundation
 import HTTPTypes
 import Ledger
@@ -43,12 +44,14 @@ struct TradingBody {
     }
 
     /// Every field accepts both a string and a number.
-    private struct Scalar: Decodable {
+    struct Scalar: Decodable {
         /// Nil for any other value.
         let text: String?
+        let flag: Bool?
 
         init(from decoder: any Decoder) throws {
             let value = try decoder.singleValueContainer()
+            flag = try? value.decode(Bool.self)
             text =
                 (try? value.decode(String.self)) ?? (try? value.decode(Decimal.self))?.description
         }

@@ -16,6 +16,8 @@ struct PeopleView {
         return PortalPage(
             Phrase("People"), menu: PeopleModel.path,
             subtitle: tr("Who can act for {name}.", ["name": HTML(user: model.accountName)]),
+            actions: model.isAdministrator && model.isOwnAccount
+                ? .linkButton(KeysPage.path, tr("Keys and recovery")) : .empty,
             hasProblems: !problems.isEmpty,
             body: notice
                 + (model.isAdministrator

@@ -9,6 +9,9 @@ struct RecoveryPages: Sendable {
     func sheet(_ visitor: Visitor) async throws -> PortalAnswer {
         guard let seed = visitor.sheet else { return .page(RecoverySheetView.missing) }
         let account = try await routes.client.get(.account(visitor.own))
+        guard SigningKey(seed: seed)?.publicKey == account.takeoverKey else {
+            return .page(RecoverySheetView.missing)
+        }
         return .page(
             RecoverySheetView(account: account.id, legalName: account.legalName, seed: seed).page)
     }

@@ -32,8 +32,8 @@ struct RecoverySheetView {
                 .note(
                     tr(
                         """
-                        If this sheet and all passwords are lost, the account’s certificates can \
-                        never be moved again.
+                        If this sheet and all passwords are lost, only an account that allows \
+                        recovery through its sponsor can be saved.
                         """
                     )),
                 "<p class=\"screen\">\(button)</p>\n",

@@ -1,3 +1,4 @@
+import Catalogue
 import Markup
 import Workflows
 

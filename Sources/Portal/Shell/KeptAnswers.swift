@@ -1,4 +1,5 @@
 import Client
+import Markup
 import Primitives
 import Synchronization
 
@@ -31,6 +32,20 @@ final class KeptAnswers: Sendable {
                 until: now + KeptAnswers.seconds)
         }
         return "\(path)?\(KeptAnswers.name)=\(id)"
+    }
+
+    /// - Returns: the URL at which the live page shows the notice.
+    func keep(notice: HTML, at path: String, for visitor: Visitor) -> String {
+        keep(PortalPage(title: "", heading: .empty, body: notice), at: path, for: visitor)
+            .replacing("?\(KeptAnswers.name)=", with: "?done=")
+    }
+
+    /// A notice is shown once, since the page below it moves on.
+    func takeNotice(_ query: FormValues, for visitor: Visitor) -> HTML {
+        kept.withLock { kept in
+            guard kept[query["done"]]?.key == visitor.key.publicKey else { return .empty }
+            return kept.removeValue(forKey: query["done"])?.page.body ?? .empty
+        }
     }
 
     /// The pages may show data that has been erased since.

@@ -79,18 +79,28 @@ struct Navigation {
                     if: visitor.isInitiative || visitor.isMember),
                 Link("/my/attestations", .check, tr("Attestations"), if: visitor.isAttestor),
                 Link("/my/reviews", .scales, tr("Reviews"), if: visitor.isReviewer),
+                Link("/my/papers", .document, tr("Device papers"), if: visitor.isReviewer),
                 Link("/my/registry", .inbox, tr("Registry"), if: visitor.isRegistry)),
             group(
                 tr("Fleet"), Link("/my/clients", .people, tr("Clients"), if: hasClients),
                 Link("/my/devices", .device, tr("Devices"), if: visitor.generates),
-                Link("/my/readings", .chart, tr("Readings"), if: visitor.generates)),
+                Link("/my/readings", .chart, tr("Readings"), if: visitor.generates),
+                Link("/my/projects", .sun, tr("Projects"), if: visitor.generates),
+                Link(
+                    "/my/papers", .scales, tr("Device papers"),
+                    if: visitor.generates && !visitor.isReviewer && visitor.roles.contains(.devices)
+                )),
             group(
                 tr("Trading"), Link("/my/certificates", .document, tr("Certificates"), if: trades),
                 Link("/my/statements", .check, tr("Statements"), if: trades),
                 Link("/my/reservations", .inbox, tr("Reservations"), if: trades),
-                Link("/my/market", .tag, tr("Market"), if: trades || visitor.isInitiative)),
+                Link("/my/market", .tag, tr("Market"), if: trades || visitor.isInitiative),
+                Link(
+                    "/my/sales", .money, visitor.generates ? tr("Sales") : tr("Purchases"),
+                    if: trades && visitor.roles.contains(.trading))),
             group(
                 tr("Account"), Link("/my/people", .people, tr("People")),
+                Link("/my/cases", .inbox, tr("Cases"), if: visitor.roles.contains(.admin)),
                 Link("/my/activity", .clock, tr("Activity"))),
             group(
                 HTML(user: visitor.name), Link("/my/you", .sliders, tr("Settings")),

@@ -6,6 +6,7 @@ import Localization
 import Markup
 import NIOCore
 import Primitives
+import Workflows
 
 /// A response of the portal before it is written out.
 enum PortalAnswer: Sendable {
@@ -35,6 +36,10 @@ extension PortalAnswer {
                 Phrase("That did not work"),
                 .paragraph(HTML(reason.phrase)) + .paragraph(tr("Try again in a minute.")),
                 .serviceUnavailable)
+        case let error as UnreadableDocument:
+            self = .problem(Phrase("This cannot be shown"), HTML(error.phrase), error.httpStatus)
+        case let form as FileForm.Rejected:
+            self = .problem(Phrase("That did not work"), HTML(form.phrase), .contentTooLarge)
         case let full as UploadQuota.Exceeded:
             self = .problem(Phrase("Too many uploads"), HTML(full.phrase), .tooManyRequests)
         case _ where FullDisk.isCause(of: error):
@@ -90,7 +95,7 @@ extension PortalAnswer {
             headers[.contentType] =
                 name.hasSuffix(".xlsx")
                 ? "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-                : "text/csv; charset=utf-8"
+                : name.hasSuffix(".csv") ? "text/csv; charset=utf-8" : "application/octet-stream"
             headers[.contentDisposition] = "attachment; filename=\"\(name)\""
             return Response(
                 status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
@@ -101,4 +106,10 @@ extension PortalAnswer {
     static func seenName(_ isSecure: Bool) -> String { isSecure ? "__Host-seen" : "seen" }
 
     static func cookieName(_ isSecure: Bool) -> String { isSecure ? "__Host-drec" : "drec" }
+}
+
+extension UnreadableDocument {
+    var httpStatus: HTTPResponse.Status {
+        status == .forbidden ? .forbidden : status == .unavailable ? .serviceUnavailable : .notFound
+    }
 }

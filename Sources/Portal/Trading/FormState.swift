@@ -1,3 +1,4 @@
+import Catalogue
 import Localization
 import Markup
 import Workflows

@@ -58,5 +58,7 @@ extension PortalRoutes {
 }
 
 extension Visit {
-    fileprivate var form: FormState { FormState(values: values) }
+    var form: FormState {
+        FormState(values: values, notice: routes.answers.takeNotice(values, for: visitor))
+    }
 }

@@ -39,6 +39,7 @@ extension ChainAccess {
                 if year > range.series.vintage { summary.laterYears.insert(year) }
             }
             if found < range.energy.count, try base() != nil { summary.isComplete = false }
+            summary.history += try suspendedSources(of: range)
             if isAttested { summary.history += try evidenceHistory(of: range) }
             summary.certificates += try certificates(of: range, limit: .max)
         }

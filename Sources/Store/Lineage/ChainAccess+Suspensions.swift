@@ -44,9 +44,7 @@ extension ChainAccess {
             return try isSuspended(project.owner) ? [range] : []
         }
         // A reservation's project belongs to the buyer, and may have many producers.
-        let devices: [UInt64] = try UInt64.fetchAll(
-            db, sql: "SELECT DISTINCT device FROM \(Self.placementsMeeting) AND device > 0",
-            arguments: Self.placementArguments(range))
+        let devices: [UInt64] = try self.devices(behind: range).map(\.rawValue)
         return try drecs(
             in: range,
             from: devices.filter { try isSuspended(lastRevision(of: DeviceID($0))?.value.owner) })

@@ -66,6 +66,7 @@ extension ChainAccess {
             runs = [run(from: 1, to: counters?.nextDevice ?? 1)]
         }
         var promises = try PromiseCheck(self, at: time)
+        let suspended: Set<UInt64> = Set(try suspendedDevices())
         var promised: [UInt64] = []
         var search = ListSearch(runs: runs, isDescending: false, steps: ListSteps(looks))
         // One more tells that they are too many.
@@ -73,7 +74,10 @@ extension ChainAccess {
         let page = try search.page(behind: criteria.after, limit: most) {
             number -> (number: UInt64, device: DeviceOutline)? in
             let id = DeviceID(number)
-            guard let device = try outline(of: id, at: time), criteria.takes(device) else {
+            guard let device = try outline(of: id, at: time), criteria.takes(device),
+                !suspended.contains(number), criteria.among?.contains(id) ?? true,
+                try !criteria.isReviewed || validReview(of: .device(id)) != nil
+            else {
                 return nil
             }
             if let from = criteria.freeFrom, let until = criteria.freeUntil,
@@ -153,7 +157,7 @@ extension ChainAccess {
     }
 
     /// kWh for each kWp, which is Wh for each W.
-    private func yearlyYield(of country: CountryCode?, at time: Timestamp) throws -> UInt64 {
+    func yearlyYield(of country: CountryCode?, at time: Timestamp) throws -> UInt64 {
         let own = try country.flatMap { try yield(of: $0, at: time) }
         return try own?.kwhPerKwp ?? parameters(at: time)?.defaultYieldKwhPerKwp ?? 0
     }
@@ -171,6 +175,8 @@ extension ChainAccess {
         filter.country = origin.country
         filter.deviceKind = origin.kind?.rawValue
         filter.offTaker = origin.offTaker?.rawValue
+        let kinds: [Int] = filter.deviceKind.map { [$0] } ?? []
+        let offTakers: [Int] = filter.offTaker.map { [$0] } ?? []
         var runs = MatchingRuns(wanted: count, after: after)
         var pages = 0
         let standing = StandingReader(self, at: time)
@@ -185,7 +191,9 @@ extension ChainAccess {
                 let page = try search.page(limit: 100)
                 let available = try standing.assessed(page.items).flatMap(\.standing.parts)
                     .filter { $0.verdict == .available }.map(\.range).merged
-                for part in try available.flatMap({ try wholly(filter, in: $0) }) {
+                for part in try available.flatMap({
+                    try wholly(kinds: kinds, offTakers: offTakers, in: $0)
+                }) {
                     guard runs.add(part) else { return runs.page }
                 }
                 position = page.next
@@ -219,15 +227,14 @@ extension ChainAccess {
     }
 
     /// The parts of a range that have no energy of others.
-    private func wholly(_ filter: LotFilter, in range: DRECRange) throws -> [DRECRange] {
+    func wholly(kinds: [Int], offTakers: [Int], in range: DRECRange) throws -> [DRECRange] {
         var others: [ClosedRange<UInt64>] = []
-        let wishes: [(Facet, Int?, [Int])] = [
-            (.deviceKind, filter.deviceKind, ProtoDeviceKind.allCases.map(\.rawValue)),
-            (.deviceOffTaker, filter.offTaker, ProtoOffTaker.allCases.map(\.rawValue)),
+        let wishes: [(Facet, [Int], [Int])] = [
+            (.deviceKind, kinds, ProtoDeviceKind.allCases.map(\.rawValue)),
+            (.deviceOffTaker, offTakers, ProtoOffTaker.allCases.map(\.rawValue)),
         ]
-        for (facet, wanted, all) in wishes {
-            guard let wanted else { continue }
-            for value in all where value != wanted && value > 0 {
+        for (facet, wanted, all) in wishes where !wanted.isEmpty {
+            for value in all where !wanted.contains(value) && value > 0 {
                 others += try runs(facet, value, in: range)
             }
         }

@@ -119,7 +119,8 @@ package struct StoredRecords: RecordReader {
 
     private func search<Item: NumberedItem>(_ query: ListQuery<Item>) throws -> ListSearch {
         let isDescending = Item.isDescending
-        var runs = try Item.list.filters.compactMap { filter in
+        var runs = try Item.list.filters.filter { $0.facet != .redemptionClaimant }.compactMap {
+            filter in
             try query[filter.facet].map { value in
                 switch filter.facet {
                 case .deviceOwner: try access.run(.deviceAfter, of: value.posting)

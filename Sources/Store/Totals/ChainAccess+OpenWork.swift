@@ -15,7 +15,7 @@ extension ChainAccess {
             .attestedVerifications: count(.attestedVerifications),
             .frozenVerifications: count(.frozenVerifications),
             .reservationsToAnswer: try unansweredReservations(of: account, at: time),
-        ]
+        ].merging(try salesWork(of: account, at: time), uniquingKeysWith: +)
     }
 
     /// The work that an account does for others, by its kind.
@@ -23,7 +23,10 @@ extension ChainAccess {
         guard let kind = try account(id)?.kind else { return [:] }
         var work = try kind == .registry ? registryWork(of: id) : [:]
         let network = try counters(of: AccountID(AccountSums.network))
-        if kind.mayReview { work[.reviewsToDecide] = network(.heldReviews) }
+        if kind.mayReview {
+            work[.reviewsToDecide] = network(.heldReviews)
+            work[.papersToReview] = try papersToReview(by: id)
+        }
         if id == .initiative { work[.pendingAccounts] = network(.pendingAccounts) }
         if kind.attests != nil {
             let own = try counters(of: id)
@@ -136,7 +139,7 @@ extension ChainAccess {
     // MARK: Indexes
 
     /// The entries of one kind in an account's history, the latest first.
-    private func entries(
+    func entries(
         _ action: ActionName, of account: AccountID, after first: UInt64, limit: Int = .max
     ) throws -> [TransactionRecord] {
         let runs = [
@@ -147,7 +150,7 @@ extension ChainAccess {
     }
 
     /// The items that all of these descending runs have.
-    private func items(in runs: [ItemRun], limit: Int = .max) throws -> [UInt64] {
+    func items(in runs: [ItemRun], limit: Int = .max) throws -> [UInt64] {
         var search = ListSearch(runs: runs, isDescending: true, steps: ListSteps(.max))
         return try search.page(behind: nil, limit: limit) { $0 }.items
     }

@@ -7,7 +7,7 @@ package import Wire
 /// A decision about access or trust, which only the ledger's rules validate.
 package enum Administration: Equatable, Sendable {
     case approve(AccountID)
-    case suspend(AccountID)
+    case suspend(AccountID, ProtoSuspensionReason = .unspecified)
     /// No roles end the delegation.
     case delegate(AccountID, KeyRoles)
     case removeKeys([PublicKey])
@@ -17,7 +17,8 @@ package enum Administration: Equatable, Sendable {
     package var action: ProtoTransactionBody.OneOf_Action {
         switch self {
         case .approve(let id): .approveAccount(.with { $0.account = id.rawValue })
-        case .suspend(let id): .suspendAccount(.with { $0.account = id.rawValue })
+        case .suspend(let id, let reason):
+            .suspendAccount(.with { ($0.account, $0.reason) = (id.rawValue, reason) })
         case .delegate(let id, let roles):
             .changeDelegation(
                 .with {

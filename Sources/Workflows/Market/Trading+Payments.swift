@@ -1,3 +1,4 @@
+import Catalogue
 package import Client
 package import Localization
 import Primitives

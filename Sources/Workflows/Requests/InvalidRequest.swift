@@ -1,3 +1,4 @@
+package import Catalogue
 import Client
 package import Localization
 

@@ -1,4 +1,4 @@
-import Catalogue
+package import Catalogue
 import Localization
 import Primitives
 import Wire

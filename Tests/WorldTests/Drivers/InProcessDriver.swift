@@ -116,10 +116,12 @@ struct InProcessDriver: Driver {
         let safety = try SafetyStore(
             path: NodeFiles.safety(data), network: genesis.hash, key: key.publicKey, creating: nil,
             durable: false)
-        let node = try DRECNode(
+        var node = try DRECNode(
             genesis: genesis, store: store, profiles: profiles,
             authority: DRECNode.Authority(voteKey: key, safety: safety),
             version: ProgramVersion.number, environment: SystemClock.environment, logger: logger)
+        let documents = try DocumentStore(path: data + "/documents.sqlite")
+        _ = node.addDocuments(DocumentSettings(store: documents) { _, _ in nil }, logger: logger)
         let router = NodeRunner.router(
             node, audience: .members, site: PublicSite(), events: EventFeed(gateway: node.gateway),
             metrics: PrometheusRegistry(), logger: logger)

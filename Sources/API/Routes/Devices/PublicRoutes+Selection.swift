@@ -1,5 +1,6 @@
 import Catalogue
 import Gateway
+import Ledger
 import Primitives
 import Wire
 
@@ -12,13 +13,11 @@ extension PublicRoutes {
             as: DeviceSelection.fields,
             taking: [
                 "country", "kind", "offTaker", "owner", "leastWatts", "mostWatts",
-                "commissionedFrom", "freeFrom", "freeUntil", "buyer", "after",
+                "commissionedFrom", "freeFrom", "freeUntil", "buyer", "after", "region", "reviewed",
+                "page",
             ]
         ) { asked in
-            var criteria = DeviceCriteria()
-            criteria.country = try country(asked)
-            criteria.kind = try asked.value("kind", .choice)
-            criteria.offTaker = try asked.value("offTaker", .choice)
+            var criteria = try await origins(asked)
             criteria.owner = try asked.value("owner", .account)
             criteria.leastWatts = try asked.value("leastWatts", .number)
             criteria.mostWatts = try asked.value("mostWatts", .number)
@@ -45,6 +44,25 @@ extension PublicRoutes {
             let after = try asked.value("cursor", RequestParameters.cursorText) { LotPosition($0) }
             return try await gateway.matching(origin, of: owner, atMost: count, after: after)
         }
+    }
+
+    /// A single value uses the index; several are compared with each device.
+    private func origins(_ asked: RequestParameters) async throws -> DeviceCriteria {
+        var criteria: DeviceCriteria = DeviceCriteria()
+        var several: Set<String> = Set(asked.query.filter { $0.value.contains(",") }.keys)
+        if asked.parameter("region") != nil { several.formUnion(["region", "country"]) }
+        criteria.origins = try OriginFilter { several.contains($0) ? asked.parameter($0) : nil }
+        if !several.contains("country") { criteria.country = try country(asked) }
+        if !several.contains("kind") { criteria.kind = try asked.value("kind", .choice) }
+        if !several.contains("offTaker") {
+            criteria.offTaker = try asked.value("offTaker", .choice)
+        }
+        criteria.isReviewed = try asked.value("reviewed", .flag) ?? false
+        if let page = try asked.value("page", .entry) {
+            criteria.among =
+                try await gateway.market?.page(page)?.devices.all ?? DeviceRanges(kept: [])
+        }
+        return criteria
     }
 
     func country(_ asked: RequestParameters) throws -> CountryCode? {

@@ -18,7 +18,7 @@ struct MemberRoutes: Sendable {
 
     /// Addresses below `/v1` that the members' port alone has.
     private static let ownNames: Set<Substring> = [
-        "operation", "dry-run", "profiles", "submissions",
+        "operation", "dry-run", "profiles", "submissions", "contents", "files",
     ]
 
     let gateway: any LedgerGateway
@@ -43,6 +43,7 @@ struct MemberRoutes: Sendable {
         addSubmissions(to: &table)
         addResolving(to: &table)
         addProfiles(to: &table)
+        addDocuments(to: &table)
     }
 
     private func addSubmissions(to table: inout RouteTable) {
@@ -160,7 +161,7 @@ struct MemberRoutes: Sendable {
 
     // MARK: Bodies
 
-    private static var noContent: Response {
+    static var noContent: Response {
         var response = Response(status: .noContent, headers: [.cacheControl: "no-store"])
         response.headers[.contentLength] = nil
         return response

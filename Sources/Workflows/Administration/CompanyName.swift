@@ -1,8 +1,11 @@
+import Client
 import Foundation
+package import Localization
+package import Primitives
 
 /// A legal name without the differences that a reader overlooks: case, accents, punctuation,
 /// spacing and the legal form.
-struct CompanyName: Equatable, Sendable {
+package struct CompanyName: Equatable, Sendable {
     private static let legalForms: Set<Substring> = Set(
         """
         ab ag aps as bhd bv cia co company corp corporation cv de ev gmbh inc incorporated kg kk \
@@ -13,7 +16,7 @@ struct CompanyName: Equatable, Sendable {
     private let letters: String
 
     /// Nil for a name without letters or digits, such as an individual's empty one.
-    init?(_ name: String) {
+    package init?(_ name: String) {
         let folded: String = name.decomposedStringWithCompatibilityMapping
             .folding(options: [.caseInsensitive, .diacriticInsensitive], locale: nil)
         // Dots go first, so that "S.A." is one word.
@@ -26,5 +29,21 @@ struct CompanyName: Equatable, Sendable {
         }
         guard !words.isEmpty else { return nil }
         letters = words.joined()
+    }
+}
+
+extension NodeClient {
+    /// A sentence for each account with the same company name.
+    ///
+    /// - Parameter key: an applicant's, whom an interrupted admission may have registered.
+    package func namesakes(of name: String, except key: PublicKey? = nil) async throws -> [Phrase] {
+        guard let own = CompanyName(name) else { return [] }
+        return try await all(.accounts())
+            .filter { CompanyName($0.legalName ?? "") == own && key.map($0.keys.contains) != true }
+            .map {
+                Phrase(
+                    "The account {id} is called {name}.",
+                    ["id": "\($0.id)", "name": PhraseValue.user($0.name)])
+            }
     }
 }

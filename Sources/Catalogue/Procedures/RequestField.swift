@@ -1,0 +1,111 @@
+package import Localization
+import Wire
+
+/// A part of a request. A ``Procedure`` uses these names in commands, forms and JSON alike; older
+/// requests have their own names in each.
+package enum RequestField: String, CaseIterable, Sendable {
+    case amount, ranges, vintage, country, offTaker, deviceKind
+    case recipient, beneficiary, location, purpose, period
+    case price, minimumUnits, units, until
+    case minimumSize, maximumSize, commissioned, firstDay, lastDay, frequency, answerBy
+    case share, schedule, programme, serialNumber, retirementID, day, document
+    case sale, seller, page, region, kilowattHours, currency, billing, note, reservation
+    case invoice, invoiceNumber, taxRate, address, bank, paymentDays, afterDeposit
+    case name, story, place, peopleServed, goals, devices, spot, forward, minimumOrder
+    case removePhotos, consent, files
+    case to, subject, thread, replaces, commitment, revoke
+    case device, reason, owner, takeoverKey, allowRecovery
+
+    /// The field for one of ``OriginFilter/names``.
+    package init(originName: String) { self = Self(rawValue: originName) ?? .deviceKind }
+
+    /// The way in which a field is filled in.
+    package enum Control: Sendable {
+        case line, paragraphs, day
+        /// `yes` or `no`.
+        case flag
+        case choice([Choice])
+    }
+
+    package var control: Control {
+        switch self {
+        case .billing, .note, .address, .bank, .story: .paragraphs
+        case .firstDay, .lastDay: .day
+        case .afterDeposit, .spot, .forward, .consent, .revoke, .allowRecovery: .flag
+        case .reason: .choice(ProtoSuspensionReason.choices)
+        default: .line
+        }
+    }
+
+    /// The label and the hint of a field that forms show.
+    package var texts: (label: Phrase, hint: Phrase?)? {
+        switch self {
+        case .seller: (Phrase("Seller"), Phrase("A number such as A17, or a name."))
+        case .kilowattHours: (Phrase("Quantity, kWh"), nil)
+        case .price: (Phrase("Price per MWh"), nil)
+        case .currency: (Phrase("Currency"), Phrase("Three letters, such as EUR, USD or KES."))
+        case .vintage: (Phrase("Year generated"), nil)
+        case .firstDay: (Phrase("First day"), Phrase("For future energy only."))
+        case .lastDay: (Phrase("Last day"), nil)
+        case .billing: (Phrase("Billing details"), Phrase("Name, address and tax number."))
+        case .note: (Phrase("Message"), nil)
+        case .invoiceNumber: (Phrase("Number in your books"), nil)
+        case .taxRate: (Phrase("Tax rate, %"), nil)
+        case .address: (Phrase("Your address"), Phrase("Name, address and tax number."))
+        case .bank: (Phrase("Bank details"), Phrase("The buyer pays you directly."))
+        case .paymentDays: (Phrase("Days to pay"), Phrase("From 7 to 59; usually 30."))
+        case .afterDeposit: (Phrase("Commit the devices later, after a deposit"), nil)
+        case .name: (Phrase("Project name"), nil)
+        case .story: (Phrase("Story"), Phrase("Who uses the energy, and what has it changed?"))
+        case .place: (Phrase("Region"), Phrase("A county or district, not an address."))
+        case .peopleServed: (Phrase("People served"), nil)
+        case .devices: (Phrase("Devices"), Phrase("Their numbers, such as D5..9, D12."))
+        case .spot: (Phrase("Sell certificates that are already issued"), nil)
+        case .forward: (Phrase("Sell future energy"), nil)
+        case .minimumOrder: (Phrase("Minimum order, kWh"), nil)
+        case .consent:
+            (
+                Phrase("The people shown have agreed to publication"),
+                Phrase(
+                    "You can erase the page, but nobody can recall copies that others have made.")
+            )
+        case .to: (Phrase("Recipient"), Phrase("A number such as A17, or a name."))
+        case .subject: (Phrase("Subject"), nil)
+        case .device: (Phrase("Device"), nil)
+        case .reason: (Phrase("Reason"), Phrase("The public reason."))
+        case .owner: (Phrase("Account"), Phrase("A number such as A17, or a name."))
+        case .takeoverKey: (Phrase("Public key of the new recovery sheet"), nil)
+        default: nil
+        }
+    }
+
+    /// The description in a command's help and in OpenAPI.
+    package var help: String {
+        let own: String? = Self.programHelp[self]
+        let text: String =
+            own ?? texts.map { "\($0.label)." + ($0.hint.map { " \($0)" } ?? "") } ?? rawValue
+        return switch control {
+        case .flag: text + " (yes or no)"
+        case .choice(let all): text + " One of \(all.compactMap(\.name).joined(separator: ", "))."
+        case .line, .paragraphs, .day: text
+        }
+    }
+
+    private static let programHelp: [RequestField: String] = [
+        .sale: "The number of a sale, or of one of its documents.",
+        .page: "The number of a project page.", .document: "The document's number.",
+        .region: "Regions with commas, such as east-africa,south-asia.",
+        .country: "Countries with commas.", .deviceKind: "Device types with commas.",
+        .offTaker: "Off-takers with commas, such as school,health-facility.",
+        .reservation: "The reservation's number.",
+        .invoice: "The invoice's document number; by default the latest open one.",
+        .goals: "Numbers of Sustainable Development Goals, such as 4,7.",
+        .removePhotos: "Positions of the photos to remove, such as 1,3.",
+        .to: "Up to four accounts, by number or name, with semicolons.",
+        .thread: "The number of the document to reply to.",
+        .replaces: "The number of the device papers to replace.",
+        .commitment: "The commitment of the version that you read; by default the latest.",
+        .revoke: "Revokes the approval instead.",
+        .allowRecovery: "Whether the sponsor and the initiative may propose a takeover key.",
+    ]
+}

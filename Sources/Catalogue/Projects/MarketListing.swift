@@ -1,0 +1,118 @@
+package import Ledger
+package import Primitives
+package import Wire
+
+/// A card of the market: a project page, or an offer for EDM.
+package struct MarketListing: Sendable {
+    /// The ledger's facts about a set of devices.
+    package struct Devices: Sendable {
+        package var all: DeviceRanges = DeviceRanges([DeviceID]())
+        package var suspended: Set<DeviceID> = []
+        package var origins: OriginFilter = OriginFilter()
+        package var watts: UInt64 = 0
+        /// The expected energy of those that are neither closed nor suspended.
+        package var yearlyWattHours: UInt64 = 0
+        package var reviewed: UInt64 = 0
+        /// Each reviewer's latest valid review.
+        package var reviews: [UInt64: ProtoReviewValue] = [:]
+        package var hasEstimates: Bool = false
+
+        package init() {}
+
+        package var areReviewed: Bool { reviewed > 0 && reviewed == all.count }
+    }
+
+    /// A published project page.
+    package struct Page: Sendable {
+        package let record: DocumentRecord
+        package let presentation: ProjectPresentation
+        package let photos: [Digest]
+
+        package init?(_ record: DocumentRecord, _ document: Document) {
+            guard let presentation = ProjectPresentation(document.fields) else { return nil }
+            self.record = record
+            self.presentation = presentation
+            photos = document.attachments.map(\.hash)
+        }
+
+        package var path: String { "/pages/\(record.number.rawValue)" }
+
+        package func path(ofPhoto hash: Digest) -> String {
+            "/v1/pages/\(record.number.rawValue)/photo?file=\(hash.hex)"
+        }
+    }
+
+    /// The offer's entry, or else the page's number.
+    package let number: LogIndex
+    package let seller: AccountRecord
+    /// An offer has one if all of its energy is from that page's devices.
+    package let page: Page?
+    package let devices: Devices
+    package var offer: OfferRecord?
+    /// The kWh that can be bought now, by vintage.
+    package var available: [UInt32: UInt64] = [:]
+
+    package init(_ number: LogIndex, seller: AccountRecord, page: Page?, devices: Devices) {
+        (self.number, self.seller, self.page, self.devices) = (number, seller, page, devices)
+    }
+
+    package var kilowattHours: UInt64 { available.values.reduce(0, +) }
+
+    package var sellsForward: Bool {
+        offer == nil && page?.presentation.sellsForward == true && devices.yearlyWattHours > 0
+            && seller.value.status == .active
+    }
+
+    /// The price of a MWh; nil if it is on request.
+    package var price: Money? {
+        if let offer = offer?.value {
+            return Money(UInt128(offer.terms.price) * (offer.whole ? 1 : 1_000), .edm)
+        }
+        return page.flatMap { page in
+            page.presentation.price.map { Money($0, page.presentation.currency) }
+        }
+    }
+
+    private var statements: ProjectPresentation { page?.presentation ?? ProjectPresentation() }
+}
+
+extension MarketListing: Described {
+    package static let fields: Fields<MarketListing> = Fields("Listing") {
+        Field("page", "Project page", .optional(.entry)) { $0.page?.record.number.rawValue }
+        Field("offer", "Offer", .optional(.offer)) { $0.offer?.entry.rawValue }
+        Field("seller", "Seller", .account) { $0.seller.id.rawValue }
+        Field("name", "Name", .textOrNone) { $0.statements.name }
+        Field("story", "Story", .textOrNone) { $0.statements.story }
+        Field("region", "Region", .textOrNone) { $0.statements.region }
+        Field("peopleServed", "People served", .number) { $0.statements.peopleServed }
+        Field("goals", "Sustainable Development Goals", .list(.small)) {
+            $0.statements.goals.sorted().map(\.rawValue)
+        }
+        Field("photos", "Photos", .list(.digest)) { $0.page?.photos ?? [] }
+        Field("devices", "Devices", .list(.deviceRange)) { $0.devices.all.messages }
+        Field("capacityWatts", "Capacity", .watts) { $0.devices.watts }
+        Field("countries", "Countries", .list(.country)) {
+            $0.devices.origins.countries.map(\.description).sorted()
+        }
+        Field("offTakers", "Off-taker", .list(.choice)) {
+            ProtoOffTaker.allCases.filter($0.devices.origins.offTakers.contains)
+        }
+        Field("kinds", "Device type", .list(.choice)) {
+            ProtoDeviceKind.allCases.filter($0.devices.origins.kinds.contains)
+        }
+        Field("reviewed", "Reviewed", .flag, about: "All its devices.") { $0.devices.areReviewed }
+        Field("availableKilowattHours", "Available now", .kilowattHours) { $0.kilowattHours }
+        Field("vintages", "Year generated", .list(.small)) { $0.available.keys.sorted() }
+        Field("forward", "Future energy", .flag) { $0.sellsForward }
+        Field("expectedWattHours", "Expected in a year", .wattHours) { $0.devices.yearlyWattHours }
+        Field("minimumKilowattHours", "Minimum order, kWh", .kilowattHours) {
+            $0.offer.map { $0.value.terms.least * $0.value.unitSize }
+                ?? $0.statements.minimumKilowattHours
+        }
+        Field("currency", "Currency", .text) { ($0.price?.currency ?? $0.statements.currency).code }
+        Field("price", "Price", .optional(.number), about: "Minor units per MWh; null on request.")
+        {
+            $0.price.map { UInt64(clamping: $0.minor) }
+        }
+    }
+}

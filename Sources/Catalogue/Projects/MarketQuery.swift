@@ -1,0 +1,100 @@
+import Ledger
+package import Localization
+package import Primitives
+import Wire
+
+/// A search of the market. Each filter accepts any of its values, and all filters must accept.
+package struct MarketQuery: Equatable, Sendable {
+    /// The order of the results.
+    package enum Order: String, CaseIterable, Phrased, Sendable {
+        case available, newest, people, price
+
+        package var phrase: Phrase {
+            switch self {
+            case .available: Phrase("Most available")
+            case .newest: Phrase("Newest first")
+            case .people: Phrase("Most people served")
+            case .price: Phrase("Lowest price, by currency")
+            }
+        }
+    }
+
+    package static let names: [String] =
+        OriginFilter.names + ["q", "goal", "reviewed", "forward", "seller", "order", "offset"]
+
+    package var origin: OriginFilter = OriginFilter()
+    package var text: String = ""
+    package var goals: Set<DevelopmentGoal> = []
+    package var isReviewed: Bool = false
+    /// Counts as one more vintage.
+    package var isForward: Bool = false
+    package var sellers: Set<AccountID> = []
+    package var order: Order = .available
+    package var offset: Int = 0
+    package var limit: Int = 12
+
+    package init() {}
+
+    package init(parsing value: (String) -> String?) throws(InvalidFilter) {
+        origin = try OriginFilter(parsing: value)
+        text = value("q") ?? ""
+        goals = try DevelopmentGoal.set(value("goal"))
+        isReviewed = try InvalidFilter.values("reviewed", value) { Bool($0) }.contains(true)
+        isForward = try InvalidFilter.values("forward", value) { Bool($0) }.contains(true)
+        sellers = try InvalidFilter.values("seller", value) { AccountID(argument: $0) }
+        order = try InvalidFilter.values("order", value) { Order(rawValue: $0) }.first ?? .available
+        offset = Int(try InvalidFilter.values("offset", value) { UInt32($0) }.first ?? 0)
+    }
+
+    /// The inverse of ``init(parsing:)``.
+    package var parameters: [String: String] {
+        let own: [String: String] = [
+            "q": text, "goal": goals.sorted().map { "\($0.rawValue)" }.joined(separator: ","),
+            "reviewed": isReviewed ? "true" : "", "forward": isForward ? "true" : "",
+            "seller": sellers.sorted().map(\.description).joined(separator: ","),
+            "order": order == .available ? "" : order.rawValue,
+            "offset": offset > 0 ? "\(offset)" : "",
+        ]
+        return origin.parameters.merging(own.filter { !$0.value.isEmpty }) { first, _ in first }
+    }
+}
+
+/// One page of a search of the market.
+package struct MarketResults: Described {
+    package var listings: [MarketListing] = []
+    package var matches: Int = 0
+    package var total: Int = 0
+    /// The values that any listing has, for the filter form.
+    package var choices: OriginFilter = OriginFilter()
+
+    package init() {}
+
+    package static let fields: Fields<MarketResults> = Fields("Market") {
+        Field("items", "Projects", .list(.record(MarketListing.fields))) { $0.listings }
+        Field("matches", "Results", .small) { $0.matches }
+        Field("total", "Total", .small) { $0.total }
+    }
+}
+
+/// A query for the D-RECs that a seller can put into escrow.
+package struct SupplyQuery: Sendable {
+    /// Enough for twenty sales.
+    package static let rangeLimit: Int = 20 * LedgerLimits.rangesPerAction
+
+    package let seller: AccountID
+    package var page: LogIndex?
+    package var origin: OriginFilter
+    /// Searches this sale's escrow instead of the seller's available D-RECs.
+    package var sale: LogIndex?
+
+    package init(of seller: AccountID, page: LogIndex?, _ origin: OriginFilter) {
+        (self.seller, self.page, self.origin) = (seller, page, origin)
+    }
+
+    package static let answer: Fields<[DRECRange]> = Fields("Supply") {
+        Field("kilowattHours", "kWh", .kilowattHours) { $0.reduce(0) { $0 + $1.count } }
+        Field("ranges", "D-RECs", .list(.drecs), about: "The oldest 5,120 ranges.") {
+            $0.prefix(rangeLimit).map { ProtoRange($0) }
+        }
+    }
+}

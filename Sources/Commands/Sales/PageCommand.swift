@@ -1,0 +1,48 @@
+import ArgumentParser
+import Catalogue
+import Client
+import Primitives
+
+struct PageCommand: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = CommandConfiguration(
+        commandName: "page", abstract: "Publish and find project pages.",
+        subcommands: Procedures.page + [Search.self])
+
+    struct Search: DescribedCommand {
+        static let configuration: CommandConfiguration = CommandConfiguration(
+            commandName: "search", abstract: "Find project pages and offers.",
+            discussion: "Example: drec page search --region east-africa --off-taker school")
+        static let described: [DescribedOption] = [
+            ("text", "Words of the name, story, region or seller."),
+            ("region", RequestField.region.help), ("country", RequestField.country.help),
+            ("offTaker", RequestField.offTaker.help), ("kind", RequestField.deviceKind.help),
+            ("vintage", "Years with commas."), ("goal", RequestField.goals.help),
+            ("reviewed", "true for reviewed devices only."), ("forward", "true for future energy."),
+            ("seller", "Accounts with commas."), ("order", "available, newest, people or price."),
+        ].map { DescribedOption(name: $0, help: $1) }
+        @OptionGroup var node: NodeOptions
+        @OptionGroup var given: DescribedOptions<Self>
+
+        func run() async throws {
+            let query: MarketQuery
+            do {
+                query = try MarketQuery { given.texts[$0 == "q" ? "text" : $0] }
+            } catch {
+                throw ValidationError("--\(Choice.hyphenated(error.name)): \(error.phrase)")
+            }
+            let found: [WithJSON<V1.Listing>] = try await node.client.listings(query)
+            if found.isEmpty, !node.json { Output.line("none") }
+            for item in found { node.answer(item.json, or: line(item.value)) }
+        }
+
+        private func line(_ item: V1.Listing) -> String {
+            let id: String =
+                item.offer.map { "offer \($0.rawValue)" } ?? "page \(item.page?.rawValue ?? 0)"
+            let price: String? = Currency(item.currency).flatMap { currency in
+                item.price.map { "\(Money($0, currency))/MWh" }
+            }
+            return "\(id)  \(item.name ?? "")  \(item.availableKilowattHours) kWh  "
+                + "\(price ?? "price on request")  by \(item.seller)"
+        }
+    }
+}

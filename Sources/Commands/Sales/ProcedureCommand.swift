@@ -1,0 +1,81 @@
+import ArgumentParser
+import Catalogue
+import Client
+import Localization
+import Portal
+import Primitives
+import Wire
+import Workflows
+
+/// Names the procedure of a ``ProcedureCommand``, since the parser identifies commands by type.
+protocol ProcedureName: Sendable {
+    static var usage: (procedure: Procedure, example: String) { get }
+}
+
+/// Runs a procedure, with an option for each of its fields.
+struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
+    private static var procedure: Procedure { Name.usage.procedure }
+
+    static var configuration: CommandConfiguration {
+        let words: [Substring] = procedure.rawValue.split(separator: "-")
+        return CommandConfiguration(
+            commandName: String(words[1]), abstract: procedure.summary,
+            discussion: "Example: drec \(words.joined(separator: " ")) \(Name.usage.example)")
+    }
+
+    static var described: [DescribedOption] {
+        procedure.allFields.map {
+            DescribedOption(
+                name: $0.rawValue, help: $0.help,
+                form: $0 == procedure.subject ? .positional : .optional)
+        }
+    }
+
+    @OptionGroup var signing: SigningOptions
+    @OptionGroup var given: DescribedOptions<Self>
+    @Option(
+        help: ArgumentHelp(
+            "A file to attach, or a page's JPEG photo; may be repeated.",
+            visibility: Self.procedure.takesFiles ? .default : .private))
+    var file: [String] = []
+
+    func run() async throws {
+        guard Self.procedure.takesFiles || file.isEmpty else {
+            throw ValidationError("--file: this command takes no files")
+        }
+        let files: [DocumentFile] = try file.map { argument in
+            let slot: FileSlot? = FileSlot.devicePapers.first { argument.hasPrefix("\($0)=") }
+            let path: String = String(argument.dropFirst(slot.map { $0.rawValue.count + 1 } ?? 0))
+            let bytes: [UInt8] = try KeyFile.readStart(of: path, count: PhotoEncoder.byteLimit + 1)
+            return DocumentFile(name: path, bytes: bytes, slot: slot)
+        }
+        let texts: [String: String] = given.texts
+        do {
+            let outcome: Business.Outcome = try await signing.withBusiness {
+                try await $0.perform(Self.procedure, { texts[$0.rawValue] }, files: files)
+            }
+            let number: UInt64 = outcome.number.rawValue
+            signing.node.answer(
+                ["number": .unsigned(number)], or: "\(outcome.message)  (number \(number))")
+        } catch let invalid as InvalidRequest {
+            let lines: [String] = RequestField.allCases.compactMap { field in
+                let name: String = field == .files ? "file" : Choice.hyphenated(field.rawValue)
+                let option: String = field == Self.procedure.subject ? "<\(name)>" : "--\(name)"
+                return invalid.problems[field].map { "\(option): \($0)" }
+            }
+            throw ClientFailure.refused(lines.joined(separator: " "))
+        }
+    }
+}
+
+extension SigningOptions {
+    func withBusiness<Value>(_ work: (Business) async throws -> Value) async throws -> Value {
+        do {
+            return try await work(
+                Business(try signer(), channel: .cli, preparePhoto: PhotoEncoder.prepare))
+        } catch let error as UnreadableDocument {
+            throw error.status == .unavailable
+                ? ClientFailure.failed(error.phrase) : .refused(error.phrase)
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package import Catalogue
+import Ledger
+import Localization
+package import Markup
+package import Primitives
+import Wire
+
+/// The parts of a listing that its card and its page share.
+extension MarketListing {
+    private static let excerptLength: Int = 160
+
+    package var sellerName: HTML {
+        seller.value.legalName.isEmpty
+            ? HTML(seller.id.description) : HTML(user: seller.value.legalName)
+    }
+
+    package var countryNames: String {
+        Language.current.list(
+            devices.origins.countries.map { Language.current.country($0.description) }.sorted())
+    }
+
+    package func cover(isSmall: Bool) -> HTML {
+        guard let page, let photo = page.photos.first else {
+            return "<div class=\"cover\">\(Icon.sun.html)</div>"
+        }
+        return page.image(photo, isSmall: isSmall)
+    }
+
+    package var badges: HTML {
+        let badges: [HTML] = [
+            offer == nil ? .empty : .status(tr("Attested"), .good, icon: .check),
+            devices.areReviewed
+                ? .status(tr("Independently reviewed"), .good, icon: .check)
+                : offer == nil ? .status(tr("Not yet reviewed"), .neutral) : .empty,
+            seller.oversight.review == nil ? .empty : .status(tr("Verified company"), .good),
+            devices.hasEstimates ? .status(tr("Estimated from payments"), .waiting) : .empty,
+        ]
+        return .row("\(badges)")
+    }
+
+    package var priceTag: HTML {
+        let text: HTML =
+            price.map { "<b>\(HTML(value: $0.phraseValue))</b>\(HTML.small(tr("per MWh")))" }
+            ?? .small(tr("Price on request"))
+        return "<span class=\"price\">\(text)</span>"
+    }
+
+    /// The ways to buy, each with its amount and the price.
+    package var options: [(isForward: Bool, html: HTML)] {
+        let years: String = available.keys.sorted().map { String($0) }.joined(separator: ", ")
+        let now: HTML =
+            tr("<b>{energy}</b> now", ["energy": HTML.megawattHours(kilowattHours)])
+            + .small(HTML(years))
+        let yearly: HTML = .megawattHours(devices.yearlyWattHours / WattHours.perDREC)
+        let later: HTML =
+            tr("<b>{energy}</b> a year", ["energy": yearly])
+            + .small(tr("Future energy, estimated"))
+        return ((kilowattHours > 0 ? [(false, now)] : []) + (sellsForward ? [(true, later)] : []))
+            .map { ($0, "<span class=\"grow\">\($1)</span> \(priceTag)") }
+    }
+
+    /// The ways to buy without a form, above a link that leads on.
+    package func terms(_ action: HTML) -> HTML {
+        let rows: [HTML] = options.map { "<div class=\"choice\">\($0.html)</div>" }
+        guard !rows.isEmpty else { return "<p class=\"soft\">\(tr("Not for sale now"))</p>" }
+        return "<div class=\"stack\"><div>\(rows)</div>\(action)</div>"
+    }
+
+    package func card(_ footer: HTML) -> HTML {
+        let story: String = page?.presentation.story ?? ""
+        let excerpt: String =
+            story.prefix(Self.excerptLength).split(whereSeparator: \.isNewline).joined(
+                separator: " ")
+            + (story.count > Self.excerptLength ? "…" : "")
+        let goals: [HTML] = (page?.presentation.goals ?? []).sorted().map {
+            .status($0.shortName, .neutral)
+        }
+        let years: [String] = offer == nil ? [] : available.keys.map { String($0) }
+        let place: String = ([countryNames] + years).joined(separator: ", ")
+        let users: String = devices.origins.offTakers.map(\.label).sorted().joined(separator: ", ")
+        let title: HTML = .link(
+            page?.path ?? "/offers/\(number.rawValue)",
+            page.map { HTML(user: $0.presentation.name) } ?? sellerName)
+        return """
+            <article class="listing" id="p\(number.rawValue)">\(cover(isSmall: true))
+            <div><h2>\(title)</h2><small>\(place) · \(users) · \(sellerName)</small></div>
+            \(badges)\(HTML.prose(excerpt))\(HTML.row("\(goals)"))
+            \(footer)</article>
+
+            """
+    }
+}
+
+extension MarketListing.Page {
+    package func image(_ photo: Digest, isSmall: Bool) -> HTML {
+        let text: String = Phrase("Photo of {name}", ["name": presentation.name]).localized
+        return """
+            <img class="cover" src="\(path(ofPhoto: photo) + (isSmall ? "&small=true" : ""))" \
+            alt="\(text)" loading="lazy">
+            """
+    }
+}
+
+extension DevelopmentGoal {
+    fileprivate var shortName: HTML {
+        "<span title=\"\(label)\">\(tr("SDG {number}", ["number": rawValue]))</span>"
+    }
+}
+
+extension HTML {
+    package static func megawattHours(_ kilowattHours: UInt64) -> HTML {
+        "\(decimal: kilowattHours.thousandth)\u{A0}MWh"
+    }
+}

@@ -1,0 +1,82 @@
+import Catalogue
+import Gateway
+import Ledger
+import Logging
+import Primitives
+import Registry
+import ServiceLifecycle
+
+/// Serves members' requests for documents, copies their pages, and keeps the market current.
+package struct DocumentService: Service, CustomStringConvertible {
+    private static let concurrentResponses: Int = 16
+    private static let pause: Duration = .seconds(1)
+    private static let sweepPause: Duration = .seconds(6 * 3_600)
+
+    let vault: DocumentVault
+    let market: Marketplace
+    let logger: Logger
+
+    package var description: String { "documents" }
+
+    package func run() async throws {
+        await cancelWhenGracefulShutdown {
+            await withDiscardingTaskGroup { group in
+                group.addTask { await respond() }
+                group.addTask { await repeating(every: Self.pause) { try await market.refresh() } }
+                group.addTask { await repeating(every: Self.pause) { try await copyPages() } }
+                group.addTask { await repeating(every: Self.sweepPause) { try await sweep() } }
+            }
+        }
+    }
+
+    private func respond() async {
+        await withTaskGroup(of: Void.self) { group in
+            var started: Int = 0
+            for await request in vault.mailbox.requests {
+                started += 1
+                if started > Self.concurrentResponses { await group.next() }
+                group.addTask { await vault.respond(to: request) }
+            }
+        }
+    }
+
+    /// Slow work rests longer, so that it takes at most half of a core.
+    private func repeating(every pause: Duration, _ work: () async throws -> Void) async {
+        while !Task.isCancelled {
+            let started: ContinuousClock.Instant = .now
+            var rest: Duration = pause
+            do { try await work() } catch {
+                guard !Task.isCancelled else { return }
+                logger.warning("documents not followed", metadata: ["reason": "\(error)"])
+                rest = .seconds(30)
+            }
+            try? await Task.sleep(for: max(rest, .now - started))
+        }
+    }
+
+    private func sweep() async throws {
+        guard try await !vault.store.held(of: nil).isEmpty else { return }
+        while (try? await vault.gateway.catchUp()) == nil {
+            try await Task.sleep(for: .seconds(30))
+        }
+        try await vault.reconcile(nil, deletesOrphans: true)
+    }
+
+    private func copyPages() async throws {
+        let peers: [PublicKey] = vault.sources
+        for record in await market.pagesToCopy(from: Set(peers)) {
+            try Task.checkCancellation()
+            do {
+                let document: Document = try await vault.obtain(record, "", from: peers)
+                await market.add(document, record)
+                for photo in document.attachments {
+                    try await vault.obtain(photo.hash, of: record, "", from: peers)
+                }
+                await market.noteCopied(record)
+            } catch is DocumentError {
+                // No peer has it now, or its author's quota is full. It is tried again later.
+                continue
+            }
+        }
+    }
+}

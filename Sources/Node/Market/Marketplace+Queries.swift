@@ -1,0 +1,111 @@
+import Catalogue
+import Gateway
+import Ledger
+import Primitives
+import Store
+import Wire
+
+extension Marketplace: MarketGateway {
+    /// Up to this size a search updates the market first. A larger one lags by a few seconds.
+    private static let small: (sellers: Int, devices: Int) = (100, 2_000)
+
+    private var isSmall: Bool {
+        stocks.count <= Self.small.sellers
+            && stocks.values.reduce(0) { $0 + $1.energy.pages.count } <= Self.small.devices
+    }
+
+    func search(_ query: MarketQuery) async throws -> MarketResults {
+        try await followDocuments()
+        if !hasRefreshed || isSmall {
+            try await refresh()
+        } else {
+            try await refresh(query.sellers.filter { pages[$0] != nil })
+        }
+        var results: MarketResults = index.search(query)
+        for (position, listing) in results.listings.enumerated() where listing.offer == nil {
+            results.listings[position].available = try await available(listing, query.origin)
+        }
+        return results
+    }
+
+    /// A card of a mixed project shows only the energy that the filters accept.
+    private func available(_ listing: MarketListing, _ origin: OriginFilter) async throws
+        -> [UInt32: UInt64]
+    {
+        var common: OriginFilter? = origin.narrowing(listing.devices.origins)
+        common?.vintages = []
+        guard common != listing.devices.origins, !listing.available.isEmpty,
+            let stock = stocks[listing.seller.id]
+        else { return listing.available.filter { origin.accepts(vintage: $0.key) } }
+        return try await vault.gateway.read { access in
+            try access.parts(
+                of: stock.energy.drecs(of: listing.number).intersecting(stock.sellable),
+                from: origin
+            ).byVintage
+        }
+    }
+
+    func page(_ number: LogIndex) async throws -> MarketListing? {
+        try await followDocuments()
+        guard let record: DocumentRecord = try await vault.gateway.item(number.rawValue),
+            pages[record.author]?[number] != nil
+        else { return nil }
+        try await refresh([record.author])
+        return index[number]
+    }
+
+    func page(of device: DeviceRecord) async throws -> MarketListing.Page? {
+        try await followDocuments()
+        return pages[AccountID(device.value.owner)]?.values
+            .filter { $0.presentation.devices.contains(device.id) }
+            .max { $0.record.value.entry < $1.record.value.entry }
+    }
+
+    func generation(of page: MarketListing) async throws -> [CivilMonth: UInt64] {
+        let history: UInt64? = stocks[page.seller.id]?.history
+        if let known = generation[page.number], known.history == history { return known.months }
+        let months: [CivilMonth: UInt64] = try await vault.gateway.read {
+            try $0.generation(of: page.devices.all)
+        }
+        generation[page.number] = (history, months)
+        return months
+    }
+
+    func supply(_ query: SupplyQuery) async throws -> [DRECRange]? {
+        let candidates: [DRECRange]? = try await vault.gateway.readNow { access, time in
+            guard let entry = query.sale else {
+                return try access.sellable(of: query.seller, at: time)
+            }
+            let sale: SaleRecord? = try access.item(entry.rawValue, at: time)
+            return sale?.value.ranges.compactMap { DRECRange($0) }.merged
+        }
+        guard var ranges = candidates else { return nil }
+        if let number = query.page {
+            guard try await page(number)?.seller.id == query.seller,
+                var stock = stocks[query.seller]
+            else { return nil }
+            try await stock.scan(ranges, in: store)
+            ranges = ranges.intersecting(stock.energy.drecs(of: number))
+        }
+        return try await vault.gateway.read { [ranges] access in
+            let parts: [DRECRange] = try access.parts(of: ranges, from: query.origin)
+            // A page's energy already leaves out its suspended devices.
+            return try (query.page == nil ? access.withoutSuspendedDevices(parts) : parts)
+                .oldestFirst
+        }
+    }
+
+    func deliveries(to reservation: LogIndex, by owner: AccountID) async throws
+        -> [CivilMonth: UInt64]
+    {
+        // Too little would be invoiced.
+        guard store.base?.header.logSize ?? 0 <= reservation.rawValue else {
+            throw GatewayError.unavailable("this node's history starts after the reservation")
+        }
+        return try await vault.gateway.read { try $0.deliveries(to: reservation, by: owner) }
+    }
+
+    func thread(of document: LogIndex) async throws -> ThreadRecord? {
+        try await vault.gateway.read { try $0.thread(of: document) }
+    }
+}

@@ -1,0 +1,106 @@
+import Catalogue
+import Client
+import Ledger
+import Localization
+import Markup
+import Primitives
+import Wire
+import Workflows
+
+/// One case or one set of device papers, with the decisions that the user can take on it.
+struct CaseView {
+    let thread: DocumentThread
+    /// The sale that a dispute encloses.
+    let deal: Deal?
+    let accounts: [AccountID: V1.Account]
+    let visitor: Visitor
+    let form: FormState
+    var devices: (approved: Int, total: Int)?
+
+    private var header: V1.DocumentHeader { thread.first.header }
+    private var path: String { header.kind.portalPath(thread.number) }
+    private var names: AccountNames { AccountNames(accounts.compactMapValues(\.legalName)) }
+
+    var page: PortalPage {
+        let reply: ProcedureForm = ProcedureForm(
+            .send, at: path, form, fixed: [.thread: thread.number.urlText])
+        let messages: HTML = .card(
+            tr("Messages"),
+            ThreadView(thread: thread, names: names, author: visitor.account, path: path).html
+                + reply.folded(
+                    tr("Write a message"), tr("Send"), reply.required(.note), reply.files()))
+        let subject: ReportSubject? = thread.first.fields["about"].flatMap(ReportSubject.init)
+        let measures: HTML? = subject.map {
+            OversightForms(visitor: visitor, path: path, form: form, subject: $0).card
+        }
+        return PortalPage(
+            thread.subject, menu: header.kind.portalPath,
+            subtitle: .enumeration(thread.parties.map { .account($0, names) }),
+            body: form.notice + messages + (deal.map(dispute) ?? measures ?? review))
+    }
+
+    private var review: HTML {
+        let other: V1.Account? = thread.parties.first { $0 != visitor.account }.flatMap {
+            accounts[$0]
+        }
+        let isReviewer: Bool =
+            visitor.isReviewer && other.flatMap { accounts[visitor.account]?.mayReview($0) } == true
+        let isSponsor: Bool = header.kind == .case && other?.sponsor == visitor.account
+        let isApproved: Bool =
+            devices.map { $0.approved > 0 }
+            ?? accounts.values.contains { $0.review?.document == thread.number }
+        var body: HTML =
+            devices.map {
+                .paragraph(
+                    tr(
+                        "Independently reviewed devices: {reviewed} of {total}.",
+                        ["reviewed": $0.approved, "total": $0.total]))
+            }
+            ?? (isApproved ? .paragraph(.status(tr("Verified company"), .good)) : .empty)
+        if isReviewer || isSponsor, isApproved || thread.first.contents != nil, let other {
+            let approve: ProcedureForm = ProcedureForm(
+                .approve, at: path, form,
+                fixed: [
+                    .document: thread.number.urlText, .commitment: header.commitment.hex,
+                    .revoke: isApproved ? "yes" : "no",
+                ])
+            let label: HTML =
+                header.kind == .case
+                ? tr("Confirm the identity of {name}", ["name": HTML(user: other.name)])
+                : tr("Approve the devices")
+            body +=
+                isApproved
+                ? approve.html(tr("Revoke the approval"), isGrave: true)
+                : approve.html(
+                    label, isPrimary: true,
+                    .paragraph(
+                        tr("An approval is public, with your name. To reject, write a message.")))
+        }
+        return body.isEmpty ? .empty : .card(tr("Review of papers"), body)
+    }
+
+    private func dispute(_ deal: Deal) -> HTML {
+        var decisions: HTML = .empty
+        if visitor.isInitiative, let sale = deal.sale, sale.status.isOpen {
+            let fixed: [RequestField: String] = [.sale: sale.entry.urlText]
+            decisions =
+                ProcedureForm(.deliver, at: path, form, fixed: fixed).html(
+                    tr("Deliver the certificates"))
+                + ProcedureForm(.cancel, at: path, form, fixed: fixed).html(
+                    tr("Cancel the sale"), isGrave: true)
+        } else if visitor.isInitiative, let entry = deal.terms?.reservation {
+            decisions = ProcedureForm(
+                .release, at: path, form, fixed: [.reservation: entry.urlText]
+            )
+            .html(tr("End reservation {number}", ["number": entry.urlText]), isGrave: true)
+        }
+        let parties: HTML = .facts([
+            (tr("Seller"), .account(deal.seller, names)),
+            (tr("Buyer"), .account(deal.buyer, names)),
+        ])
+        return .card(
+            tr("Enclosed documents"), note: tr("Each one was checked against the ledger."),
+            actions: deal.badge,
+            parties + ThreadView(thread: deal.thread, names: names).html + .row(decisions))
+    }
+}

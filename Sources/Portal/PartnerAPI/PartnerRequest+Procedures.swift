@@ -1,0 +1,110 @@
+import Catalogue
+import Client
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Ledger
+import Localization
+import NIOCore
+import Primitives
+import Wire
+import Workflows
+
+/// A response that is the JSON of a workflow.
+struct ResultResponse: PartnerResponse {
+    let json: CanonicalJSON
+    var status: HTTPResponse.Status { .ok }
+    var location: String? { nil }
+}
+
+/// Procedures and private documents for tokens.
+extension PartnerRequest {
+    func business(_ roles: KeyRoles) async throws -> Business {
+        Business(
+            jobs.signer(try await account(requiringAnyOf: roles), caller.key), channel: .api,
+            preparePhoto: PhotoEncoder.prepare)
+    }
+
+    var number: LogIndex {
+        get throws {
+            guard let number = LogIndex(argument: parameter("id")) else {
+                throw UnreadableDocument(.unknown)
+            }
+            return number
+        }
+    }
+
+    func sales() async throws -> ResultResponse {
+        let cursor: String? = FormValues(encoded: http.uri.query ?? "").filled("cursor")
+        let page = try await business(.trading).threads(of: .request, after: cursor)
+        let items: [CanonicalJSON] = page.threads.compactMap { Deal($0, at: SystemClock.now) }.map {
+            .object($0.summary)
+        }
+        return ResultResponse(json: [
+            "items": .array(items), "next": page.next.map { .string($0) } ?? .null,
+        ])
+    }
+
+    func file() async throws -> Response {
+        let file: DocumentFile = try await business(.all).file(
+            Digest(hex: parameter("hash")), of: number)
+        return PortalAnswer.file(file.bytes, name: file.safeName).response(
+            for: nil, isSecure: false)
+    }
+
+    /// Takes JSON, or `multipart/form-data` with files.
+    func perform(_ procedure: Procedure) async throws -> ResultResponse {
+        let business: Business = try await business(procedure.roles)
+        guard MultipartReader(type: http.headers[.contentType] ?? "") == nil else {
+            return try await FileForm.receive(http) { try await perform(procedure, $0, business) }
+        }
+        let bytes: ByteBuffer = try await http.body.collect(upTo: Document.byteLimit)
+        guard
+            let object = try? JSONDecoder().decode(
+                [String: TradingBody.Scalar].self, from: Data(bytes.readableBytesView))
+        else {
+            throw PartnerProblem(.badRequest, "The body is not a JSON object.")
+        }
+        var form: FileForm = FileForm()
+        for (name, value) in object {
+            guard let text = value.text ?? value.flag?.description else {
+                throw PartnerProblem(
+                    .badRequest, "\(name) must be a string, a number or a boolean.")
+            }
+            form.values.add(text, as: name)
+        }
+        return try await perform(procedure, form, business)
+    }
+
+    private func perform(_ procedure: Procedure, _ form: FileForm, _ business: Business)
+        async throws -> ResultResponse
+    {
+        let names: [String] = procedure.allFields.map(\.rawValue)
+        if let other = form.values.filled.first(where: { !names.contains($0.name) }) {
+            throw PartnerProblem(.badRequest, unknown: other.name, among: names)
+        }
+        guard procedure.takesFiles || form.files.isEmpty else {
+            throw PartnerProblem(.badRequest, "This route takes no files.")
+        }
+        let content: [String] =
+            form.values.filled.flatMap { [$0, $1] } + form.files.map { Digest.sha256($0.bytes).hex }
+        do {
+            let url: String = try await once(
+                CanonicalJSON.array(content.map { .string($0) }).canonicalBytes
+            ) {
+                Resource.entry(
+                    try await business.perform(procedure, form.values.text, files: form.files)
+                        .number
+                ).path
+            }
+            return ResultResponse(json: [
+                "number": .unsigned(url.split(separator: "/").last.flatMap { UInt64($0) } ?? 0)
+            ])
+        } catch let invalid as InvalidRequest {
+            throw PartnerProblem(
+                .unprocessableContent, invalid.description,
+                fields: Dictionary(
+                    uniqueKeysWithValues: invalid.problems.map { ($0.rawValue, "\($1)") }))
+        }
+    }
+}

@@ -1,0 +1,40 @@
+import Catalogue
+import Ledger
+import Localization
+import MarketViews
+import Markup
+import Primitives
+import Wire
+
+/// An owner's project pages, as buyers see them.
+struct ProjectsView {
+    let pages: [MarketListing]
+    let visitor: Visitor
+    let notice: HTML
+
+    var page: PortalPage {
+        let mayEdit: Bool = visitor.roles.contains(.devices) && visitor.generates
+        let cards: [HTML] = pages.map { listing in
+            let number: UInt64 = listing.number.rawValue
+            let review: HTML = .linkButton("/my/papers?page=\(number)", tr("Ask for a review"))
+            let actions: HTML =
+                .linkButton("\(ProjectsPage.path)/\(number)", tr("Edit"))
+                + (listing.devices.areReviewed ? .empty : review)
+            return listing.card(listing.terms(.empty) + (mayEdit ? .row(actions) : .empty))
+        }
+        let help: HTML = .paragraph(
+            tr(
+                "A project page lists the certificates of its devices on the market. It locks nothing."
+            ),
+            tr(
+                "Buyers can also send a request to your number, {account}.",
+                ["account": "\(visitor.account)"]))
+        return PortalPage(
+            Phrase("Projects"), menu: ProjectsPage.path,
+            actions: mayEdit
+                ? .linkButton(
+                    ProjectsPage.path + "/new", tr("New project page"), icon: .plus, isPrimary: true
+                ) : .empty,
+            body: "\(notice)\(help)<div class=\"listings\">\(cards)</div>")
+    }
+}

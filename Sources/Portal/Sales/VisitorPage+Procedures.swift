@@ -1,0 +1,96 @@
+import Catalogue
+import Client
+import HTTPTypes
+import Ledger
+import Localization
+import Markup
+import Primitives
+import Wire
+import Workflows
+
+extension FieldNames {
+    static let procedures: FieldNames = FieldNames(
+        Dictionary(uniqueKeysWithValues: RequestField.allCases.map { ($0, $0.rawValue) }))
+}
+
+extension VisitorPage {
+    var business: Business { Business(signer, channel: .web, preparePhoto: PhotoEncoder.prepare) }
+
+    func require(_ roles: KeyRoles) throws {
+        if visitor.roles.isDisjoint(with: roles) { throw UnreadableDocument(.forbidden) }
+    }
+
+    /// Shows a notice above a page that is loaded afresh, so that reloading shows later replies.
+    func redirect(to path: String, saying notice: HTML) -> PortalAnswer {
+        .redirect(routes.answers.keep(notice: notice, at: path, for: visitor))
+    }
+
+    /// Runs the procedure that a form names, once, after a confirmation if it cannot be undone.
+    ///
+    /// - Parameters:
+    ///   - next: the page after a success, if that is not `path`.
+    ///   - again: shows the form with its problems.
+    func perform(
+        _ form: FileForm, at path: String,
+        next: (Procedure, LogIndex?) -> String? = { _, _ in nil },
+        again: (FormState) async throws -> PortalAnswer
+    ) async throws -> PortalAnswer {
+        let values: FormValues = form.values
+        guard let procedure = Procedure(rawValue: values["do"]) else { return .redirect(path) }
+        try require(procedure.roles)
+        if let (question, yes) = procedure.confirmation, !ConfirmationPage.isConfirmed(values) {
+            return ConfirmationPage.page(
+                question, values, to: path, yes, place: path, isGrave: procedure != .deliver)
+        }
+        var number: LogIndex?
+        let state: FormState = try await submit(values, .procedures) {
+            let outcome: Business.Outcome = try await business.perform(
+                procedure, { procedure.allFields.contains($0) ? values.text(of: $0) : nil },
+                files: form.files)
+            number = outcome.number
+            return HTML(outcome.message)
+        }
+        guard state.values["do"].isEmpty else {
+            let answer: PortalAnswer = try await again(state)
+            guard case .page(var page, _, _) = answer else { return answer }
+            page.status = .unprocessableContent
+            return .page(page)
+        }
+        return redirect(to: next(procedure, number) ?? path, saying: state.notice)
+    }
+
+    /// Runs one transaction of a longer task once, also after a kill.
+    func once(_ name: String, _ work: () async throws -> LogIndex) async throws -> LogIndex {
+        let operation: Outbox.Operation = Outbox.Operation(
+            number: Digest.sha256(Array(name.utf8)).bytes, seconds: PortalStore.applicationSeconds)
+        let result: String? = try await routes.authenticator.outbox.once(
+            operation, recovered: { $0.entry.urlText }, work: { try await work().urlText })
+        guard let entry = result.flatMap({ LogIndex(argument: $0) }) else {
+            throw ClientFailure.failed(Phrase("This form is already being sent."))
+        }
+        return entry
+    }
+}
+
+extension Procedure {
+    fileprivate var confirmation: (question: HTML, yes: HTML)? {
+        switch self {
+        case .deliver:
+            (tr("Has the money arrived? A delivery cannot be undone."), tr("Yes, deliver"))
+        case .cancel:
+            (
+                tr(
+                    "The sale ends, and the seller keeps the certificates. No money is refunded here."
+                ), tr("Yes, cancel the sale")
+            )
+        case .withdraw:
+            (
+                tr("Every member erases a withdrawn page, case or paper. This cannot be undone."),
+                tr("Yes, withdraw it")
+            )
+        case .release:
+            (tr("The buyer gets no further energy from these devices."), tr("Yes, release them"))
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,36 @@
+/// Set operations on ascending lists of disjoint ranges, in linear time.
+extension [DRECRange] {
+    package func intersecting(_ others: [DRECRange]) -> [DRECRange] {
+        var (left, right): (SubSequence, SubSequence) = (self[...], others[...])
+        var common: [DRECRange] = []
+        while let one = left.first, let other = right.first {
+            if let part = one.intersection(other) { common.append(part) }
+            if (one.series, one.last) < (other.series, other.last) {
+                left.removeFirst()
+            } else {
+                right.removeFirst()
+            }
+        }
+        return common
+    }
+
+    package func subtracting(_ others: [DRECRange]) -> [DRECRange] {
+        var holes: SubSequence = intersecting(others)[...]
+        var rest: [DRECRange?] = []
+        for range in self {
+            var first: DRECSerial = range.first
+            while let hole = holes.first, range.intersection(hole) != nil {
+                let last: DRECSerial = DRECSerial(hole.first.rawValue - 1)
+                rest.append(DRECRange(series: range.series, first: first, last: last))
+                first = DRECSerial(holes.removeFirst().last.rawValue + 1)
+            }
+            rest.append(DRECRange(series: range.series, first: first, last: range.last))
+        }
+        return rest.compactMap(\.self)
+    }
+
+    /// The order in which D-RECs are sold and redeemed.
+    package var oldestFirst: [DRECRange] {
+        sorted { ($0.series.vintage, $0) < ($1.series.vintage, $1) }
+    }
+}

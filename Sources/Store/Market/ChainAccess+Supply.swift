@@ -1,0 +1,138 @@
+package import Catalogue
+import GRDB
+package import Ledger
+package import Primitives
+import Wire
+
+/// The ledger's facts behind the market.
+extension ChainAccess {
+    /// An account's D-RECs that can go into escrow, ascending.
+    package func sellable(of owner: AccountID, at time: Timestamp) throws -> [DRECRange] {
+        let query: ListQuery<LotRecord> = ListQuery([
+            .lotOwner: .number(owner.rawValue),
+            .lotStatus: .number(UInt64(ProtoLotStatus.active.rawValue)),
+        ])
+        let ranges: [DRECRange] = try list(query, limit: .max - 1, at: time, steps: ListSteps(.max))
+            .items.flatMap(\.standing.parts).filter { $0.verdict == .available }.map(\.range).merged
+        return try self.ranges(ranges) { $0.kind != .attested }
+    }
+
+    private func ranges(
+        _ ranges: [DRECRange], ofProjects accepts: (ProtoProjectValue) -> Bool
+    ) throws -> [DRECRange] {
+        let projects: Set<ProjectID> = try Set(ranges.map(\.series.project)).filter {
+            try message(ProtoProjectValue.self, for: .project($0)).map(accepts) ?? false
+        }
+        return ranges.filter { projects.contains($0.series.project) }
+    }
+
+    /// The parts of ascending ranges that are wholly of accepted origins.
+    package func parts(of ranges: [DRECRange], from origin: OriginFilter) throws -> [DRECRange] {
+        try self.ranges(ranges) { origin.accepts(CountryCode($0.country)) }
+            .filter { origin.accepts(vintage: $0.series.vintage) }
+            .flatMap {
+                try wholly(
+                    kinds: origin.kinds.map(\.rawValue),
+                    offTakers: origin.offTakers.map(\.rawValue),
+                    in: $0)
+            }
+    }
+
+    package func withoutSuspendedDevices(_ ranges: [DRECRange]) throws -> [DRECRange] {
+        let devices: [UInt64] = try suspendedDevices()
+        return ranges.subtracting(try ranges.flatMap { try drecs(in: $0, from: devices) })
+    }
+
+    package func devices(behind range: DRECRange) throws -> [DeviceID] {
+        try UInt64.fetchAll(
+            db, sql: "SELECT DISTINCT device FROM \(Self.placementsMeeting) AND device > 0",
+            arguments: Self.placementArguments(range)
+        ).map { DeviceID($0) }
+    }
+
+    /// - Parameter owner: devices of other accounts are ignored; nil takes all.
+    package func facts(
+        about devices: [DeviceID], of owner: AccountID?, at time: Timestamp
+    ) throws -> MarketListing.Devices {
+        var facts: MarketListing.Devices = MarketListing.Devices()
+        var taken: [DeviceID] = []
+        var workingWatts: [CountryCode: UInt64] = [:]
+        for id in devices {
+            guard let device = try (self.device(id, at: time) ?? lastRevision(of: id))?.value,
+                owner?.rawValue ?? device.owner == device.owner,
+                let country = CountryCode(device.details.country)
+            else { continue }
+            taken.append(id)
+            facts.origins.countries.insert(country)
+            facts.origins.kinds.insert(device.details.kind)
+            facts.origins.offTakers.insert(device.details.offTaker)
+            facts.watts += device.details.capacityWatts
+            if device.details.source == .paymentEvent { facts.hasEstimates = true }
+            if try suspension(of: .device(id)) != nil {
+                facts.suspended.insert(id)
+            } else if device.status == .active {
+                workingWatts[country, default: 0] += device.details.capacityWatts
+            }
+            guard let review = try validReview(of: .device(id)) else { continue }
+            facts.reviewed += 1
+            if review.time >= facts.reviews[review.reviewer]?.time ?? 0 {
+                facts.reviews[review.reviewer] = review
+            }
+        }
+        facts.all = DeviceRanges(taken)
+        for (country, watts) in workingWatts {
+            facts.yearlyWattHours += try watts * yearlyYield(of: country, at: time)
+        }
+        return facts
+    }
+
+    package func offerSellers() throws -> Set<AccountID> {
+        var sellers: Set<AccountID> = []
+        try forEachLeaf(of: .offer) {
+            sellers.insert(AccountID(try decode(ProtoOfferValue.self, $1, $0).seller))
+        }
+        return sellers
+    }
+
+    package func offers(of seller: AccountID, at time: Timestamp) throws -> [OfferRecord] {
+        let query: ListQuery<OfferRecord> = ListQuery([.offerSeller: .number(seller.rawValue)])
+        return try list(query, limit: .max, at: time, steps: ListSteps(.max)).items
+    }
+
+    /// The recorded watt-hours of some devices, by month.
+    package func generation(of devices: DeviceRanges) throws -> [CivilMonth: UInt64] {
+        var months: [CivilMonth: UInt64] = [:]
+        for id in devices.devices {
+            for leaf in try leaves(
+                from: StateKey(.deviceMonth, id.rawValue),
+                upTo: StateKey(.deviceMonth, id.rawValue, .max), limit: .max)
+            {
+                months[CivilMonth(ordinal: UInt32(clamping: leaf.key.word1)), default: 0] +=
+                    try decode(ProtoDeviceMonthValue.self, leaf.value, leaf.key).dayWattHours
+                    .reduce(0, +)
+            }
+        }
+        return months
+    }
+
+    /// The watt-hours that one owner's devices gave to a reservation, by the month in which each
+    /// reading starts. Withdrawn readings have a negative device, and so are left out.
+    package func deliveries(to reservation: LogIndex, by owner: AccountID) throws
+        -> [CivilMonth: UInt64]
+    {
+        var months: [CivilMonth: UInt64] = [:]
+        let value = try message(ProtoReservationValue.self, for: .reservation(reservation))
+        for project in value?.projects ?? [] {
+            for row in try Row.fetchAll(
+                db,
+                sql: """
+                    SELECT min(start), sum(length) FROM placement CROSS JOIN device_summary
+                    USING (device) WHERE project = ? AND owner = ? GROUP BY start / 86400
+                    """, arguments: [project, owner.sql])
+            {
+                months[CivilMonth(Timestamp(unsigned(row[0]))), default: 0] += unsigned(row[1])
+            }
+        }
+        return months
+    }
+}

@@ -1,0 +1,167 @@
+import Catalogue
+package import Client
+import Foundation
+import Ledger
+import Localization
+import Primitives
+import SwiftProtobuf
+import Wire
+
+/// Cases, papers about devices, and their review.
+extension Business {
+    func send(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
+        let sent: Phrase = Phrase("The message is sent.")
+        var fields: [String: String] = ["note": input.words(.note, isRequired: files.isEmpty)]
+        if let number = input.number(.thread) {
+            try input.invalid.check()
+            let first: V1.DocumentHeader = try await header(header(number).thread)
+            fields["type"] = first.kind == .request ? MessageType.note.rawValue : nil
+            let reply: AnyAction = try await upload(
+                first.kind == .request ? .message : first.kind, fields, files: files,
+                to: [first.author] + first.readers, in: first.number)
+            return Outcome(number: try await submit(reply), message: sent)
+        }
+        input.require(.to)
+        fields["subject"] = input.words(.subject, limit: 200, isRequired: true)
+        let (devices, old) = (input.devices(), input.number(.replaces))
+        fields["devices"] = devices?.text
+        if let devices {
+            _ = try await input.invalid.attempt(.devices) { try await requireOwn(devices) }
+        }
+        let names: [Substring] = (input.text(.to) ?? "").split(separator: ";")
+        let readers: [AccountID]? = try await input.invalid.attempt(.to) {
+            try await self.readers(names, areReviewers: devices != nil)
+        }
+        try input.invalid.check()
+        let entry: LogIndex = try await submit(
+            upload(
+                devices == nil ? .case : .evidence, fields, files: files, to: readers ?? [],
+                replacing: old))
+        return Outcome(number: old ?? entry, message: sent)
+    }
+
+    private func readers(_ names: [Substring], areReviewers: Bool) async throws -> [AccountID] {
+        guard names.count <= LedgerLimits.documentReaders else {
+            throw ClientFailure.refused(
+                Phrase("The limit is {limit}.", ["limit": LedgerLimits.documentReaders]))
+        }
+        var readers: [AccountID] = []
+        for name in names {
+            readers.append(
+                try await client.account(called: name.trimmingCharacters(in: .whitespaces)))
+        }
+        guard !readers.contains(account) else {
+            throw ClientFailure.refused(Phrase("That is your own account."))
+        }
+        guard areReviewers, !readers.isEmpty else { return readers }
+        let own: V1.Account = try await client.get(.account(account))
+        guard try await client.accounts(readers).values.contains(where: { $0.mayReview(own) })
+        else {
+            throw ClientFailure.refused(Phrase("Ask an independent reviewer."))
+        }
+        return readers
+    }
+
+    /// Approves the devices of papers, or the other party of a case.
+    func approve(_ input: inout RequestReader) async throws -> Outcome {
+        let header: V1.DocumentHeader = try await header(input.subject(.document))
+        var review: ProtoReviewDocument = ProtoReviewDocument()
+        (review.document, review.revoke) = (header.number.rawValue, input.flag(.revoke) ?? false)
+        let seen: Digest? = input.optional(.commitment, Phrase("Enter 64 hexadecimal digits.")) {
+            Digest(hex: $0)
+        }
+        try input.invalid.check()
+        if !review.revoke { review.commitment = Data((seen ?? header.commitment).bytes) }
+        if header.kind == .evidence {
+            for batch in try await devices(toReview: header, revokes: review.revoke).batched(
+                upTo: LedgerLimits.devicesPerTransaction)
+            {
+                review.devices = DeviceRanges(batch).messages
+                try await submit(.reviewDocument(review))
+            }
+        } else {
+            var parties: [AccountID] = ([header.author] + header.readers).filter { $0 != account }
+            if review.revoke {
+                parties =
+                    try await client.accounts(parties).filter {
+                        $1.review?.document == header.number
+                    }.map(\.key) + parties
+            }
+            review.account = (parties.first ?? account).rawValue
+            try await submit(.reviewDocument(review))
+        }
+        return Outcome(
+            number: header.number,
+            message: review.revoke
+                ? Phrase("The approval is revoked.") : Phrase("The papers are approved."))
+    }
+
+    /// A revocation reads the ledger only, since the papers may be erased or another's.
+    private func devices(toReview header: V1.DocumentHeader, revokes: Bool) async throws
+        -> [DeviceID]
+    {
+        let devices: [DeviceID] =
+            if revokes {
+                try await client.all(.devices(owner: header.author)).filter {
+                    $0.review?.document == header.number
+                }.map(\.id)
+            } else {
+                DeviceRanges(try await document(header.number).fields["devices"] ?? "").map {
+                    Array($0.devices)
+                } ?? []
+            }
+        guard !devices.isEmpty else {
+            throw ClientFailure.refused(Phrase("This document covers no devices."))
+        }
+        return devices
+    }
+
+    /// Encloses the thread with its salts, so that each document proves itself against the chain.
+    func dispute(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
+        let deal: Deal = try await deal(input.subject(.sale))
+        let note: String = input.words(.note, isRequired: true)
+        try input.invalid.check()
+        guard !deal.thread.parties.contains(.initiative) else {
+            throw ClientFailure.refused(Phrase("The initiative cannot decide on its own sales."))
+        }
+        var enclosed: [String: CanonicalJSON] = [:]
+        for document in deal.thread.documents {
+            enclosed["\(document.header.number.rawValue)"] = document.contents?.profile.json
+        }
+        let number: String = "\(deal.thread.number.rawValue)"
+        let file: DocumentFile = DocumentFile(
+            name: "sale-\(number).json", bytes: CanonicalJSON.object(enclosed).canonicalBytes,
+            slot: .enclosure)
+        let fields: [String: String] = [
+            "subject": Phrase("Dispute about sale {number}", ["number": number]).localized,
+            "note": note, "sale": number,
+        ]
+        return Outcome(
+            number: try await openCase(fields, files: files + [file], to: [.initiative]),
+            message: Phrase("The case is sent to the initiative."))
+    }
+
+    /// The sale that a case encloses. Documents that were left out or altered are unavailable.
+    package func enclosedDeal(in document: OpenedDocument) async throws -> Deal? {
+        guard let number = LogIndex(argument: document.fields["sale"] ?? ""),
+            let file = document.files.first(where: { $0.slot == FileSlot.enclosure.rawValue }),
+            let thread = try await client.first(.threads([number]))
+        else { return nil }
+        let bytes: [UInt8] = (try? await documents.file(file, of: document.header)) ?? []
+        let enclosed: CanonicalJSON? = try? CanonicalJSON(parsing: bytes, limit: bytes.count)
+        let network: Digest = try await documents.network()
+        let opened: [OpenedDocument] = thread.documents.map {
+            OpenedDocument($0, enclosed?.object?["\($0.number.rawValue)"], network: network)
+        }
+        return DocumentThread(opened, sales: thread.sales).flatMap { Deal($0, at: now) }
+    }
+}
+
+extension V1.Account {
+    /// Whether it is of a reviewing kind and independent of an owner. The ledger also checks bans.
+    package func mayReview(_ owner: V1.Account) -> Bool {
+        kind.mayReview && status == .active && id != owner.id && owner.sponsor != id
+            && sponsor != owner.id
+            && !owner.delegates.contains(id) && !delegates.contains(owner.id)
+    }
+}
