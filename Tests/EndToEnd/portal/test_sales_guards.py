@@ -1,0 +1,182 @@
+"""Sales by token, who may open private pages, abuse reports, and changes of keys."""
+
+import csv
+import hashlib
+import html
+import io
+import json
+import re
+
+from harness.page_text import words
+from harness.portal_client import PASSWORD, Client, PortalNetwork
+from harness.processes import poll
+from harness.sales import SalesNetwork, jpeg, noise
+
+PAPER = "%PDF-1.7 <b>Tax invoice</b>"
+MULTIPART = "multipart/form-data; boundary=part-boundary"
+
+
+def multipart(values, file_name, content):
+    start = "--part-boundary\r\nContent-Disposition: form-data; name="
+    fields = "".join(f'{start}"{name}"\r\n\r\n{value}\r\n' for name, value in values.items())
+    return f'{fields}{start}"file"; filename="{file_name}"\r\n\r\n'.encode() + content + b"\r\n--part-boundary--\r\n"
+
+
+def hidden_fields(page, action):
+    """The hidden fields of the form whose `do` is `action`."""
+    form = next(form for form in re.findall(r"(?s)<form.*?</form>", page) if f'name="do" value="{action}"' in form)
+    return {name: html.unescape(value) for name, value in re.findall(r'"hidden" name="(\w+)" value="([^"]*)"', form)}
+
+
+class SalesGuardTests(PortalNetwork, SalesNetwork):
+    portal_settings = {"sponsor": "A2"}
+
+    def user(self, signer, *options):
+        return self.member(f"user{signer[3]}{''.join(options[1:])}".lower().replace(",", ""), [*signer, *options])
+
+    def program(self, signer, user):
+        """Returns a function that calls the account's token routes, and posts if it is given values."""
+        token = user.token()
+
+        def call(route, values=None, file=None, key=None, status=200):
+            headers = {"Authorization": f"Bearer {token}", "Content-Type": MULTIPART if file else "application/json"}
+            if key:
+                headers["Idempotency-Key"] = key
+            body = multipart(values, *file) if file else values and json.dumps(values)
+            path = f"/v1/acting/{signer[3]}/{route}"
+            found, _, text = Client(self.port).ask("POST" if values else "GET", path, headers=headers, body=body)
+            self.assertEqual(found, status, text)
+            return json.loads(text)
+
+        return call
+
+    def twice(self, call, route, values, file=None):
+        """Sends a request again with the same Idempotency-Key, which must change nothing."""
+        first = call(route, values, file, key=route), self.ask("/v1/status")["logSize"]
+        self.assertEqual((call(route, values, file, key=route), self.ask("/v1/status")["logSize"]), first)
+        return first[0]["number"]
+
+    def notices(self, call, *kinds):
+        def text():
+            return json.dumps(call("notifications"))
+
+        poll(lambda: f"{kinds} in {text()}", lambda: all(kind in text() for kind in kinds))
+        return text()
+
+    def test_tokens_publish_and_sell_exactly_once_and_no_notice_has_the_terms(self):
+        (seller, device, _), (_, buyer) = self.shop(), self.register("buyer")
+        sell, buy = (self.program(signer, self.user(signer)) for signer in (seller, buyer))
+        presentation = {"name": "By token", "devices": device, "consent": "yes"}
+        page = self.twice(sell, "page-publish", presentation, ("roof.jpg", jpeg(noise())))
+        self.await_available(page, 1_000)
+        [photo] = self.ask(f"/v1/pages/{page}")["photos"]
+        self.assertEqual(self.network.get(f"/v1/pages/{page}/photo?file={photo}")[0], 200)
+
+        order = {"page": page, "kilowattHours": 500, "price": 873.46, "currency": "EUR", "billing": "Hafenstrasse"}
+        self.assertIn("two ways", str(buy("sale-request", {**order, "price": "1,000"}, status=422)))
+        buy("sale-request", {**order, "prize": 1}, status=400)
+        sale = {"sale": self.twice(buy, "sale-request", order)}
+        buy("sale-request", {**order, "kilowattHours": 5}, key="sale-request", status=422)
+        self.twice(sell, "sale-accept", {**sale, "invoiceNumber": "1", "address": "Kisumu", "bank": "KCB-1234"})
+        self.twice(buy, "sale-paid", sale)
+        buy("sale-deliver", sale, status=409)
+        self.twice(sell, "sale-deliver", sale)
+        self.assertEqual([(one["stage"], one["total"]) for one in buy("sales")["items"]], [("delivered", "436.73")])
+        self.assertEqual([row["received"] for row in sell("earnings")["items"]], ["436.73"])
+
+        notices = self.notices(sell, "requestReceived", "salePaid") + self.notices(buy, "saleOpened", "saleDelivered")
+        self.assertNotRegex(notices, r"\b(873\.?46|436\.?73|KCB|Hafenstrasse|EUR)\b")
+
+    def test_private_pages_are_closed_to_strangers_wrong_roles_and_removed_colleagues(self):
+        seller, _, page = self.shop()
+        sale = self.escrow(seller, page, 100, "--file", self.file("tax.pdf", PAPER.encode()))
+        invoice = self.json("sale", "show", sale, *seller)["invoices"][0]["document"]
+        case = self.number("sale", "dispute", sale, "--note", "Unpaid", *seller)
+        digest = hashlib.sha256(PAPER.encode()).hexdigest()
+        paths = f"sales/{sale}", f"invoices/{invoice}", f"attachments/{invoice}?file={digest}", f"cases/{case}"
+
+        def statuses(user):
+            return [user.ask("GET", f"/my/{path}")[0] for path in paths]
+
+        keys = set(self.ask(f"/v1/accounts/{seller[3]}")["keys"])
+        trader = self.user(seller, "--roles", "trading")
+        [key] = set(self.ask(f"/v1/accounts/{seller[3]}")["keys"]) - keys
+        stranger = self.user(self.developer)
+        self.assertEqual(statuses(trader), [200, 200, 200, 403])
+        self.assertEqual(statuses(self.user(seller, "--roles", "admin,devices")), [403, 403, 403, 200])
+        self.assertEqual(statuses(stranger), [403] * 4)
+        self.assertEqual(statuses(Client(self.port)), [303] * 4)
+        call = self.program(self.developer, stranger)
+        for route in f"sales/{sale}", f"documents/{invoice}", f"documents/{invoice}/{digest}":
+            call(route, status=403)
+        self.drec("account", "keys", "remove", key, *seller)
+        for path in paths:
+            self.assertRegex(trader.ask("GET", f"/my/{path}")[1], "^/my/login")
+
+    def test_downloads_have_safe_names_and_earnings_have_no_formulas(self):
+        seller, _, page = self.shop(name="=SUM(1,2)")
+        sale = self.escrow(seller, page, 100, "--file", self.file('Reçu "1"; a.html', PAPER.encode()))
+        invoice = self.json("sale", "show", sale, *seller)["invoices"][0]["document"]
+        user = self.user(seller)
+        link = re.search(r'href="(/my/attachments/[^"]+)', user.ask("GET", f"/my/invoices/{invoice}")[2])[1]
+        self.assertEqual(user.ask("GET", link)[2], PAPER)
+        self.assertEqual(user.headers["X-Content-Type-Options"], "nosniff")
+        self.assertRegex(user.headers["Content-Disposition"], r'^attachment; filename="Recu\w+\.pdf"$')
+        self.assertIn(user.headers["Content-Type"], ("application/pdf", "application/octet-stream"))
+        self.assertIn("no-store", user.headers["Cache-Control"])
+        [row] = csv.DictReader(io.StringIO(user.ask("GET", "/my/earnings?format=csv")[2]))
+        self.assertEqual((row["project"], row["invoiced"]), ("'=SUM(1,2)", "2.45"))
+
+    def test_five_reports_an_hour_are_taken_and_forwarded_without_the_contact(self):
+        report, visitor = (
+            {"about": "A4", "text": "The roof is empty", "contact": "wanjiru@home.example"},
+            Client(self.port),
+        )
+        page = visitor.ask("POST", "/my/report", {**report, "about": "D999"})[2]
+        self.assertRegex(words(page), "not found.*The roof is empty")
+        self.assertEqual([visitor.ask("POST", "/my/report", report)[0] for _ in range(6)], [200] * 5 + [429])
+
+        operator, other = self.user(self.aggregator), self.user(self.buyer)
+        page = operator.ask("GET", "/my/cases")[2]
+        self.assertEqual(words(page).count(report["contact"]), 5)
+        forward = {"do": "forward", "report": hidden_fields(page, "forward")["report"]}
+        self.assertNotIn(report["text"], other.ask("GET", "/my/cases")[2])
+        self.assertEqual(other.ask("POST", "/my/cases", forward)[0], 403)
+        case = operator.ask("POST", "/my/cases", forward)[1].rsplit("/", 1)[1]
+        self.assertNotIn("wanjiru", self.drec("document", "show", case, *self.initiative, says=report["text"]).stdout)
+
+    def test_a_moved_login_works_only_after_an_administrator_confirms_its_request_file(self):
+        account, signer = self.register("buyer")
+        administrator, mover = self.user(signer), Client(self.port)
+        login = {"account": account, "login": "mover", "name": "Mover", "password": PASSWORD}
+        self.assertEqual(mover.ask("POST", "/my/move", login)[:2], (303, "/my"))
+        fingerprint = re.search(r"(?:[0-9a-f]{4} ){5}[0-9a-f]{4}", words(mover.ask("GET", "/my")[2]))[0]
+        file = mover.ask("GET", "/my/request.json")[2]
+        self.assertEqual(self.user(signer, "--roles", "trading").upload(file, "/my/keys", do="admit")[0], 403)
+        page = administrator.upload(file, "/my/keys", do="admit")[2]
+        self.assertIn(fingerprint, words(page))
+        self.assertNotIn("/my/new-sheet", mover.ask("GET", "/my/keys")[2])
+        administrator.ask("POST", "/my/keys", {**hidden_fields(page, "admit"), "sure": "yes"})
+        status, _, page = mover.ask("GET", "/my")
+        self.assertIn(status, (200, 303), words(page))
+        self.assertIn("/my/new-sheet", mover.ask("GET", "/my/keys")[2])
+
+    def test_a_new_sheet_is_announced_and_can_be_vetoed(self):
+        account, signer = self.register("buyer")
+        user = self.user(signer)
+        sheets = [one.ask("GET", "/my/new-sheet")[2] for one in (Client(self.port), user, user)]
+        self.assertIn("no-store", user.headers["Cache-Control"])
+        keys = [re.search("[0-9a-f]{64}", words(sheet))[0] for sheet in sheets]
+        self.assertEqual(len(set(keys)), 3)
+        self.assertNotIn("account-recover", sheets[0])
+
+        user.ask("POST", "/my/keys", hidden_fields(sheets[1], "account-recover"))
+        pending = self.ask(f"/v1/accounts/{account}")
+        self.assertIsNone(pending["takeoverKey"])
+        self.assertIn(keys[1], pending["recovery"].values())
+        poll(
+            lambda: words(user.ask("GET", "/my/notifications")[2]),
+            lambda: "recovery sheet" in words(user.ask("GET", "/my/notifications")[2]),
+        )
+        user.ask("POST", "/my/keys", hidden_fields(user.ask("GET", "/my/keys")[2], "account-veto"))
+        self.assertNotIn(keys[1], json.dumps(self.ask(f"/v1/accounts/{account}")))
