@@ -29,7 +29,7 @@ struct WorldTests {
             for seed in seeds {
                 let switches = seed % 4 == 2
                 try run.play(
-                    Story(seed: seed, length: length, rules: switches ? 6 : 7, switches: switches))
+                    Story(seed: seed, length: length, rules: switches ? 6 : 8, switches: switches))
             }
             return run.failures
         }
@@ -49,9 +49,10 @@ struct WorldTests {
 
     @Test("A story keeps every invariant through the program itself")
     func program() async throws {
-        let length = Self.isQuick ? 2 : 8
+        let more: [Action] = [.replace, .openSale, .suspendDevice, .paySale, .deliverSale, .redeem]
+        let story = Story(seed: 11, actions: [.submit] + (Self.isQuick ? [] : more), isTour: true)
         let report = try await InProcessDriver.drive {
-            try Stage($0).play(Story(seed: 11, length: length), by: ProgramDriver())
+            try Stage($0).play(story, by: ProgramDriver())
         }
         #expect(report.findings.isEmpty, "\(report.transcript.joined(separator: "\n"))")
         #expect(!report.proofs.isEmpty)

@@ -10,10 +10,15 @@ enum Action: CaseIterable, Sendable {
     case close, sell, takeOver, register, registerDeemed, handOver, replaceMeter
     case suspend, approve, delegate, endDelegation, ban, banInterrupted
     case pay, assignKit, setBond, spendBond
+    case publishPage, requestSale, negotiate, openSale, openSaleTwice, openSaleInterrupted
+    case paySale, deliverSale, cancelSale, arbitrate, settleDishonestly, misuseEscrow
+    case sellForward, invoiceForward, suspendDevice, reinstateDevice
     case switchRules
 
     /// The actions that some sequence must get accepted, or the tests would prove nothing of them.
-    static let legitimate = allCases.filter { ![.misspellSerial, .assignKit].contains($0) }
+    static let legitimate = allCases.filter {
+        ![.misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow].contains($0)
+    }
 
     /// How often it is chosen when it is possible. Actions that complete others weigh more.
     var weight: Int {
@@ -24,7 +29,11 @@ enum Action: CaseIterable, Sendable {
         case .correct, .replace, .request, .revoke, .issue, .mint: 7
         case .misspellSerial, .endDelegation, .giveBack, .giveUp, .cancel, .exaggerate: 4
         case .redeem, .offer, .reserve, .withdraw, .completeQuorum, .reject, .pay: 3
-        case .setBond, .assignKit: 1
+        case .reinstateDevice: 24
+        case .openSale, .suspendDevice, .deliverSale: 7
+        case .paySale, .cancelSale, .arbitrate, .settleDishonestly, .misuseEscrow, .invoiceForward:
+            4
+        case .setBond, .assignKit, .publishPage: 1
         case .close, .sell, .handOver, .ban, .banInterrupted, .retire, .delegate, .registerDeemed: 1
         default: 2
         }
@@ -83,11 +92,34 @@ enum Action: CaseIterable, Sendable {
         case .endDelegation: try world.endDelegation()
         case .ban: try world.ban(isInterrupted: false)
         case .banInterrupted: try world.ban(isInterrupted: true)
+        case .switchRules: try world.switchRules()
+        default: try performBusiness(in: world)
+        }
+    }
+
+    private func performBusiness(in world: World) throws -> Bool {
+        switch self {
         case .pay: try world.pay()
         case .assignKit: try world.assignKit()
         case .setBond: try world.setBond()
         case .spendBond: try world.spendBond()
-        case .switchRules: try world.switchRules()
+        case .publishPage: try world.publishPage()
+        case .requestSale: try world.requestSale()
+        case .negotiate: try world.negotiate()
+        case .openSale: try world.openSale()
+        case .openSaleTwice: try world.openSale(.repeated)
+        case .openSaleInterrupted: try world.openSale(.interrupted)
+        case .paySale: try world.settle(.paid)
+        case .deliverSale: try world.settle(.deliver)
+        case .cancelSale: try world.settle(.cancel)
+        case .arbitrate: try world.arbitrate()
+        case .settleDishonestly: try world.settleDishonestly()
+        case .misuseEscrow: try world.misuseEscrow()
+        case .sellForward: try world.sellForward()
+        case .invoiceForward: try world.invoiceForward()
+        case .suspendDevice: try world.suspendDevice()
+        case .reinstateDevice: try world.reinstateDevice()
+        default: throw WorldError("the action \(self) has no method")
         }
     }
 }

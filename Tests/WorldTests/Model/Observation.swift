@@ -43,6 +43,24 @@ struct Observation {
         }
     }
 
+    func shares(in spans: [Span]) -> [Reading.ID: Int] {
+        spans.reduce(into: [:]) { $0.merge(shares(in: $1), uniquingKeysWith: +) }
+    }
+
+    func places(of devices: [String]) -> [Place] {
+        let ids = Set(readings.filter { devices.contains($0.device) }.map(\.id))
+        return places.filter { ids.contains($0.reading) }
+    }
+
+    func holdings(of account: String, _ status: String) -> [Span] {
+        lots.filter { $0.owner == account && $0.status == status }.map(\.range).merged
+    }
+
+    /// The D-RECs whose verdict has this note.
+    func noted(_ note: String) -> [Span] {
+        verdicts.filter { $0.notes.contains(note) }.map(\.range).merged
+    }
+
     func isAttested(_ reading: Reading) -> Bool {
         verifications.contains { $0.entry == reading.entry }
     }

@@ -121,6 +121,8 @@ final class Device {
     var closed: Date?
     /// The account that bought it and has not taken it over yet.
     var buyer: String?
+    /// The devices of the same plant and meter that have been suspended since before it existed.
+    var suspendedPredecessors: [String] = []
     /// Energy before this time has certificates of another scheme.
     var certifiedElsewhereUntil = Date.distantPast
 

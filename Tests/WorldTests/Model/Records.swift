@@ -41,6 +41,33 @@ struct Span: Hashable, Decodable, CustomStringConvertible {
     }
 }
 
+extension [Span] {
+    var kilowattHours: Int { reduce(0) { $0 + $1.units.count } }
+
+    /// The same D-RECs in ascending order, each once and in as few ranges as possible.
+    var merged: [Span] {
+        sorted { ($0.series, $0.units.lowerBound) < ($1.series, $1.units.lowerBound) }
+            .reduce(into: []) { runs, span in
+                guard let last = runs.last, last.series == span.series,
+                    last.units.upperBound >= span.units.lowerBound
+                else { return runs.append(span) }
+                let end = Swift.max(last.units.upperBound, span.units.upperBound)
+                runs[runs.count - 1] = Span(span.series, last.units.lowerBound..<end)
+            }
+    }
+
+    func subtracting(_ others: [Span]) -> [Span] {
+        others.reduce(self) { rest, other in
+            rest.flatMap { span -> [Span] in
+                guard span.overlaps(other) else { return [span] }
+                return [0..<other.units.lowerBound, other.units.upperBound..<Int.max]
+                    .map { Span(span.series, span.units.clamped(to: $0)) }
+                    .filter { !$0.units.isEmpty }
+            }
+        }
+    }
+}
+
 struct Page<Item: Decodable>: Decodable {
     let items: [Item]
     let next: String?

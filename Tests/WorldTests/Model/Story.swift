@@ -12,8 +12,8 @@ struct Story: Sendable {
     /// The number of actions before the recovery.
     var length = 40
     /// The rules with which the network is created.
-    var rules = 7
-    /// Whether the network changes to rules 7 midway.
+    var rules = 8
+    /// Whether the network changes to rules 8 midway.
     var switches = false
     /// The actions to choose from.
     var actions = Action.allCases
@@ -21,6 +21,14 @@ struct Story: Sendable {
     var isTour = false
     /// Replaces the random choice of actions, to repeat a part of a story.
     var steps: [Step]?
+
+    /// The actions of rules 8.
+    private static let business: [Action] = [
+        .publishPage, .requestSale, .negotiate, .openSale, .misuseEscrow, .settleDishonestly,
+        .cancelSale, .openSaleInterrupted, .paySale, .suspendDevice, .deliverSale, .reinstateDevice,
+        .settleDishonestly, .pay, .openSaleTwice, .arbitrate, .approve, .sellForward,
+        .invoiceForward,
+    ]
 
     /// Two stories that have every action between them.
     static let tours = [
@@ -33,7 +41,8 @@ struct Story: Sendable {
                 .withdrawOffer, .offer, .buy, .approve, .revoke, .attestAndIssue, .correct,
                 .correctTwice, .correctInterrupted, .suspend, .approve, .delegate, .endDelegation,
                 .setBond, .spendBond, .banInterrupted, .ban, .replaceMeter, .sell, .takeOver,
-            ], isTour: true),
+                .pay,
+            ] + business, isTour: true),
         Story(
             seed: 101, rules: 6,
             actions: [
@@ -42,7 +51,7 @@ struct Story: Sendable {
                 .releaseDevice,
                 .submit, .trade, .tradeAmount, .giveBack, .redeem, .retire, .giveUp,
                 .registerDeemed, .handOver, .close, .register, .pay, .assignKit,
-            ], isTour: true),
+            ] + business, isTour: true),
     ]
 
     /// Few plants make actions meet more often.
@@ -123,8 +132,8 @@ struct Report: Sendable {
     /// The proof files that were verified.
     var proofs: [Data] = []
 
-    /// The faults that rules 7 must prevent. Once older rules have let energy be claimed twice, the
-    /// consequences are not theirs.
+    /// The faults that rules 7 and 8 must prevent. Once older rules have let energy be claimed
+    /// twice, the consequences are not theirs.
     var newFindings: [Finding] {
         let lasting: [Invariant] = [.time, .backing, .outside, .stability]
         let isTainted = findings.contains { $0.rules < 7 && lasting.contains($0.invariant) }

@@ -112,8 +112,12 @@ extension World {
     func nextDevice(_ owner: String, _ plant: Plant, _ meter: Meter) throws -> Device {
         struct Totals: Decodable { let devices: Int }
         let number = (try get("/v1/totals") as Totals).devices + 1
-        return Device(
+        let next = Device(
             "D\(number)", name: "\(plant.name)-\(number)", owner: owner, plant: plant, meter: meter)
+        next.suspendedPredecessors = suspendedDevices.filter {
+            device($0)?.plant == plant && device($0)?.meter(at: .distantFuture) === meter
+        }
+        return next
     }
 
     func handOver() throws -> Bool {

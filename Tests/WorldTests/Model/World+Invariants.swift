@@ -15,8 +15,12 @@ enum Invariant: CaseIterable, Sendable {
     case noHarm
     /// Honest work can be finished. Then only shortfalls stay frozen, until later energy comes.
     case recovery
-    /// Only fit judges count, suspended accounts sell nothing, and no unit of account is lost.
+    /// Only fit judges count, suspended accounts sell nothing, suspended plants gain no energy, and
+    /// no unit of account is lost.
     case sanctions
+    /// A buyer gets the promised energy of a page's plants once, D-RECs in escrow go nowhere else,
+    /// and earnings equal the energy that was sold.
+    case sales
     /// Proofs hold and give the node's verdict, and totals equal the sum of their parts.
     case truth
 }
@@ -39,6 +43,8 @@ extension World {
         checkVintages()
         checkOutside()
         checkStability()
+        checkSuspensions(since: before)
+        try checkEscrows(since: before)
         if seen.lots != before.lots || seen.places != before.places
             || seen.verdicts != before.verdicts
         {

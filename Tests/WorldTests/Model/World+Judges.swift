@@ -153,11 +153,11 @@ extension World {
         return isAccepted
     }
 
-    /// Changes the network's rules from 6 to 7.
+    /// Changes the network's rules from 6 to 8.
     func switchRules() throws -> Bool {
         guard rules < 7 else { return false }
-        return try run("parameters set --rules 7", as: Cast.initiative) {
-            rules = 7
+        return try run("parameters set --rules 8", as: Cast.initiative) {
+            rules = 8
             switchEntry = seen.logSize
             // Old rules did not record whose the frozen places were, so their readings may move.
             remembered.formIntersection(seen.places)

@@ -16,7 +16,13 @@ extension World {
         let candidates = devices.filter {
             options.isEmpty || !$0.isAttested && !$0.plant.hasCounter
         }
-        guard let device = pick(candidates), let sheet = newSheet(for: device) else { return false }
+        return try pick(candidates).map { try submit(for: $0, options: options, delivery) } ?? false
+    }
+
+    func submit(for device: Device, options: String = "", _ delivery: Delivery = .once) throws
+        -> Bool
+    {
+        guard let sheet = newSheet(for: device) else { return false }
         return try deliver(sheet, options, delivery)
     }
 
@@ -206,7 +212,8 @@ extension World {
     func canBeReplaced(by row: Row) -> Bool {
         guard let old = seen.readings.first(where: row.overlaps(reading:)), !seen.isAttested(old),
             old.stated.window == row.window, (0..<old.wattHours).contains(row.wattHours),
-            let owner = device(row.device)?.owner, !suspended.contains(owner)
+            let owner = device(row.device)?.owner, !suspended.contains(owner),
+            !suspendedDevices.contains(row.device)
         else { return false }
         let touched = seen.places.filter { $0.reading == old.id }.map(\.touched)
         let lots = seen.lots.filter { touched.contains(where: $0.range.overlaps) }

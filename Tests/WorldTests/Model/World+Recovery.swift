@@ -6,6 +6,8 @@ extension World {
         report.transcript.append("# Recovery")
         while try approve() {}
         while try endDelegation() {}
+        for id in suspendedDevices { try reinstate(id) }
+        try finishSales()
         try finishEvidence()
         require(
             seen.frozenWattHours <= correctedAway, .recovery,

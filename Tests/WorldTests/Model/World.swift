@@ -51,11 +51,14 @@ final class World {
     var devices: [Device] = []
     var meters: [Meter] = []
     var suspended: [String] = []
+    var suspendedDevices: [String] = []
     var banned: [String] = []
     var delegations: [(from: String, to: String)] = []
     /// The requests that the registry has received and not answered.
     var exports: [Span: [Reading.ID: Int]] = [:]
     var claims: [Claim] = []
+    var pages: [ProjectPage] = []
+    var sales: [Sale] = []
     var nextSerial = 501
     /// The Wh by which attested readings were corrected downwards.
     var correctedAway = 0
@@ -66,7 +69,7 @@ final class World {
     /// The days paid for at each payment.
     var payments: [Date: Int] = [:]
     var bondStart = Date.distantFuture
-    /// The first entry under rules 7.
+    /// The first entry under rules 7 or later.
     var switchEntry: Int
 
     var seen = Observation()

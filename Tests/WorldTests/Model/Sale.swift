@@ -1,0 +1,45 @@
+/// A project page, as its owner means it.
+final class ProjectPage {
+    let number: Int
+    let owner: String
+    /// In cents per MWh.
+    let price: Int
+    /// Without the devices that the owner has moved to a later page.
+    var devices: [String]
+
+    init(_ number: Int, owner: String, price: Int, devices: [String]) {
+        (self.number, self.owner, self.price, self.devices) = (number, owner, price, devices)
+    }
+}
+
+/// The terms that a buyer and a seller agreed on, and their steps since.
+final class Sale {
+    enum Stage: String { case requested, accepting, unpaid, paid, delivered, cancelled, forward }
+
+    let page: ProjectPage
+    let buyer: String
+    var kilowattHours: Int
+    /// In cents per MWh.
+    var price: Int
+    var vintage: Int?
+    /// The document with the final terms.
+    var request = 0
+    var stage = Stage.requested
+    /// The D-RECs that were set aside for the buyer.
+    var ranges: [Span] = []
+    /// The Wh of each reading in them at that time.
+    var shares: [Reading.ID: Int] = [:]
+    /// The devices whose future energy was promised.
+    var devices: [String] = []
+    /// The Wh of each invoice.
+    var invoices: [Int] = []
+
+    init(from page: ProjectPage, to buyer: String, kilowattHours: Int) {
+        (self.page, self.buyer, self.kilowattHours) = (page, buyer, kilowattHours)
+        price = page.price
+    }
+
+    var seller: String { page.owner }
+    var isInEscrow: Bool { stage == .unpaid || stage == .paid }
+    var invoicedCents: Int { invoices.reduce(0) { $0 + ($1 * price + 500_000) / 1_000_000 } }
+}

@@ -1,0 +1,61 @@
+import Foundation
+
+/// The initiative suspends single plants, whose owners try to continue.
+extension World {
+    func suspendDevice() throws -> Bool {
+        let candidates = devices.filter {
+            !suspendedDevices.contains($0.id) && !readings(of: $0).isEmpty
+        }
+        guard rules >= 8, let device = pick(candidates) else { return false }
+        let account = oneIn(10) ? Cast.buyer : Cast.initiative
+        return try run("device suspend \(device.id) --reason false-data", as: account) {
+            require(account == Cast.initiative, .sanctions, "a stranger suspended a plant")
+            suspendedDevices.append(device.id)
+        }
+    }
+
+    func reinstateDevice() throws -> Bool {
+        guard let device = pick(suspendedDevices).flatMap(device) else { return false }
+        return try reinstate(device.id, as: oneIn(8) ? device.owner : Cast.initiative)
+    }
+
+    @discardableResult
+    func reinstate(_ id: String, as account: String = Cast.initiative) throws -> Bool {
+        let isAccepted = try run("device reinstate \(id)", as: account) {
+            require(account == Cast.initiative, .sanctions, "an owner reinstated its own plant")
+            suspendedDevices.removeAll { $0 == id }
+            for device in devices { device.suspendedPredecessors.removeAll { $0 == id } }
+        }
+        require(isAccepted || account != Cast.initiative, .recovery, "a plant stays suspended", id)
+        return isAccepted
+    }
+
+    func checkSuspensions(since before: Observation) {
+        guard rules >= 8 else { return }
+        for reading in seen.readings where suspendedDevices.contains(reading.device) {
+            require(
+                reading.wattHours == 0 || before.readings.contains(reading), .sanctions,
+                "a suspended plant gained a reading",
+                "\(reading.stated)")
+            // Another plant may finish a D-REC with energy that was issued before the suspension.
+            let series = Set(seen.places.filter { $0.reading == reading.id }.map(\.series))
+            let gain = seen.backing[reading.id, default: 0] - before.backing[reading.id, default: 0]
+            require(
+                gain <= max(series.count, 1) * 999, .sanctions,
+                "a suspended plant gained certified energy", "\(reading.stated): \(gain) Wh")
+        }
+        let successors = devices.filter { !$0.suspendedPredecessors.isEmpty }.map(\.id)
+        require(
+            seen.places(of: successors).isEmpty, .sanctions,
+            "a suspended plant gained certified energy as a new device", "\(successors)")
+        let idle = devices.filter { suspended.contains($0.owner) }.map(\.id)
+        for (note, ids) in [("deviceSuspended", suspendedDevices), ("producerSuspended", idle)] {
+            let real = seen.places(of: ids).map(\.touched).merged
+            // Frozen D-RECs do not show their readings.
+            let shown = seen.noted(note).subtracting(seen.frozen)
+            require(
+                shown == real, .truth, "a suspension is shown on other D-RECs than it concerns",
+                "\(note): \(shown), not \(real)")
+        }
+    }
+}
