@@ -65,9 +65,7 @@ package struct DRECNode: Sendable {
             deadlines.shorten(to: .milliseconds(limits.stopMilliseconds))
         }
         let exchange = ProfileExchange(network: genesis.hash, store: store, profiles: profiles)
-        let questions = ProfileQuestions()
-        let shelf = CosignatureShelf()
-        let mailbox = ErasureMailbox()
+        let (questions, shelf, mailbox) = (ProfileQuestions(), CosignatureShelf(), ErasureMailbox())
         let reception = Reception(
             network: genesis.hash, inbox: inbox, checked: checked, store: store,
             questions: questions, shelf: shelf, erasures: mailbox, audience: audience,

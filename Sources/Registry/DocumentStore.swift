@@ -162,7 +162,10 @@ package struct DocumentStore: Sendable {
     /// The versions of some documents and all that no entry is known for; everything for nil.
     package func held(of numbers: [LogIndex]?) async throws -> [Held] {
         let condition: String? = numbers.map {
-            "WHERE number IS NULL OR number IN (SELECT value FROM json_each('\($0.map(\.rawValue))'))"
+            """
+            WHERE number IS NULL OR number IN (SELECT value FROM \
+            json_each('\($0.map(\.rawValue))'))
+            """
         }
         return try await read { db in
             try Row.fetchAll(db, sql: "SELECT * FROM document \(condition ?? "")").compactMap {

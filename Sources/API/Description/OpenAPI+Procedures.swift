@@ -34,7 +34,7 @@ extension OpenAPI {
         read(
             "sales/{id}", "getOwnSale", "A sale with its documents, invoices and warnings.",
             [number])
-        read("earnings", "getEarnings", "Amounts by month, project and currency.", [])
+        read("earnings", "getEarnings", "Amounts before tax, by month, project and currency.", [])
         read("documents/{id}", "readDocument", "A document's contents.", [number])
         read(
             "documents/{id}/{hash}", "readFile", "A file of a document.", [number, hash],

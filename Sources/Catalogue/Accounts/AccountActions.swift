@@ -16,7 +16,7 @@ package enum AccountActions {
         Field("takeoverKey", "Takeover key", .hashOrNone) { $0.takeoverKey }
         Field("profileRoot", "Profile’s root", .hashOrNone) { $0.profileRoot }
         Field("allowsRecovery", "Allows recovery", Kind.flag.later { !$0 }) { $0.allowsRecovery }
-        Field("consentUntil", "Keys’ consent valid until", Kind.time.later) { $0.consent.notAfter }
+        Field("consentUntil", "Application valid until", Kind.time.later) { $0.consent.notAfter }
     }
 
     package static let approve = Action(
@@ -41,7 +41,7 @@ package enum AccountActions {
     ) {
         Field("add", "Added", .list(.record(grant))) { $0.add }
         Field("remove", "Removed", .list(.hash)) { $0.remove }
-        Field("consentUntil", "Keys’ consent valid until", Kind.time.later) { $0.consent.notAfter }
+        Field("consentUntil", "Application valid until", Kind.time.later) { $0.consent.notAfter }
     }
 
     static let changeDelegation = Action(

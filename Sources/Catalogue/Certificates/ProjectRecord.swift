@@ -65,7 +65,7 @@ package struct SeriesRecord: Sendable {
 
 extension ProjectRecord: NumberedItem {
     package static let fields = Fields<ProjectRecord>("Project") {
-        Field("id", "Project", .project) { $0.id.rawValue }
+        Field("id", "Pool", .project) { $0.id.rawValue }
         Field("owner", "Owner", .account) { $0.value.owner }
         Field("country", "Country", .country) { $0.value.country }
         Field("kind", "Kind", .choice) { $0.value.kind }

@@ -83,9 +83,9 @@ package enum DeviceEvents {
     }
 
     static let projectCreated = Event<ProtoProjectCreated>(
-        .projectCreated, Phrase("Project created"), .registration
+        .projectCreated, Phrase("Pool created"), .registration
     ) {
-        Field("project", "Project", .project) { $0.project }
+        Field("project", "Pool", .project) { $0.project }
         Field("owner", "Owner", .account) { $0.owner }
         Field("country", "Country", .country) { $0.country }
     }

@@ -66,7 +66,7 @@ extension DocumentRecord: NumberedItem {
 /// The action that commits to a document, and its event.
 enum DocumentActions {
     static let commit: Action<ProtoCommitDocument> = Action(
-        AnyAction.commitDocument, Phrase("Commit to a document"),
+        AnyAction.commitDocument, Phrase("Record a document’s fingerprint"),
         sentence: Phrase("{who} sent or withdrew a document")
     ) {
         Field("document", "Document", .entryPlusOne, about: "Null for a new one.") { $0.document }

@@ -51,13 +51,13 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .note: (Phrase("Message"), nil)
         case .invoiceNumber: (Phrase("Number in your books"), nil)
         case .taxRate: (Phrase("Tax rate, %"), nil)
-        case .address: (Phrase("Your address"), Phrase("Name, address and tax number."))
+        case .address: (Phrase("Your business details"), Phrase("Name, address and tax number."))
         case .bank: (Phrase("Bank details"), Phrase("The buyer pays you directly."))
         case .paymentDays: (Phrase("Days to pay"), Phrase("From 7 to 59; usually 30."))
         case .afterDeposit: (Phrase("Commit the devices later, after a deposit"), nil)
         case .name: (Phrase("Project name"), nil)
         case .story: (Phrase("Story"), Phrase("Who uses the energy, and what has it changed?"))
-        case .place: (Phrase("Region"), Phrase("A county or district, not an address."))
+        case .place: (Phrase("Area"), Phrase("A county or district, not an address."))
         case .peopleServed: (Phrase("People served"), nil)
         case .devices: (Phrase("Devices"), Phrase("Their numbers, such as D5..9, D12."))
         case .spot: (Phrase("Sell certificates that are already issued"), nil)
@@ -86,7 +86,8 @@ package enum RequestField: String, CaseIterable, Sendable {
             own ?? texts.map { "\($0.label)." + ($0.hint.map { " \($0)" } ?? "") } ?? rawValue
         return switch control {
         case .flag: text + " (yes or no)"
-        case .choice(let all): text + " One of \(all.compactMap(\.name).joined(separator: ", "))."
+        case .choice(let all):
+            text + " One of \(all.compactMap(\.name).joined(separator: ", "))."
         case .line, .paragraphs, .day: text
         }
     }

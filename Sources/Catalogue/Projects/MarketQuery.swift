@@ -39,8 +39,9 @@ package struct MarketQuery: Equatable, Sendable {
         origin = try OriginFilter(parsing: value)
         text = value("q") ?? ""
         goals = try DevelopmentGoal.set(value("goal"))
-        isReviewed = try InvalidFilter.values("reviewed", value) { Bool($0) }.contains(true)
-        isForward = try InvalidFilter.values("forward", value) { Bool($0) }.contains(true)
+        let flags: [String: Bool] = ["true": true, "yes": true, "false": false, "no": false]
+        isReviewed = try InvalidFilter.values("reviewed", value) { flags[$0] }.contains(true)
+        isForward = try InvalidFilter.values("forward", value) { flags[$0] }.contains(true)
         sellers = try InvalidFilter.values("seller", value) { AccountID(argument: $0) }
         order = try InvalidFilter.values("order", value) { Order(rawValue: $0) }.first ?? .available
         offset = Int(try InvalidFilter.values("offset", value) { UInt32($0) }.first ?? 0)

@@ -25,7 +25,7 @@ extension ReservationRecord: NumberedItem {
             $0.value.completed
         }
         Field(
-            "projects", "Projects", .list(.project), about: "One for each country of its devices."
+            "projects", "Pools", .list(.project), about: "One for each country of its devices."
         ) {
             $0.value.projects
         }
@@ -114,6 +114,7 @@ package struct ReservedDevice: Described {
     package let isGiven: Bool
     /// Whether another reservation or an attested project has it in that time: it cannot be given.
     package let isPromised: Bool
+    package var isSuspended: Bool = false
 
     package init(_ device: DeviceRecord, isGiven: Bool, isPromised: Bool = false) {
         self.isPromised = isPromised
@@ -132,5 +133,6 @@ package struct ReservedDevice: Described {
         Field(
             "promised", "Committed to another buyer", .flag, about: "Or to an attested project."
         ) { $0.isPromised }
+        Field("suspended", "Suspended", .flag) { $0.isSuspended }
     }
 }

@@ -25,7 +25,7 @@ extension SaleRecord: NumberedItem {
         Field("opened", "Opened", .time) { $0.value.opened }
         Field("payBy", "Payment due", .time) { $0.value.payBy }
         Field("paid", "Marked as paid", .timeOrNone) { $0.value.paid }
-        Field("closed", "Settled", .timeOrNone) { $0.value.closed }
+        Field("closed", "Closed on", .timeOrNone) { $0.value.closed }
         Field("ranges", "D-RECs", .list(.drecs), about: "While they are in escrow.") {
             $0.value.ranges
         }
@@ -89,7 +89,7 @@ extension ProtoSaleStatus: Labelled {
         switch self {
         case .unpaid: Phrase("Awaiting payment")
         case .paid: Phrase("Marked as paid")
-        case .delivered: Phrase("Delivered")
+        case .delivered: Phrase("Delivered", context: "sale")
         case .cancelled: Phrase("Sale cancelled")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")
         }

@@ -105,7 +105,7 @@ package enum VerificationActions {
         AnyAction.assignDevices, Phrase("Assign devices"),
         sentence: Phrase("{who} assigned devices to a project")
     ) {
-        Field("project", "Project", .optional(.project), about: "Null for none.") {
+        Field("project", "Pool", .optional(.project), about: "Null for none.") {
             $0.project == 0 ? nil : $0.project
         }
         Field("from", "From", .time) { $0.from }
@@ -200,7 +200,7 @@ package enum VerificationEvents {
     static let assigned = Event<ProtoDevicesAssigned>(
         .devicesAssigned, Phrase("Devices assigned"), .verification
     ) {
-        Field("project", "Project", .optional(.project)) { $0.project == 0 ? nil : $0.project }
+        Field("project", "Pool", .optional(.project)) { $0.project == 0 ? nil : $0.project }
         Field("from", "From", .time) { $0.from }
         Field("count", "Devices", .small) { $0.count }
     }

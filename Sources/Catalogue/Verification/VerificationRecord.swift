@@ -66,7 +66,7 @@ extension VerificationRecord: NumberedItem {
     package static let fields = Fields<VerificationRecord>("Verification") {
         Field("entry", "Readings", .verification) { $0.entry.rawValue }
         Field("account", "Account", .account) { $0.value.account }
-        Field("project", "Project", .project) { $0.value.project }
+        Field("project", "Pool", .project) { $0.value.project }
         Field("status", "Status", .word(VerificationStatus.allCases.map(\.rawValue))) {
             $0.status.rawValue
         }

@@ -69,13 +69,14 @@ package final class DocumentClient: Sendable {
     {
         let commitment: Digest = document.commitment(network: try await network(), author: author)
         try await send(
-            .put, "/v1/contents?author=\(author)", document.bytes,
+            .put, MemberResource.contents + "?author=\(author)", document.bytes,
             signed: authorization(.documentUpload, commitment))
         for (attachment, bytes) in zip(document.attachments, files) {
             for offset in stride(from: 0, to: bytes.count, by: Document.chunkBytes) {
                 try await send(
                     .put,
-                    "/v1/files/\(attachment.hash)?author=\(author)&commitment=\(commitment)"
+                    MemberResource.file(attachment.hash)
+                        + "?author=\(author)&commitment=\(commitment)"
                         + "&offset=\(offset)", Array(bytes[offset...].prefix(Document.chunkBytes)),
                     type: "application/octet-stream",
                     signed: authorization(.documentUpload, commitment))
@@ -86,7 +87,7 @@ package final class DocumentClient: Sendable {
 
     /// One result for each header.
     package func open(_ headers: [V1.DocumentHeader]) async throws -> [OpenedDocument] {
-        let resource: Resource<Contents> = Resource("/v1/contents/resolve")
+        let resource: Resource<Contents> = Resource(MemberResource.resolvedContents)
         var opened: [OpenedDocument] = []
         for batch in headers.batched(upTo: V1.pageLimit) {
             var wanted: [CanonicalJSON] = []
@@ -114,7 +115,7 @@ package final class DocumentClient: Sendable {
         -> [UInt8]
     {
         let bytes: [UInt8] = try await send(
-            .get, "/v1/files/\(file.hash)?document=\(header.number.rawValue)",
+            .get, MemberResource.file(file.hash) + "?document=\(header.number.rawValue)",
             signed: authorization(.documentReading, header.commitment))
         guard Digest.sha256(bytes) == file.hash else {
             throw ClientFailure.failed("the node returned a file with another hash")
@@ -124,7 +125,7 @@ package final class DocumentClient: Sendable {
 
     private func node() async throws -> Node {
         if let node = known.withLock({ $0 }) { return node }
-        let resource: Resource<Node> = Resource("/v1/contents")
+        let resource: Resource<Node> = Resource(MemberResource.contents)
         let node: Node = try await resource.decode(send(.get, resource.path))
         known.withLock { $0 = node }
         return node

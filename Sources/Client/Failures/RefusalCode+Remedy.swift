@@ -113,7 +113,7 @@ extension RefusalCode {
         case .documentFixed: Phrase("Send a new document.")
         case .documentStale: Phrase("Review the latest papers, or ask the owner for new ones.")
         case .requestUsed, .saleClosed, .stepNotAllowed: Phrase("Check the status of the sale.")
-        case .escrowInvalid: Phrase("Allow 7 to 60 days for payment. Offer attested energy for EDM.")
+        case .escrowInvalid: Phrase("Allow 7 to 59 days to pay. Offer attested energy for EDM.")
         case .deviceSuspended: Phrase("Send it again once the suspension is lifted.")
         case .recoveryRefused: Phrase("Check the account's page for its recovery settings.")
         case .consentInvalid: Phrase("Ask for a new request file.")

@@ -134,7 +134,8 @@ package struct ReadImport: Sendable {
     {
         try await act(for: owner)
         let earlier = report.entriesUnderReview.count
-        let (distinct, repeated) = ReadImport.apart(try await groupedByPage(records))
+        try await loadPages(for: records)
+        let (distinct, repeated) = ReadImport.apart(records)
         try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
         // Recorded by now, unless they were refused.
         try await submitAll(repeated)
@@ -306,7 +307,7 @@ package struct ReadImport: Sendable {
         for (id, carry) in after {
             if let device = recorded.known(id) { changed[device] = carry }
         }
-        return (reads, changed)
+        return (groupedByPage(reads), changed)
     }
 
     func rows(_ reads: [WholeRead]) throws -> [ReadRow] {

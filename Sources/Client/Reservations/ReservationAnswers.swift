@@ -55,23 +55,37 @@ package struct ReservationAnswers: Sendable {
                     "These devices are not yours, or not asked for: {devices}.",
                     ["devices": others.text]))
         }
-        let (given, promised) = (devices(where: \.given), devices(where: \.promised))
+        let given = devices(where: \.given)
         if declined, given.count > 0 {
             throw refusal(
                 Phrase("These devices are already committed: {devices}.", ["devices": given.text]),
                 release)
         }
-        if !declined, promised.count > 0 {
-            let free = devices { !$0.promised }
-            throw refusal(
-                Phrase(
-                    """
-                    These devices are promised to another buyer or an attested project in \
-                    that time: {devices}.
-                    """, ["devices": promised.text]),
-                free.count > 0 ? Phrase("You can commit {devices}.", ["devices": free.text]) : nil)
-        }
+        if !declined { try requireFree(meant) }
         return chosen ?? own
+    }
+
+    private func requireFree(_ devices: [V1.ReservedDevice]) throws {
+        func named(_ test: (V1.ReservedDevice) -> Bool) -> String? {
+            devices.contains(where: test)
+                ? DeviceRanges(devices.filter(test).map(\.device)).text : nil
+        }
+        let promised: Phrase? = named(\.promised).map {
+            Phrase(
+                """
+                These devices are promised to another buyer or an attested project in \
+                that time: {devices}.
+                """, ["devices": $0])
+        }
+        let suspended: Phrase? = named { $0.suspended == true }.map {
+            Phrase("These devices are suspended: {devices}.", ["devices": $0])
+        }
+        guard promised != nil || suspended != nil else { return }
+        let free: Phrase? = named(\.canBeCommitted).map {
+            Phrase("You can commit {devices}.", ["devices": $0])
+        }
+        throw ClientFailure.refused(
+            Phrase(sentences: [promised, suspended, free].compactMap(\.self)))
     }
 
     /// Gives devices, or declines: in several transactions where they are more than go into one.

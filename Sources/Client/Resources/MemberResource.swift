@@ -13,7 +13,10 @@ enum MemberResource {
     static let transactions = Resource<V1.Receipt>("/v1/transactions")
     static let submissions = Resource<V1.SubmissionResults>("/v1/submissions")
     static let profiles = "/v1/profiles"
+    static let contents: String = "/v1/contents"
+    static let resolvedContents: String = "/v1/contents/resolve"
 
+    static func file(_ hash: Digest) -> String { "/v1/files/\(hash)" }
     static func profile(_ root: Digest) -> String { "\(profiles)/\(root)" }
     static func erasure(of root: Digest) -> String { profile(root) + "/erase" }
 }

@@ -150,7 +150,12 @@ struct AccountCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "suspend",
             abstract: "Suspend an account immediately, as the initiative.",
-            discussion: "Example: drec account suspend A7 --key initiative.key --account A1")
+            discussion: """
+                The reasons are those of drec device suspend; the default is other.
+
+                Example: drec account suspend A7 --reason duplicate --key initiative.key \
+                --account A1
+                """)
         @OptionGroup var signing: SigningOptions
         @OptionGroup var given: DescribedOptions<Self>
 

@@ -45,8 +45,7 @@ enum NodeRunner {
         limits.connections = DescriptorLimit.connections(
             wanted: limits.connections, of: DescriptorLimit.raise())
         let events = EventFeed(gateway: node.gateway)
-        // Stopped in the reverse of this order: first it is said, then the ports close, and the
-        // driver goes last.
+        // Stopped in reverse order: the announcement, then the ports, and the driver last.
         let optional: [(any Service)?] = [node.peering, node.follower, node.erasures, documents]
         var services: [any Service] = [node.driver, DamageWatch(node, logger: logger)]
         services += optional.compactMap(\.self) + [ClaimIndexer(node, logger: logger)]

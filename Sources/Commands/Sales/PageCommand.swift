@@ -15,20 +15,23 @@ struct PageCommand: AsyncParsableCommand {
         static let described: [DescribedOption] = [
             ("text", "Words of the name, story, region or seller."),
             ("region", RequestField.region.help), ("country", RequestField.country.help),
-            ("offTaker", RequestField.offTaker.help), ("kind", RequestField.deviceKind.help),
+            ("offTaker", RequestField.offTaker.help), ("deviceKind", RequestField.deviceKind.help),
             ("vintage", "Years with commas."), ("goal", RequestField.goals.help),
-            ("reviewed", "true for reviewed devices only."), ("forward", "true for future energy."),
+            ("reviewed", "yes for reviewed devices only."), ("forward", "yes for future energy."),
             ("seller", "Accounts with commas."), ("order", "available, newest, people or price."),
         ].map { DescribedOption(name: $0, help: $1) }
+        /// The options that are not named like the query's parameters.
+        static let optionNames: [String: String] = ["q": "text", "kind": "deviceKind"]
         @OptionGroup var node: NodeOptions
         @OptionGroup var given: DescribedOptions<Self>
 
         func run() async throws {
             let query: MarketQuery
             do {
-                query = try MarketQuery { given.texts[$0 == "q" ? "text" : $0] }
+                query = try MarketQuery { given.texts[Self.optionNames[$0] ?? $0] }
             } catch {
-                throw ValidationError("--\(Choice.hyphenated(error.name)): \(error.phrase)")
+                let option: String = Self.optionNames[error.name] ?? error.name
+                throw ValidationError("--\(Choice.hyphenated(option)): \(error.phrase)")
             }
             let found: [WithJSON<V1.Listing>] = try await node.client.listings(query)
             if found.isEmpty, !node.json { Output.line("none") }

@@ -39,6 +39,16 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
             visibility: Self.procedure.takesFiles ? .default : .private))
     var file: [String] = []
 
+    /// The options' values. As in other commands, a key file may stand for its public key.
+    private func texts() throws -> [String: String] {
+        var texts: [String: String] = given.texts
+        let key: String = RequestField.takeoverKey.rawValue
+        texts[key] = try texts[key].map {
+            Array(try PublicKeyArgument(argument: $0).bytes("--takeover-key")).hex
+        }
+        return texts
+    }
+
     func run() async throws {
         guard Self.procedure.takesFiles || file.isEmpty else {
             throw ValidationError("--file: this command takes no files")
@@ -49,7 +59,7 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
             let bytes: [UInt8] = try KeyFile.readStart(of: path, count: PhotoEncoder.byteLimit + 1)
             return DocumentFile(name: path, bytes: bytes, slot: slot)
         }
-        let texts: [String: String] = given.texts
+        let texts: [String: String] = try texts()
         do {
             let outcome: Business.Outcome = try await signing.withBusiness {
                 try await $0.perform(Self.procedure, { texts[$0.rawValue] }, files: files)

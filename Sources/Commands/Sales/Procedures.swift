@@ -62,7 +62,7 @@ enum Procedures {
     }
     enum Withdraw: ProcedureName { static let usage: Usage = (.withdraw, "52") }
     enum Approve: ProcedureName { static let usage: Usage = (.approve, "52") }
-    enum Suspend: ProcedureName { static let usage: Usage = (.suspend, "D5 --reason false-data") }
+    enum Suspend: ProcedureName { static let usage: Usage = (.suspend, "D5 --reason duplicate") }
     enum Reinstate: ProcedureName { static let usage: Usage = (.reinstate, "D5") }
     enum Recover: ProcedureName { static let usage: Usage = (.recover, "--allow-recovery yes") }
     enum Veto: ProcedureName { static let usage: Usage = (.veto, "--key solar.key --account A3") }

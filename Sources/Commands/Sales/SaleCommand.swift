@@ -79,7 +79,10 @@ struct SaleCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func line(_ item: V1.Sale) -> String {
-            "\(item.entry)  \(item.status)  \(item.kilowattHours) kWh  \(item.seller) to \(item.buyer)"
+            """
+            \(item.entry)  \(item.status)  \(item.kilowattHours) kWh  \(item.seller) to \
+            \(item.buyer)
+            """
         }
     }
 }

@@ -12,6 +12,7 @@ extension BlockExecution {
         }
         let before = try state.message(ProtoReferenceValue.self, for: .meterSerial(hash))
         guard before?.released != 0 else { throw Refusal(.meterInUse, "meter_hash") }
+        if let before { try requireNotSuspended(DeviceID(before.number), "meter_hash") }
         set(reference(to: device.rawValue), for: .meterSerial(hash))
         return before?.released ?? 0
     }
@@ -58,6 +59,7 @@ extension BlockExecution {
             throw Refusal(
                 .saleInvalid, "succeeds", "\(DeviceID(sold.successor)) has taken it over.")
         }
+        try requireNotSuspended(id, "succeeds")
         sold.successor = device.rawValue
         set(sold, for: .device(id, effective: closed))
         closed = max(closed, sold.countsFrom)

@@ -84,7 +84,7 @@ struct CountryPlot {
 
     private var table: HTML {
         HTML.table(
-            tr("By the country of the project, in kWh"),
+            tr("By the country of the pool, in kWh"),
             [
                 .text(tr("Country")), .number(tr("Certified")), .number(tr("Not redeemed")),
                 .number(tr("Redeemed")), .number(tr("Withdrawn without a claim")),

@@ -28,11 +28,12 @@ enum WorldMap {
     }
 
     /// Nothing where there is no country. Names are in the order of the places.
-    static func figure(_ places: [Place]) -> HTML {
+    static func figure(_ places: [Place], isCloseUp: Bool = false) -> HTML {
         guard !places.isEmpty else { return .empty }
         let known = places.compactMap { place in outlines[place.country] }
         // Rings around many countries would hide them.
-        let radius = places.count > 12 ? 4 : 9
+        let window: String? = isCloseUp ? closeUp(of: known) : nil
+        let radius = window != nil ? 2 : places.count > 12 ? 4 : 9
         var shapes = HTML.empty
         for outline in known where !outline.path.isEmpty {
             shapes += "<path class=\"here\" d=\"\(outline.path)\"/>\n"
@@ -46,12 +47,21 @@ enum WorldMap {
         let caption = tr("The map marks countries only. Outlines: Natural Earth, public domain.")
         return """
             <figure class="map">
-            <svg viewBox="0 0 720 280" role="img" aria-labelledby="map-title">
+            <svg viewBox="\(window ?? "0 0 720 280")" role="img" aria-labelledby="map-title">
             <title id="map-title">\(title)</title>
             \(land)\(shapes)</svg>
             <figcaption>\(countries). \(caption)</figcaption></figure>
 
             """
+    }
+
+    /// A view box of 80 by 60 degrees around the countries; nil if they lie too far apart.
+    private static func closeUp(of countries: [Outline]) -> String? {
+        let (xs, ys): ([Int], [Int]) = (countries.map(\.x), countries.map(\.y))
+        guard let west = xs.min(), let east = xs.max(), let north = ys.min(), let south = ys.max(),
+            east - west <= 120, south - north <= 80
+        else { return nil }
+        return "\((west + east) / 2 - 80) \((north + south) / 2 - 60) 160 120"
     }
 
     private static func names(of places: [Place]) -> String {

@@ -53,7 +53,7 @@ struct PresentationPage: Sendable {
             .sorted().map { .init(country: $0, words: "") }
         let map: HTML = .card(
             tr("Where it is"), note: HTML(user: page.presentation.region),
-            WorldMap.figure(countries))
+            WorldMap.figure(countries, isCloseUp: true))
         let least: UInt64 = page.presentation.minimumKilowattHours
         let buy: HTML = .card(
             tr("Certificates"),
@@ -66,8 +66,8 @@ struct PresentationPage: Sendable {
             .split(try await devices(listing), aside: try await reviews(listing, &names)),
         ]
         return Page(
-            title: Phrase(verbatim: page.presentation.name), body: "\(parts)",
-            json: "/v1" + page.path,
+            title: Phrase(verbatim: page.presentation.name),
+            body: "<div class=\"wrap\">\(parts)</div>", json: "/v1" + page.path,
             path: page.path, isWide: true)
     }
 

@@ -55,7 +55,7 @@ extension AccountNames {
         guard let value = account.recovery, !value.key.isEmpty else { return .empty }
         return .notice(
             tr(
-                "{name} has named a new recovery sheet, which applies from {time} (UTC).",
+                "{name} has proposed a new recovery sheet, which applies from {time} (UTC).",
                 ["name": try await plain(AccountID(value.proposer)), "time": Timestamp(value.due)]),
             .waiting)
     }

@@ -31,7 +31,7 @@ struct EventSentences {
         case .devicesRegistered(let registered): devices(registered)
         case .projectCreated(let created):
             tr(
-                "Project {id} was created for {owner} ({country}).",
+                "Pool {id} was created for {owner} ({country}).",
                 [
                     "id": HTML.link(ProjectID(created.project)),
                     "owner": try await link(created.owner),

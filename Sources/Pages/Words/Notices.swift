@@ -178,10 +178,10 @@ enum Notices {
         )
         let examples = [
             tr(
-                "{id}: certificates of project 101, generated in 2021",
+                "{id}: certificates of pool 101, generated in 2021",
                 ["id": HTML.code("DREC101-2021-42..99")]),
             tr(
-                "{device} a device, {account} an account, {project} a project",
+                "{device} a device, {account} an account, {project} a pool",
                 [
                     "device": HTML.code("D5"), "account": HTML.code("A1"),
                     "project": HTML.code("P101"),

@@ -258,6 +258,8 @@ package struct Authenticator: Sendable {
     func visitor(_ cookie: String) async throws -> Visitor? {
         guard let (_, session, box) = try await open(cookie), !session.waits,
             let own = try await store.keys(of: session.person).first,
+            // An applicant's key has no account until the portal has noted its admission.
+            own.account.rawValue != 0,
             let seed = Seal.decrypt(own.seed, box, at: PersonKey.place(own.publicKey)),
             let key = SigningKey(seed: seed)
         else { return nil }

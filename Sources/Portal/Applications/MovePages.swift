@@ -19,7 +19,10 @@ struct MovePages: Sendable {
                 body: .narrow(
                     .paragraph(
                         tr(
-                            "Make a login here. You get a request file to add at your present portal."
+                            """
+                            Make a login here. You get a request file to add at your present \
+                            portal.
+                            """
                         )),
                     .form(
                         Self.path, tr("Make the request file"),

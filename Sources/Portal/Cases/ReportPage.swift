@@ -21,7 +21,7 @@ final class ReportPage: Sendable {
     func page(_ form: FormState) -> PortalAnswer {
         let fields: [HTML.FormField] = [
             .init(
-                "about", tr("Concerns"),
+                "about", tr("About"),
                 hint: tr("A device such as D5, an account such as A17, or a project page’s URL.")),
             .init("text", tr("What is wrong?"), .paragraphs(rows: 6)),
             .init(

@@ -68,12 +68,15 @@ struct ThreadView {
         let labels: KeyValuePairs<String, HTML> = [
             "registration": tr("Registration number"), "address": tr("Address"),
             "contact": tr("Contact"),
-            "termsAccepted": tr("Terms accepted"), "devices": tr("Devices"),
+            "devices": tr("Devices"),
             "bank": tr("Bank details"),
         ]
         let about: HTML = fields["about"].flatMap(ReportSubject.init).map(\.link) ?? .empty
+        let accepted: Timestamp? = fields["termsAccepted"].flatMap { Timestamp(jsonText: $0) }
         let rows: [(HTML, HTML)] =
-            [(tr("Concerns"), about)] + labels.map { ($1, .prose(fields[$0])) }
+            [(tr("About"), about)] + labels.map { ($1, .prose(fields[$0])) } + [
+                (tr("Terms accepted"), accepted.map { .minute($0) } ?? .empty)
+            ]
         return rows.allSatisfy(\.1.isEmpty) ? .empty : .facts(rows)
     }
 

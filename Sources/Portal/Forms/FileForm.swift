@@ -40,7 +40,8 @@ struct FileForm {
                 received += buffer.readableBytes
                 guard held.add(buffer.readableBytes, ordering: .relaxed).newValue <= heldLimit
                 else {
-                    throw ClientFailure.failed(Phrase("Too many uploads"))
+                    throw ClientFailure.failed(
+                        Phrase("Too many files are arriving. Try again shortly."))
                 }
                 guard received <= limit else { throw MultipartReader.Problem.tooLarge }
                 for piece in try reader.take(buffer.readableBytesView) { try form.take(piece) }

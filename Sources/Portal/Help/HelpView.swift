@@ -41,6 +41,9 @@ struct HelpView {
                 """,
                 link: "/my/reviews"),
             tr(
+                "To sell, <a>publish a project page</a>. Buyers’ requests arrive under Sales.",
+                link: ProjectsPage.path),
+            tr(
                 "<a>Transfer the certificates</a> to a buyer, or redeem them yourself.",
                 link: "/my/certificates"))
     }
@@ -90,6 +93,9 @@ struct HelpView {
                 they agree.
                 """,
                 link: "/my/attestations"),
+            tr(
+                "Under <a>Device papers</a>, approve devices that you have checked.",
+                link: "/my/papers"),
             // No link, since the page refuses all other accounts.
             tr("Under Registry, a registry answers requests for its certificates."))
     }

@@ -42,7 +42,10 @@ struct KeysPage: VisitorPage {
                 return .done(
                     new.map { tr("{name} is registered.", ["name": $0.description]) }
                         ?? tr(
-                            "The key is added. To finish a move, end the old <a>people, tokens and orders</a>.",
+                            """
+                            The key is added. To finish a move, remove the previous <a>people, \
+                            tokens and orders</a>.
+                            """,
                             link: PeopleModel.path))
             }
             return redirect(to: Self.path, saying: notice)

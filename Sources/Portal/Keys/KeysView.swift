@@ -29,7 +29,7 @@ struct KeysView {
     private var sheet: HTML {
         if let due = account.recovery?.due, let proposer = account.recovery?.proposer {
             let text: HTML = tr(
-                "{name} has named a new recovery sheet, which applies from {time} (UTC).",
+                "{name} has proposed a new recovery sheet, which applies from {time} (UTC).",
                 ["name": HTML(user: names[proposer]), "time": due])
             return .card(
                 tr("Recovery sheet"),
@@ -77,7 +77,7 @@ struct KeysView {
             note: tr(
                 "First check the person against the company’s papers, under <a>Cases</a>.",
                 link: "/my/cases"),
-            recover.html(tr("Name this sheet"), recover.required(.owner, .takeoverKey))
+            recover.html(tr("Propose this sheet"), recover.required(.owner, .takeoverKey))
                 + veto.folded(
                     tr("Withdraw a proposal"), tr("Cancel this change"), veto.required(.owner)))
     }

@@ -116,7 +116,10 @@ struct BasketPage: VisitorPage {
             guard !isSplit else {
                 throw ClientFailure.refused(
                     Phrase(
-                        "This energy is in too many pieces for one sale. Send it as these requests instead."
+                        """
+                        This energy is in too many pieces for one sale. Send these smaller \
+                        requests instead.
+                        """
                     ))
             }
             for item in try await items() where item.isConfirmed {

@@ -31,6 +31,7 @@ enum PrivacyView {
                 beneficiary and purpose of each redemption.
                 """
             ),
+            tr("Who sent a document to whom, and the certificates of each sale."),
         ]
     }
 
@@ -41,7 +42,14 @@ enum PrivacyView {
                 A device’s name, address and exact position. Its owner, accounts that manage its \
                 devices, and the initiative can retrieve them.
                 """
-            )
+            ),
+            tr("Project pages and their photos, which anybody can see."),
+            tr(
+                """
+                Papers, cases, purchase requests and invoices, only by the members at which their \
+                author and readers use them. Requests and invoices are kept for ten years.
+                """
+            ),
         ]
     }
 
@@ -92,6 +100,7 @@ enum PrivacyView {
                 at all members, and deletes the account’s stored uploads.
                 """,
                 link: "/my/devices"),
+            tr("The author of a project page, papers or a case can erase them at all members."),
             tr(
                 """
                 An administrator ends your access under <a>People</a>. That deletes your login and \

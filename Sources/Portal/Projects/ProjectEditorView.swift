@@ -43,7 +43,10 @@ struct ProjectEditorView {
         guard !drafts.isEmpty else {
             return .notice(
                 tr(
-                    "You have no <a>devices</a> without a page. A device belongs to the newest page that lists it.",
+                    """
+                    You have no <a>devices</a> without a page. A device belongs to the newest \
+                    page that lists it.
+                    """,
                     link: "/my/devices"), .waiting)
         }
         let links: [HTML] = drafts.enumerated().map { index, draft in

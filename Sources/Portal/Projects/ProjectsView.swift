@@ -24,7 +24,10 @@ struct ProjectsView {
         }
         let help: HTML = .paragraph(
             tr(
-                "A project page lists the certificates of its devices on the market. It locks nothing."
+                """
+                A project page lists the certificates of its devices on the market. It locks \
+                nothing.
+                """
             ),
             tr(
                 "Buyers can also send a request to your number, {account}.",

@@ -17,7 +17,7 @@ extension ReservationView {
         func text(_ devices: [V1.ReservedDevice]) -> String {
             isComplete ? DeviceRanges(devices.map(\.device)).text : ""
         }
-        let free = open.filter { !$0.promised }
+        let free = open.filter(\.canBeCommitted)
         let give = devicesForm("give", tr("Commit devices"), tr("Devices to commit"), text(free))
         let decline = devicesForm(
             "decline", tr("Decline them"), tr("Devices to decline"), text(open))

@@ -80,7 +80,10 @@ extension Procedure {
         case .cancel:
             (
                 tr(
-                    "The sale ends, and the seller keeps the certificates. No money is refunded here."
+                    """
+                    The sale ends, and the seller keeps the certificates. No money is refunded \
+                    here.
+                    """
                 ), tr("Yes, cancel the sale")
             )
         case .withdraw:

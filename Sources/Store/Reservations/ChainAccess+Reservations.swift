@@ -174,7 +174,9 @@ extension ChainAccess {
             let isGiven = try assignment(of: device, to: value) != nil
             let (start, end) = (Timestamp(value.terms.start), Timestamp(value.terms.end))
             let isTaken = try !isGiven && promises.has(device, from: start, until: end)
-            found.append(ReservedDevice(record, isGiven: isGiven, isPromised: isTaken))
+            var item: ReservedDevice = ReservedDevice(record, isGiven: isGiven, isPromised: isTaken)
+            item.isSuspended = try suspension(of: .device(device)) != nil
+            found.append(item)
         }
         return found
     }

@@ -148,10 +148,12 @@ extension Business {
             let thread = try await client.first(.threads([number]))
         else { return nil }
         let bytes: [UInt8] = (try? await documents.file(file, of: document.header)) ?? []
-        let enclosed: CanonicalJSON? = try? CanonicalJSON(parsing: bytes, limit: bytes.count)
+        let byNumber: [String: CanonicalJSON]? = try? CanonicalJSON(
+            parsing: bytes, limit: bytes.count
+        ).object
         let network: Digest = try await documents.network()
         let opened: [OpenedDocument] = thread.documents.map {
-            OpenedDocument($0, enclosed?.object?["\($0.number.rawValue)"], network: network)
+            OpenedDocument($0, byNumber?["\($0.number.rawValue)"], network: network)
         }
         return DocumentThread(opened, sales: thread.sales).flatMap { Deal($0, at: now) }
     }

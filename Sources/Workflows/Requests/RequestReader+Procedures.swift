@@ -60,7 +60,14 @@ extension RequestReader {
     }
 
     mutating func price(in currency: Currency, part: String? = nil) -> UInt64? {
-        decimal(.price, part: part, places: currency.places, in: 1...Money.priceLimit)
+        let before: Phrase? = invalid.problems[.price]
+        let price: UInt64? = decimal(
+            .price, part: part, places: currency.places, in: 1...Money.priceLimit)
+        if currency.places == 0, before == nil, let problem = invalid.problems[.price] {
+            let cause: Phrase = Phrase("{currency} has no decimals.", ["currency": currency.code])
+            invalid.problems[.price] = Phrase(sentences: [problem, cause])
+        }
+        return price
     }
 
     mutating func currency() -> Currency? {

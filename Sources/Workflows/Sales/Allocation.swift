@@ -46,7 +46,7 @@ package struct Allocation: Sendable {
 
     static func advice(_ sales: [SaleTerms]) -> Phrase {
         Phrase(
-            "This energy is in too many pieces for one sale. Make several, of {amounts} kWh.",
+            "This energy is in too many pieces for one sale. Make several sales, of {amounts} kWh.",
             ["amounts": PhraseValue.list(sales.map(\.kilowattHours.phraseValue))])
     }
 }

@@ -26,9 +26,12 @@ extension Business {
         else { return nil }
         let devices: [V1.ReservedDevice] = try await client.all(
             .reservedDevices(of: entry, owner: deal.seller))
+        let closes: UInt64 = min(
+            reservation.answerBy?.rawValue ?? .max,
+            reservation.end.rawValue + reservation.lateSeconds)
         // The buyer can add devices to a reservation, but the price is for the page's only.
         var free: DeviceRanges = DeviceRanges(
-            devices.filter { !$0.given && !$0.promised }.map(\.device))
+            now.rawValue < closes ? devices.filter(\.canBeCommitted).map(\.device) : [])
         if free.count > 0, let number = terms.lines.first?.page {
             let page: DeviceRanges = DeviceRanges(
                 kept: try await client.find(.page(number))?.devices ?? [])
@@ -195,7 +198,10 @@ extension Business {
         if let time = seller?.recovery?.takenOver, time.rawValue >= since {
             warnings.append(
                 Phrase(
-                    "The seller’s account was taken over on {day}. Call the seller before you pay.",
+                    """
+                    The seller’s account was taken over with its recovery sheet on {day}. Call \
+                    the seller before you pay.
+                    """,
                     ["day": CivilDay(time)]))
         }
         if seller?.status == .suspended {

@@ -34,7 +34,7 @@ package struct Deal: Sendable {
             case .countered: Phrase("Counter-offer")
             case .declined: Phrase("Declined")
             case .withdrawn: Phrase("Request withdrawn")
-            case .expired: Phrase("Expired")
+            case .expired: Phrase("Request expired")
             case .unpaid: ProtoSaleStatus.unpaid.phrase
             case .paid: ProtoSaleStatus.paid.phrase
             case .delivered: ProtoSaleStatus.delivered.phrase

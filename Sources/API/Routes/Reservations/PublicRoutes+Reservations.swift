@@ -36,7 +36,7 @@ extension PublicRoutes {
         }
     }
 
-    private func reservation(_ asked: RequestParameters) async throws -> ReservationRecord {
+    func reservation(_ asked: RequestParameters) async throws -> ReservationRecord {
         try await asked.found("reservation", by: .entry) { try await gateway.item($0.rawValue) }
     }
 }

@@ -27,7 +27,7 @@ extension PublicRoutes {
             "The energy of one `owner`, net of withdrawals, by month.", of: EnergyAnswers.delivery,
             id: .entry, taking: ["owner"]
         ) { asked in
-            let entry: LogIndex = try asked.identified(by: .entry)
+            let entry: LogIndex = try await reservation(asked).entry
             let owner: AccountID = try asked.value("owner", .account) ?? AccountID(0)
             return ListSource("deliveries", .ordinal, by: \.key, isDescending: true) {
                 try await (gateway.market?.deliveries(to: entry, by: owner) ?? [:])

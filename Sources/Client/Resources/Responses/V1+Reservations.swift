@@ -31,6 +31,9 @@ extension V1 {
         package let offTaker: ProtoOffTaker
         package let owner: AccountID
         package let promised: Bool
+        package var suspended: Bool?
+
+        package var canBeCommitted: Bool { !given && !promised && suspended != true }
     }
 
     /// The energy that a reservation received in one month.
