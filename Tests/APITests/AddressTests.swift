@@ -65,8 +65,9 @@ import Testing
         ] {
             let seen = try await ask(
                 route.replacingOccurrences(of: "{id}", with: id), of: .members)
-            // A profile is shown to nobody who does not say who asks.
-            let expected = route.hasPrefix("/v1/profiles/") ? [400, 401] : [400, 404]
+            // Profiles and files need a signed request.
+            let isSigned = ["/v1/profiles/", "/v1/files/"].contains(where: route.hasPrefix)
+            let expected = isSigned ? [400, 401] : [400, 404]
             #expect(expected.contains(seen.status), "\(route) \(id): \(seen.status)")
             #expect(try seen.members()["code"] != "notFound")
         }

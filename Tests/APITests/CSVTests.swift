@@ -21,6 +21,7 @@ struct CSVTests {
         "/v1/reservations/7/months", "/v1/retirements", "/v1/reviews", "/v1/verifications",
         "/v1/attestors", "/v1/offers", "/v1/eacs", "/v1/programmes", "/v1/statistics/countries",
         "/v1/statistics/months", "/v1/transactions", "/v1/yields", "/v1/policies", "/v1/doubles",
+        "/v1/sales", "/v1/documents", "/v1/threads?ids=12", "/v1/reservations/7/deliveries",
     ]
 
     /// A series with the members that its cell had in release 0.1.0.
@@ -65,6 +66,7 @@ struct CSVTests {
             // JSON leaves these out where they are empty; a table has every column.
             let later = [
                 "countsFrom", "predecessor", "buyer", "successor", "correctedRows", "localDays",
+                "review", "suspension", "recovery",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }

@@ -25,6 +25,8 @@ import Verifier
             "/v1/blocks/{id}": ("/v1/blocks/1", askAgain),
             "/v1/entries/{id}": ("/v1/entries/0", askAgain),
             "/v1/redemptions/{id}": ("/v1/redemptions/2", askAgain),
+            // It can be erased.
+            "/v1/pages/{id}/photo": ("/v1/pages/12/photo", askAgain),
             // Of the moment.
             "/v1/events": ("/v1/events", never), "/livez": ("/livez", never),
             "/readyz": ("/readyz", never), "/metrics": ("/metrics", never),
@@ -45,7 +47,7 @@ import Verifier
         table["/v1/reservations/{id}"] = ("/v1/reservations/7", forAMoment)
         table["/v1/selection"] = ("/v1/selection?country=KEN", forAMoment)
         table["/v1/accounts/{id}/matching"] = ("/v1/accounts/A2/matching", forAMoment)
-        for part in ["totals", "clients", "fleet"] {
+        for part in ["totals", "clients", "fleet", "supply"] {
             table["/v1/accounts/{id}/\(part)"] = ("/v1/accounts/A2/\(part)", forAMoment)
         }
         table["/v1/verifications/{id}"] = ("/v1/verifications/9", forAMoment)
@@ -55,13 +57,14 @@ import Verifier
         table["/v1/accounts/{id}/balance"] = ("/v1/accounts/A2/balance", forAMoment)
         for list in [
             "verifications", "attestors", "offers", "eacs", "programmes", "policies", "doubles",
+            "market", "sales", "documents", "threads",
         ] {
             table["/v1/\(list)"] = ("/v1/\(list)", forAMoment)
         }
         table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
         for (kind, id) in [
             ("accounts", "A2"), ("devices", "D1"), ("projects", "P101"),
-            ("drecs", "DREC101-2021-4"),
+            ("drecs", "DREC101-2021-4"), ("documents", "12"), ("pages", "12"), ("sales", "13"),
         ] {
             table["/v1/\(kind)/{id}"] = ("/v1/\(kind)/\(id)", forAMoment)
         }
@@ -69,7 +72,7 @@ import Verifier
             ("accounts", "A2", ["devices", "lots", "delegations", "transactions", "proof"]),
             ("devices", "D1", ["months", "revisions", "reads", "reservations", "proof"]),
             ("drecs", "DREC101-2021-4", ["provenance", "proof"]), ("redemptions", "2", ["proof"]),
-            ("reservations", "7", ["months", "devices"]),
+            ("reservations", "7", ["months", "devices", "deliveries"]),
         ] {
             for part in parts {
                 table["/v1/\(kind)/{id}/\(part)"] = ("/v1/\(kind)/\(id)/\(part)", forAMoment)

@@ -7,6 +7,9 @@ import Primitives
 import Wire
 
 extension SampleGateway {
+    var market: (any MarketGateway)? { SampleMarket(seller: records.accounts[1]) }
+    var documents: (any DocumentGateway)? { SampleMarket(seller: records.accounts[1]) }
+
     func list<Item: Listed>(
         _ query: ListQuery<Item>, behind position: Item.Position?, limit: Int
     ) async throws -> ListPage<Item, Item.Position> {

@@ -87,6 +87,13 @@ struct ResponseTests {
             AnyResource(list: .authorityChanges),
             AnyResource(list: .authorityJoins),
             AnyResource(list: .doubleVotes),
+            AnyResource(.document(entry)),
+            AnyResource(.market(MarketQuery())),
+            AnyResource(.supply(SupplyQuery(of: account, page: entry, OriginFilter()))),
+            AnyResource(
+                list: .documents(party: account, author: account, kind: .case, starts: .case)),
+            AnyResource(list: .threads([entry])),
+            AnyResource(list: .deliveries(to: entry, by: account)),
         ]
     }
 

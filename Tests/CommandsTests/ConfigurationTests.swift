@@ -3,6 +3,7 @@ import Commands
 import Foundation
 import Logging
 import Pages
+import Registry
 import Testing
 
 /// What a node is told by flags, environment and file, and what it says of what is wrong.
@@ -105,6 +106,8 @@ struct ConfigurationTests {
             "portal.mail": key, "portal.mailFrom": "portal@south.example",
             "portal.contact": "South, help@south.example", "portal.webhooks": "public",
             "limits.proxies": "172.18.0.0/16, 10.0.0.1",
+            "documents.publicMegabytes": "3", "documents.privateMegabytes": "4",
+            "documents.perDay": "5",
         ]
         #expect(Set(values.keys) == Set(NodeConfiguration.settings.keys))
         var environment: [String: String] = [:]
@@ -118,6 +121,9 @@ struct ConfigurationTests {
         #expect(configuration.peerHost == "::" && configuration.peerPort == 7_601)
         #expect(configuration.observers == .nobody && configuration.peers == key)
         #expect(configuration.profileReaders == key && configuration.profilesFrom == "south")
+        let quota = configuration.documents
+        #expect(quota.publicBytes == 3_000_000 && quota.privateBytes == 4_000_000)
+        #expect(quota.uploadsPerDay == 5)
         let limits = configuration.limits
         #expect(limits.requestsPerSecond == 0 && limits.burst == 7 && limits.connections == 900)
         #expect(limits.connectionsPerAddress == 9 && limits.limitsLoopback)

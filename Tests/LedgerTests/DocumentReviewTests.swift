@@ -52,6 +52,11 @@ struct DocumentReviewTests {
         try ledger.expect(.reviewerNotIndependent, Sample.review(own, account: 1), by: .initiative)
         let admission = try ledger.perform(Sample.commit(.case, to: [6]), by: .aggregator)
         try ledger.expect(nil, Sample.review(admission, account: 6), by: .aggregator)
+        // Only the account's own case lets another reviewer replace that approval.
+        _ = try ledger.perform(Sample.review(admission, account: 6), by: .aggregator)
+        let unasked = try ledger.perform(Sample.commit(.case, to: [6]), by: .auditor)
+        try ledger.expect(.documentInvalid, Sample.review(unasked, account: 6), by: .auditor)
+        try ledger.expect(nil, ofAccount, by: .auditor)
     }
 
     @Test("The document must fit the subject, and must not be withdrawn")

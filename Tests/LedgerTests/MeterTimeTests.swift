@@ -72,6 +72,22 @@ struct MeterTimeTests {
         #expect(try ledger.refusal(of: Self.day(3, "2023-06-01"))?.code == .claimedElsewhere)
     }
 
+    @Test("A suspended plant cannot return as a new device", arguments: [false, true])
+    func suspended(isSold: Bool) throws {
+        var ledger = try Inhabited.network(rules: 8)
+        try ledger.apply(Self.register("first"), as: 3, by: "developer")
+        try ledger.apply(
+            Self.close(3, "2023-05-01", buyer: isSold ? Inhabited.aggregator : 0), as: 3,
+            by: "developer")
+        let again = Self.register("second") {
+            if isSold { ($0.succeeds, $0.details.meterHash) = (3, Data()) }
+        }
+        try ledger.perform(SampleNetwork.suspend(device: 3), by: .initiative)
+        try ledger.expect(.deviceSuspended, again, by: .aggregator)
+        try ledger.perform(SampleNetwork.suspend(device: 3, .unspecified), by: .initiative)
+        try ledger.expect(nil, again, by: .aggregator)
+    }
+
     @Test("The buyer of a plant registers its one successor, which may reopen its facility")
     func sale() throws {
         var ledger = try School.network()

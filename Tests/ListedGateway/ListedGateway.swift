@@ -97,7 +97,8 @@ extension ListedGateway {
             listedAccounts, listedDevices, listedProjects, listedLots, listedRedemptions,
             listedRetirements, listedReservations, listedReviews, listedTransactions,
             listedVerifications, listedOffers, listedCertificates, listedAttestors,
-            [PolicyRecord(effective: Timestamp(0), value: .initial)],
+            [PolicyRecord(effective: Timestamp(0), value: .initial)], [SampleMarket.document],
+            [SampleMarket.sale],
         ]
         return lists.joined().compactMap { $0 as? Item }
     }

@@ -17,7 +17,10 @@ struct ListPageTests {
                 "/lots",
                 ["status", "series", "vintage", "country", "deviceKind", "offTaker", "owner"]
             ),
-            ("/redemptions", ["beneficiary", "location", "vintage", "year", "account"]),
+            (
+                "/redemptions",
+                ["beneficiary", "location", "vintage", "year", "account", "claimant"]
+            ),
             ("/retirements", ["reason", "vintage", "year", "account"]),
             ("/transactions", ["action", "account"]), ("/devices/D1/reads", ["month"]),
         ])

@@ -112,7 +112,7 @@ final class NoticeTests {
         func reports(stalled: Bool, _ times: UInt64...) async throws -> [NoticeKind] {
             ledger.stalled.withLock { $0 = stalled }
             for time in times { try await watch.check(at: time) }
-            return try await send(at: newYear).map(\.kind)
+            return try await send(at: newYear).filter { $0.account.rawValue > 0 }.map(\.kind)
         }
         #expect(try await reports(stalled: true, 0, 119) == [])
         #expect(try await reports(stalled: false, 120, 300) == [])
@@ -120,6 +120,8 @@ final class NoticeTests {
         watch = OutageWatch(store, ledger)
         #expect(try await reports(stalled: true, 1_000, 2_000) == [])
         #expect(try await reports(stalled: false, 3_000, 3_120) == [.networkResumed])
+        #expect(try await store.hadOutage(since: 3_000))
+        #expect(try await !store.hadOutage(since: 3_121))
     }
 
     @Test func `a token is reported once, a week before it expires`() async throws {

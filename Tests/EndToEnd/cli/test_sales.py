@@ -135,6 +135,23 @@ class SaleTests(SalesNetwork):
             self.drec("sale", "accept", sale, *invoice_options(bank="Other-999"), *seller)
             self.drec("sale", "show", sale, *self.buyer, says="bank details have changed")
 
+    def test_a_forward_sale_leaves_out_a_device_that_was_suspended_after_the_request(self):
+        seller, first, page = self.shop("--forward", "yes")
+        [second] = self.fleet(seller, {"annex": "School"})
+        self.publish(seller, [first, second], "--page", page)
+        today = datetime.date.today()
+        period = ("--first-day", str(today), "--last-day", str(today + datetime.timedelta(90)))
+        sale = self.number(*self.order(page, 5_000, *period))
+        for device in first, second:
+            self.drec("device", "suspend", device, "--reason", "duplicate", *self.initiative)
+        self.refused("sale", "accept", sale, *seller, says="No device is left")
+        self.drec("device", "reinstate", second, *self.initiative)
+        reservation = str(self.show(sale)["reservation"])
+        self.refused("reservation", "accept", reservation, *seller, says=(f"suspended: {first}", f"commit {second}"))
+        self.drec("sale", "accept", sale, *seller)
+        asked = self.ask(f"/v1/reservations/{reservation}/devices")["items"]
+        self.assertEqual([one["device"] for one in asked if one["given"]], [second])
+
     def test_a_forward_sale_invoices_a_month_and_then_its_late_reading(self):
         seller, _, page = self.shop("--forward", "yes")
         today = datetime.date.today()

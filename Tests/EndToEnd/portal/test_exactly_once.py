@@ -1,71 +1,27 @@
 """Forms, tokens, orders and uploads have their effect once, whenever the node is killed and after a restore."""
 
 import contextlib
-import http.client
 import itertools
 import os
 import shutil
 import sqlite3
-import struct
 import time
 import unittest
 
 import pytest
 
-from harness import processes
+from harness.kill_steps import CUT_OFF, KillSteps
 from harness.portal_cluster import PortalCluster
 from harness.processes import poll
 
 pytestmark = pytest.mark.heavy
 
-CUT_OFF = (OSError, http.client.HTTPException)
 REDEMPTION = {"deed": "use", "beneficiary": "Canteen", "location": "KEN", "purpose": "Monthly"}
 DEVICES = "externalId,address,latitude,longitude,countryCode,capacity,commissioningDate,deviceDescription\n"
 
 
 @unittest.skipUnless(shutil.which("cc"), "the kills need a C compiler")
-class KillTests(unittest.TestCase):
-    """The node is killed before and after each commit to the portal's file."""
-
-    def setUp(self):
-        self.site = site = PortalCluster(authorities=1)
-        library = os.path.join(processes.folder("drec-kills-"), "kill.so")
-        source = os.path.join(os.path.dirname(processes.__file__), "kill_at_step.c")
-        processes.run(["cc", "-shared", "-fPIC", "-o", library, source], check=True)
-        self.counter = os.path.join(site.folder, "counter")
-        with open(self.counter, "wb") as file:
-            file.write(bytes(8))
-        site.environment = {"LD_PRELOAD": library, "KILL_COUNTER": self.counter}
-        site.node.kill()
-        site.start()
-
-    def arm(self, step):
-        """Sets the counter; gives its last value."""
-        with open(self.counter, "r+b", buffering=0) as file:
-            (left,) = struct.unpack("q", file.read(8))
-            file.seek(0)
-            file.write(struct.pack("q", step))
-        return left
-
-    def was_killed(self):
-        """Disarms the counter, and starts the node again if it had run out."""
-        if self.arm(0) > 0:
-            return False
-        self.site.node.process.wait(processes.PATIENCE)
-        self.site.start()
-        return True
-
-    def at_every_step(self, request, check, least):
-        """Sends `request(step)` until it ends without a kill; each one is sent again after its kill."""
-        for step in itertools.count(1):
-            self.arm(step)
-            with contextlib.suppress(*CUT_OFF):
-                request(step)
-            was_killed = self.was_killed()
-            check(step, request(step))
-            if not was_killed:
-                return self.assertGreater(step, least)
-
+class KillTests(KillSteps):
     def test_a_transfer_by_token(self):
         def check(step, answer):
             self.assertEqual((answer[0], self.site.bought()), (200, 3 * step), answer)

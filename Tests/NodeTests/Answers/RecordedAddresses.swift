@@ -3,7 +3,7 @@ enum RecordedAddresses {
     /// What stands in the place of a path's `{id}`.
     static let ids: [String: [String]] = [
         "/v1/blocks/{id}": ["1", "31", "99"],
-        "/v1/entries/{id}": (0...72).map { "\($0)" },
+        "/v1/entries/{id}": (0...87).map { "\($0)" },
         "/v1/entries/{id}/reads": ["13", "33"],
         "/v1/accounts/{id}": ["A1", "A2", "A3", "A5", "A9"],
         "/v1/accounts/{id}/devices": ["A2", "A3"], "/v1/accounts/{id}/lots": ["A2", "A3"],
@@ -26,6 +26,9 @@ enum RecordedAddresses {
         "/v1/offers/{id}/quote": ["65"],
         "/v1/eacs/{id}": ["EAC104-2023-1..2"], "/v1/accounts/{id}/balance": ["A2", "A3"],
         "/v1/evidence/{id}": ["14"], "/v1/authority-changes/{id}": ["25", "27"],
+        "/v1/documents/{id}": ["76"], "/v1/sales/{id}": ["77"], "/v1/pages/{id}": ["76"],
+        "/v1/pages/{id}/photo": ["76"], "/v1/accounts/{id}/supply": ["A2"],
+        "/v1/reservations/{id}/deliveries": ["35"],
         "/log/tile/**": ["0/000.p/1", "entries/000.p/1"],
         "/log/entry/**": ["000.transaction", "000.receipt"],
     ]
@@ -51,13 +54,18 @@ enum RecordedAddresses {
         "withClients": "true", "silentDays": "7", "activity": "silent", "device": "D2",
         "externalIdHashes": String(repeating: "0", count: 64), "sort": "energy",
         "descending": "true", "offset": "3", "count": "1", "awaiting": "A7",
+        "region": "southernAfrica", "reviewed": "true", "forward": "true", "goal": "7",
+        "order": "price", "page": "76", "sale": "77", "small": "true",
+        "file": String(repeating: "0", count: 64), "party": "A2", "author": "A3", "thread": "76",
+        "starts": "request", "claimant": "other", "/v1/documents kind": "case",
+        "/v1/sales status": "delivered", "/v1/threads ids": "76,80",
     ]
 
     /// Not about the ledger, or asked in another way.
     static let leftOut: Set<String> = [
         "/livez", "/readyz", "/metrics", "/v1/operation", "/v1/profiles/{id}", "/log/checkpoint",
         "/v1/events", "/v1/search", "/v1/transactions/{id}", "/v1/transactions/{id}/bytes",
-        "/v1/keys/{id}", "/v1/keys", "/v1/read-summaries", "/openapi.json",
+        "/v1/keys/{id}", "/v1/keys", "/v1/read-summaries", "/openapi.json", "/v1/files/{id}",
     ]
 
     /// What is found by an id that is a hash or a key.

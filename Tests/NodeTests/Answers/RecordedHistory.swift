@@ -18,6 +18,9 @@ struct RecordedHistory {
     /// One minute from block to block.
     private var clock = SampleNetwork.beginning
 
+    /// The time for which parameters are scheduled.
+    private(set) var scheduled: UInt64 = 0
+
     var network: Digest { sample.network }
 
     static let initiative: UInt64 = 1
@@ -51,6 +54,7 @@ struct RecordedHistory {
         try review()
         try verify()
         try refuseCertificate()
+        try sellAndOversee()
     }
 
     /// The time of the next block, in seconds.
@@ -167,6 +171,7 @@ struct RecordedHistory {
         var parameters = Self.parameters
         parameters.scalerPpm += 1
         parameters.rules = 6
+        scheduled = later
         try apply(
             .setParameters(
                 .with {

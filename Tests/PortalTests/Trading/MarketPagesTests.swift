@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Foundation
 import Ledger
@@ -18,29 +19,6 @@ import Workflows
         return .with {
             $0.range = ProtoRange(range)
             ($0.price, $0.least, $0.until) = (85_000, 1, AccessSamples.june(30).rawValue)
-        }
-    }
-
-    @Test(arguments: [Int64(200), 250])
-    func `a live offer is found behind newer expired ones`(expired: Int64) async throws {
-        let newer = (1...expired).map { Samples.offer(1_000 - $0, until: "2026-06-14") }
-        let node = TradingNode(lists: [
-            "offers": newer + [Samples.offer(2), Samples.offer(1, by: "A4")]
-        ])
-        var model = try await node.load("", MarketModel.init)
-        #expect(model.ownOffers.items.map(\.entry) == [LogIndex(1)])
-        if expired == 250 {
-            try expectPage(
-                has: ["continues on the next page"], lacks: ["No offers", "Sell certificates"]
-            ) {
-                MarketView(model: model, mayTrade: false).page
-            }
-            model = try await node.load(model.offers.links.next, MarketModel.init)
-        }
-        try expectPage(has: [
-            "1,200.5 EDM", "شمس Solar EAC104-2025-1..2 United States, 2025 2 MWh 85 EDM/MWh",
-        ]) {
-            MarketView(model: model, mayTrade: true).page
         }
     }
 

@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Foundation
 import Ledger

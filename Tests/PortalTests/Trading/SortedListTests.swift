@@ -52,9 +52,13 @@ import Testing
     }
 
     @Test func `offers by the kWh and by the MWh are compared by one unit`() async throws {
-        let byKilowattHour = TradingSamples.offer(1).with(["unit": "DREC", "price": "0.09"])
-        let node = TradingNode(lists: ["offers": [byKilowattHour, TradingSamples.offer(2)]])
-        let model = try await node.load("?sort=price", MarketModel.init)
-        #expect(model.offers.items.map(\.entry.rawValue) == [2, 1])
+        let byKilowattHour = TradingSamples.offer(1, by: "A4").with([
+            "unit": "DREC", "price": "0.09",
+        ])
+        let node = TradingNode(lists: [
+            "offers": [byKilowattHour, TradingSamples.offer(2, by: "A4")]
+        ])
+        let model = try await node.load("?ownAfterSort=price", MarketModel.init)
+        #expect(model.ownOffers.items.map(\.entry.rawValue) == [2, 1])
     }
 }

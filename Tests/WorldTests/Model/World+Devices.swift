@@ -114,9 +114,9 @@ extension World {
         let number = (try get("/v1/totals") as Totals).devices + 1
         let next = Device(
             "D\(number)", name: "\(plant.name)-\(number)", owner: owner, plant: plant, meter: meter)
-        next.suspendedPredecessors = suspendedDevices.filter {
-            device($0)?.plant == plant && device($0)?.meter(at: .distantFuture) === meter
-        }
+        // A plant is suspended by its latest device; an older one has a lawful successor.
+        let latest = devices.last { $0.plant == plant && $0.meter(at: .distantFuture) === meter }
+        next.suspendedPredecessors = suspendedDevices.filter { $0 == latest?.id }
         return next
     }
 

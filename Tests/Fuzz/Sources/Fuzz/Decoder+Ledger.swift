@@ -23,6 +23,10 @@ extension Decoder {
         let grant = SampleNetwork.grant("second")
         let actions: [Action] = [
             SampleNetwork.trade(ranges, to: 3), SampleNetwork.redeem(ranges),
+            SampleNetwork.commit(.request, to: [3]), SampleNetwork.settle(5, .deliver),
+            SampleNetwork.openSale(4, ranges, to: 3, payBy: time("2022-02-01").rawValue),
+            SampleNetwork.review(4, devices: 1...1), SampleNetwork.suspend(device: 1),
+            SampleNetwork.replaceTakeoverKey(of: 2, with: "sheet"),
             SampleNetwork.retire(ranges), .changeKeys(.with { $0.add = [grant] }),
             .changeDelegation(
                 .with {
@@ -250,6 +254,19 @@ extension Decoder {
                     account: key("north"), vote: key("north vote"), tls: key("north tls"),
                     log: key("north log"))
             ).json.canonicalBytes
+        }
+    }
+
+    static let document = Decoder(name: "document") { bytes in
+        guard let read = Document(parsing: bytes) else { return }
+        precondition(Document(parsing: read.bytes) == read)
+        precondition(read.attachments.count <= Document.privateFiles.count)
+    } corpus: {
+        let file = Document.Attachment(name: "a;b.pdf", slot: "ownership", size: 9, hash: .zero)
+        return ProtoDocumentKind.allCases.compactMap {
+            Document($0, fields: ["note": "Zoë"], attachments: [file, file]) {
+                [UInt8](repeating: 0xab, count: 16)
+            }?.bytes
         }
     }
 

@@ -12,7 +12,7 @@ struct Decoder: Sendable {
     static let all =
         [
             transaction, rules, block, finalization, submission, genesis, joining, profile, json,
-            identifier, cursor, signature,
+            identifier, cursor, signature, document,
         ] + [records, reads, devices, payments, table, value, proof, note]
 
     private static let json = Decoder(name: "json") { bytes in

@@ -1,0 +1,97 @@
+"""Steps of a sale that take several transactions, with a kill around each commit to the portal's file."""
+
+import json
+import os
+import re
+import secrets
+
+import pytest
+
+from harness.kill_steps import KillSteps
+from harness.portal_client import PASSWORD, Client
+
+pytestmark = pytest.mark.heavy
+
+
+class SaleKillTests(KillSteps):
+    def setUp(self):
+        super().setUp()
+        site = self.site
+        self.buying = ["--key", os.path.join(site.network.directory, "buyer.key"), "--account", site.buyer]
+        self.page = self.number(
+            "page", "publish", "--name", "Roof", "--devices", "D1", "--forward", "yes", "--price", "20",
+            "--currency", "EUR", "--consent", "yes", *site.ledger.developer)
+
+    def number(self, *arguments):
+        return str(json.loads(self.site.drec(*arguments, "--json").stdout)["number"])
+
+    def user(self, name, who):
+        user = Client(self.site.port)
+        user.join(self.site.drec("portal", "invite", name, "--config", self.site.node.configuration, *who)
+                  .stdout.strip(), name)
+        return user
+
+    def count(self, path):
+        return len(list(self.site.node.pages(path)))
+
+    def test_a_forward_purchase_makes_one_reservation_and_one_request(self):
+        buyer, form = self.user("bea", self.buying), {}
+
+        def prepare():
+            buyer.ask("POST", "/my/basket", {"add": self.page, "amount": "1", "when": "forward"})
+            fields = re.findall(r'name="(\w+-\w+)" type="\w+" value="([^"]*)"', buyer.ask("GET", "/my/basket")[2])
+            form.clear()
+            form.update(fields, do="sale-request", billing="Kiel")
+
+        def check(step, _):
+            self.assertEqual((self.count("/v1/reservations"), self.count("/v1/documents?kind=request")), (step, step))
+            prepare()
+
+        prepare()
+        self.at_every_step(lambda _: buyer.ask("POST", "/my/basket", form), check, 10)
+
+    def test_an_escrow_gets_one_invoice_and_the_overview_asks_for_a_missing_one(self):
+        seller, form, missing = self.site.person, {"address": "Kisumu", "bank": "KCB"}, []
+
+        def prepare():
+            sale = self.number(
+                "sale", "request", "--page", self.page, "--kilowatt-hours", "1", "--billing", "Kiel", *self.buying)
+            form.update(do="sale-accept", sale=sale, invoiceNumber=sale, number=secrets.token_hex(16))
+
+        def send(_):
+            return seller.ask("POST", f"/my/sales/{form['sale']}", form)
+
+        def check(step, _):
+            if "A sale has no invoice yet" in seller.ask("GET", "/my")[2]:
+                missing.append(step)
+                form.update(do="sale-invoice", number=secrets.token_hex(16))
+                send(step)
+            self.assertEqual((self.count("/v1/sales"), self.count("/v1/documents?kind=message")), (step, step))
+            prepare()
+
+        prepare()
+        self.at_every_step(send, check, 6)
+        self.assertTrue(missing)
+
+    def test_an_admission_ends_with_one_account_one_case_and_its_review(self):
+        site, form = self.site, {"answer": "accept", "verified": "yes"}
+        site.node.kill()
+        site.node.write(portal={"port": site.port, "sponsor": "A1"})
+        site.start()
+        sponsor = self.user("ida", ["--key", f"{site.network.directory}/keys/initiative.key", "--account", "A1"])
+
+        def prepare(step):
+            Client(site.port).upload(
+                "%PDF-1.7", "/my/register", kind="buyer", legalName=f"Firm {step}", country="DEU", registration="7",
+                address="Kiel", contact="0431", terms="yes", login=f"firm{step}", name="Jo", password=PASSWORD)
+            # The portal keeps the key's consent, and not the key.
+            [(form["application"], seed)] = site.change_file("SELECT person, seed FROM application")
+            self.assertEqual(seed, b"")
+
+        def check(step, _):
+            reviewers = [account["review"]["reviewer"] for account in site.node.pages("/v1/accounts?country=DEU")]
+            self.assertEqual((reviewers, self.count("/v1/documents?kind=case")), (["A1"] * step, step))
+            prepare(step + 1)
+
+        prepare(1)
+        self.at_every_step(lambda _: sponsor.ask("POST", "/my/clients", form), check, 6)

@@ -1,0 +1,63 @@
+package import Catalogue
+import Foundation
+package import Gateway
+package import Ledger
+package import Primitives
+import SwiftProtobuf
+import Wire
+
+/// A market with the page 12 and the sale 13, and no private contents.
+package struct SampleMarket: MarketGateway, DocumentGateway {
+    static let document = DocumentRecord(
+        number: LogIndex(12),
+        value: .with {
+            ($0.author, $0.kind, $0.entry, $0.commitment) = (
+                2, .page, 12, Data(repeating: 7, count: 32)
+            )
+        })
+    static let sale = SaleRecord(
+        entry: LogIndex(13), value: .with { ($0.seller, $0.buyer, $0.status) = (2, 3, .unpaid) })
+
+    package let node = Digest.zero
+    private let seller: AccountRecord
+
+    package init(seller: AccountRecord) { self.seller = seller }
+
+    package func page(_ number: LogIndex) -> MarketListing? {
+        number == Self.document.number
+            ? MarketListing(number, seller: seller, page: nil, devices: .init()) : nil
+    }
+
+    package func thread(of document: LogIndex) -> ThreadRecord? {
+        page(document).map { _ in ThreadRecord(documents: [Self.document], sales: [Self.sale]) }
+    }
+
+    package func photo(_ hash: Digest, of page: LogIndex, isSmall: Bool) throws -> [UInt8] {
+        guard page == Self.document.number else { throw DocumentError.unknown }
+        return [0xFF, 0xD8, 0xFF, 0xD9]
+    }
+
+    package func deliveries(to reservation: LogIndex, by owner: AccountID) -> [CivilMonth: UInt64] {
+        [CivilMonth(Timestamp(1_672_531_200)): 1_412_600]
+    }
+
+    package func search(_ query: MarketQuery) -> MarketResults { MarketResults() }
+    package func page(of device: DeviceRecord) -> MarketListing.Page? { nil }
+    package func generation(of page: MarketListing) -> [CivilMonth: UInt64] { [:] }
+    package func supply(_ query: SupplyQuery) -> [DRECRange]? { [] }
+
+    package func upload(_ document: Document, of author: AccountID, authorization: String) throws {
+        throw DocumentError.forbidden
+    }
+
+    package func upload(_ chunk: FileChunk, authorization: String) throws {
+        throw DocumentError.forbidden
+    }
+
+    package func contents(of number: LogIndex, authorization: String) throws -> Document {
+        throw DocumentError.forbidden
+    }
+
+    package func file(_ hash: Digest, of number: LogIndex, authorization: String) throws -> [UInt8]
+    { throw DocumentError.forbidden }
+}
