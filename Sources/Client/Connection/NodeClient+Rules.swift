@@ -9,7 +9,7 @@ extension NodeClient {
     }
 
     /// Whether the rules for documents, sales and consents are in force.
-    package func hasDocuments() async throws -> Bool {
+    package func hasRules8() async throws -> Bool {
         try await rulesInForce() >= ActionName.commitDocument.firstRules
     }
 }

@@ -10,6 +10,7 @@ import Store
 package enum NodeFiles {
     static func chain(_ data: String) -> String { data + "/chain.sqlite" }
     static func registry(_ data: String) -> String { data + "/registry.sqlite" }
+    static func documents(_ data: String) -> String { data + "/documents.sqlite" }
     static func safety(_ data: String) -> String { data + "/safety.sqlite" }
     /// The cosigned checkpoint of the log, which may be deleted.
     static func checkpoint(_ data: String) -> String { data + "/checkpoint" }

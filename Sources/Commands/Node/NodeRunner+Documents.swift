@@ -6,7 +6,7 @@ import Registry
 extension DocumentSettings {
     /// Photos are re-encoded in a child process of this program.
     init(_ configuration: NodeConfiguration) throws {
-        let path: String = configuration.data + "/documents.sqlite"
+        let path: String = NodeFiles.documents(configuration.data)
         let store: DocumentStore
         do {
             store = try DocumentStore(path: path, quota: configuration.documents)

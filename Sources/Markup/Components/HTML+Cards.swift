@@ -87,6 +87,11 @@ extension HTML {
         return "<p class=\"notice \(tone.html)\" role=\"\(role)\">\(text)</p>\n"
     }
 
+    /// Hidden until the page's script shows it.
+    package static func printButton(_ label: HTML = tr("Print")) -> HTML {
+        "<button type=\"button\" data-print hidden>\(label)</button>"
+    }
+
     /// A link that looks like a button.
     package static func linkButton(
         _ path: String, _ label: HTML, icon: Icon? = nil, isPrimary: Bool = false

@@ -93,7 +93,7 @@ struct RedemptionPage: Sendable {
 
     /// The page's script shows it.
     static var printButton: HTML {
-        "<button type=\"button\" data-print hidden>\(tr("Print, or save as PDF"))</button>"
+        HTML.printButton(tr("Print, or save as PDF"))
     }
 
     /// On paper, how small a statement is: one with long texts or many ranges is on one sheet too.

@@ -59,7 +59,7 @@ extension Authenticator {
     {
         let (key, takeover) = (try KeyFile.random(), try KeyFile.random())
         let (person, box) = try await newcomer(credentials, AccountID(0), key, sheet: takeover)
-        let takesConsent: Bool = try await client.hasDocuments()
+        let takesConsent: Bool = try await client.hasRules8()
         var application = Application(
             id: 0, applicant: credentials.name, kind: request.kind, legalName: request.legalName,
             country: request.country.description, publicKey: key.publicKey,

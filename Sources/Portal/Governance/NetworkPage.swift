@@ -74,13 +74,11 @@ struct NetworkPage: VisitorPage {
         guard ConfirmationPage.isConfirmed(values) else {
             return NetworkView.confirmSuspension(of: account, values)
         }
-        let hasRules8: Bool = try await routes.client.hasDocuments()
+        let hasRules8: Bool = try await routes.client.hasRules8()
         let reason: ProtoSuspensionReason? = hasRules8 ? .init(typed: values["reason"]) : nil
         try await signed(Administration.suspend(id, reason ?? .unspecified).action)
         if hasRules8, let note = values.filled("note") {
-            let subject: String = Phrase("Suspension of {id}", ["id": "\(id)"]).localized
-            _ = try await business.openCase(
-                ["subject": subject, "note": note, "about": "\(id)"], to: [id])
+            try await business.explainSuspension(of: "\(id)", note, to: id)
         }
         return try await page(
             notice: .done(tr("The account of {name} is suspended.", ["name": name])))

@@ -106,13 +106,14 @@ struct BasketPage: VisitorPage {
         var sent: [LogIndex] = []
         form.problems["basket"] = try await problem {
             var confirmed: [BasketItem] = []
-            for purchase in Self.bySeller(purchases) {
+            let requests: [Purchase] = Self.bySeller(purchases)
+            for purchase in requests {
                 confirmed += try await business.split(purchase).map {
                     BasketItem(purchase: $0, isConfirmed: true)
                 }
             }
             try await replace(open.map(\.id), with: confirmed)
-            let isSplit: Bool = confirmed.count > Self.bySeller(purchases).count
+            let isSplit: Bool = confirmed.count > requests.count
             guard !isSplit else {
                 throw ClientFailure.refused(
                     Phrase(

@@ -32,7 +32,7 @@ struct NewSheetView {
                 .recover, at: KeysPage.path, FormState(), fixed: [.takeoverKey: key.publicKey.hex]
             )
             .html(tr("It is on paper: replace the old sheet"), isPrimary: true)
-        let print: HTML = "<button type=\"button\" data-print hidden>\(tr("Print"))</button>"
+        let print: HTML = .printButton()
         return PortalPage(
             Phrase("Recovery sheet"), menu: PeopleModel.path,
             body: .narrow(

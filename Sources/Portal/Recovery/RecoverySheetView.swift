@@ -16,7 +16,7 @@ struct RecoverySheetView {
             (tr("Account"), HTML(account.description)),
             (tr("Recovery code"), .code(RecoveryCode.text(of: seed))),
         ])
-        let button: HTML = "<button type=\"button\" data-print hidden>\(tr("Print"))</button>"
+        let button: HTML = .printButton()
         return PortalPage(
             Phrase("Recovery sheet"),
             body: .narrow(

@@ -30,7 +30,7 @@ struct InvoiceView {
         let sums: HTML = .amounts(
             [(tr("Tax, {rate} %", ["rate": rate]), .money(invoice.tax))],
             total: (tr("Total"), .money(invoice.total)))
-        let print: HTML = "<button type=\"button\" data-print hidden>\(tr("Print"))</button>"
+        let print: HTML = .printButton()
         let back: HTML = .linkButton(model.path, tr("Back to the sale"))
         return PortalPage(
             Phrase("Invoice {number}", ["number": PhraseValue.user(invoice.number)]),

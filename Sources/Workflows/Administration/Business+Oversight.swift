@@ -3,13 +3,19 @@ import Client
 import Foundation
 import Ledger
 import Localization
-import Primitives
+package import Primitives
 import SwiftProtobuf
 import Wire
 
 /// Suspensions of devices, and changes of takeover keys.
 extension Business {
     /// Free text could never be erased from the chain, so the explanation is a case.
+    package func explainSuspension(of id: String, _ note: String, to owner: AccountID) async throws
+    {
+        let subject: String = Phrase("Suspension of {id}", ["id": id]).localized
+        _ = try await openCase(["subject": subject, "note": note, "about": id], to: [owner])
+    }
+
     func suspend(_ input: inout RequestReader, lifts: Bool) async throws -> Outcome {
         let id: DeviceID? = input.required(.device, Phrase("Enter a device’s id, such as D5.")) {
             DeviceID(argument: $0.uppercased())
@@ -26,9 +32,7 @@ extension Business {
         if !note.isEmpty, let owner = receipt.events.first(V1.SuspensionChanged.self)?.account,
             owner != account
         {
-            let subject: Phrase = Phrase("Suspension of {id}", ["id": "\(id)"])
-            _ = try await openCase(
-                ["subject": subject.localized, "note": note, "about": "\(id)"], to: [owner])
+            try await explainSuspension(of: "\(id)", note, to: owner)
         }
         return Outcome(
             number: receipt.index,

@@ -150,7 +150,7 @@ extension Business {
         let bytes: [UInt8] = (try? await documents.file(file, of: document.header)) ?? []
         let byNumber: [String: CanonicalJSON]? = try? CanonicalJSON(
             parsing: bytes, limit: bytes.count
-        ).object
+        ).decoded()
         let network: Digest = try await documents.network()
         let opened: [OpenedDocument] = thread.documents.map {
             OpenedDocument($0, byNumber?["\($0.number.rawValue)"], network: network)

@@ -44,7 +44,7 @@ package struct Allocation: Sendable {
 
     var sales: [SaleTerms] { portions.map(terms.with) }
 
-    static func advice(_ sales: [SaleTerms]) -> Phrase {
+    private static func advice(_ sales: [SaleTerms]) -> Phrase {
         Phrase(
             "This energy is in too many pieces for one sale. Make several sales, of {amounts} kWh.",
             ["amounts": PhraseValue.list(sales.map(\.kilowattHours.phraseValue))])

@@ -23,11 +23,11 @@ extension Business {
         let billing: String = input.words(.billing, isRequired: true)
         let note: String = input.words(.note)
         var purchase: Purchase = try await purchase(&input)
-        let parts: [Purchase] = try await split(purchase)
-        if parts.count > 1 {
-            throw InvalidRequest([.kilowattHours: Allocation.advice(parts.map(\.terms))])
+        if purchase.period != nil {
+            purchase.terms.reservation = try await reserve(purchase)
+        } else if let obstacle = try await allocate(purchase.terms, of: purchase.seller).obstacle {
+            throw InvalidRequest([.kilowattHours: obstacle])
         }
-        if purchase.period != nil { purchase.terms.reservation = try await reserve(purchase) }
         return Outcome(
             number: try await send(purchase, billing: billing, note: note),
             message: Phrase("The request is sent."))

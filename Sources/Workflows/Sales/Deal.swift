@@ -107,10 +107,10 @@ package struct Deal: Sendable {
             func reply(_ type: MessageType) -> OpenedDocument? {
                 fromSeller.first { $0.type == type && $0.refers == document.header.number }
             }
-            var invoice: Invoice? = Invoice(document)
-            invoice?.isCredited = reply(.credit) != nil
-            invoice?.isCancelled = stage == .cancelled || reply(.credit) != nil
-            invoice?.received =
+            guard var invoice = Invoice(document) else { return nil }
+            invoice.isCredited = reply(.credit) != nil
+            invoice.isCancelled = stage == .cancelled || invoice.isCredited
+            invoice.received =
                 reply(.receipt)?.header.time ?? (stage == .delivered ? sale?.closed : nil)
             return invoice
         }
