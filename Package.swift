@@ -444,9 +444,7 @@ let package = Package(
             name: "CommandsTests",
             dependencies: [
                 "Localization", "API", "Client", "Workflows", "Commands", "Ledger", "Catalogue",
-                "Pages",
-                "Peering",
-                "Primitives", "SampleNetworks", logging,
+                "Pages", "Peering", "Primitives", "Registry", "SampleNetworks", logging,
             ],
             swiftSettings: house),
         .testTarget(

@@ -26,8 +26,8 @@ enum RecordedAddresses {
         "/v1/offers/{id}/quote": ["65"],
         "/v1/eacs/{id}": ["EAC104-2023-1..2"], "/v1/accounts/{id}/balance": ["A2", "A3"],
         "/v1/evidence/{id}": ["14"], "/v1/authority-changes/{id}": ["25", "27"],
-        "/v1/documents/{id}": ["76"], "/v1/sales/{id}": ["77"], "/v1/pages/{id}": ["76"],
-        "/v1/pages/{id}/photo": ["76"], "/v1/accounts/{id}/supply": ["A2"],
+        "/v1/documents/{id}": ["75"], "/v1/sales/{id}": ["76"], "/v1/pages/{id}": ["75"],
+        "/v1/pages/{id}/photo": ["75"], "/v1/accounts/{id}/supply": ["A2"],
         "/v1/reservations/{id}/deliveries": ["35"],
         "/log/tile/**": ["0/000.p/1", "entries/000.p/1"],
         "/log/entry/**": ["000.transaction", "000.receipt"],
@@ -55,10 +55,10 @@ enum RecordedAddresses {
         "externalIdHashes": String(repeating: "0", count: 64), "sort": "energy",
         "descending": "true", "offset": "3", "count": "1", "awaiting": "A7",
         "region": "southernAfrica", "reviewed": "true", "forward": "true", "goal": "7",
-        "order": "price", "page": "76", "sale": "77", "small": "true",
-        "file": String(repeating: "0", count: 64), "party": "A2", "author": "A3", "thread": "76",
+        "order": "price", "page": "75", "sale": "76", "small": "true",
+        "file": String(repeating: "0", count: 64), "party": "A2", "author": "A3", "thread": "75",
         "starts": "request", "claimant": "other", "/v1/documents kind": "case",
-        "/v1/sales status": "delivered", "/v1/threads ids": "76,80",
+        "/v1/sales status": "delivered", "/v1/threads ids": "75,79",
     ]
 
     /// Not about the ledger, or asked in another way.

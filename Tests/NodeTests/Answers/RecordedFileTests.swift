@@ -46,13 +46,16 @@ struct RecordedFileTests {
         #expect(try postings(in: copy).symmetricDifference(original).isEmpty)
     }
 
+    /// An older program's chain has no documents or sales, so it cannot lack their postings.
+    private var beforeRules8: String { "facet < \(Facet.documentParty.rawValue)" }
+
     @Test("Meters, plants and facilities of an older program's chain are indexed once it is opened")
     func lookups() throws {
         try store.copy(to: copy)
         let facets = Facet.lookups.map { String($0.rawValue) }.joined(separator: ", ")
         try change(
             """
-            DELETE FROM posting WHERE facet IN (\(facets));
+            DELETE FROM posting WHERE facet IN (\(facets)) AND \(beforeRules8);
             DELETE FROM grdb_migrations WHERE identifier = 'meters, plants and facilities'
             """)
         #expect(try store.differences(from: copy) == ["posting"])
@@ -65,7 +68,8 @@ struct RecordedFileTests {
         try store.copy(to: copy)
         try change(
             """
-            DELETE FROM posting WHERE facet >= \(Facet.verificationOwner.rawValue);
+            DELETE FROM posting WHERE facet >= \(Facet.verificationOwner.rawValue)
+                AND \(beforeRules8);
             DELETE FROM grdb_migrations WHERE identifier = 'filters of offers and verifications'
             """)
         #expect(try store.differences(from: copy) == ["posting"])

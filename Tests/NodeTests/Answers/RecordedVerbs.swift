@@ -30,6 +30,8 @@ enum RecordedVerbs {
         "yield list": ["country=ZAF"], "programme list": ["country=ZAF"],
         "authority list": ["open"], "reads deferred": ["all"], "attestor list": [],
         "authority joins": [], "block list": [], "account delegation list A2": [],
+        "document list": ["party=A2", "author=A3", "kind=case", "thread=75", "starts=request"],
+        "sale escrows": ["seller=A2", "buyer=A3", "status=delivered"],
     ]
 
     private static let others = [
@@ -46,9 +48,9 @@ enum RecordedVerbs {
             ?? FilePath(CommandLine.arguments[0]).removingLastComponent().appending("drec")
     }
 
-    /// About a node's own files.
+    /// About a node's own files, or private documents.
     private static let leftOut = [
-        "node webhook list", "node source list", "authority evidence list",
+        "node webhook list", "node source list", "authority evidence list", "sale list",
     ]
 
     /// A verb, as the program's help has it.
