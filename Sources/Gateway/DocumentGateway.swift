@@ -24,8 +24,8 @@ package protocol MarketGateway: Sendable {
     func search(_ query: MarketQuery) async throws -> MarketResults
     /// Nil if the page is withdrawn, or has not reached this node.
     func page(_ number: LogIndex) async throws -> MarketListing?
-    /// The page that a device belongs to.
-    func page(of device: DeviceRecord) async throws -> MarketListing.Page?
+    /// The page of each device that belongs to one.
+    func pages(of devices: [DeviceRecord]) async throws -> [DeviceID: MarketListing.Page]
     /// The watt-hours of a page's devices.
     func generation(of page: MarketListing) async throws -> [CivilMonth: UInt64]
     /// The oldest vintage first; nil if the page or the sale is unknown.

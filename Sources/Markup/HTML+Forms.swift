@@ -27,6 +27,8 @@ extension HTML {
         package var form = ""
         /// Values that a text is likely to have.
         package var suggestions: [String] = []
+        /// Whether the choices are users' names, which a browser must not translate.
+        package var hasUserChoices: Bool = false
 
         package init(
             _ name: String, _ label: HTML, _ control: Control = .input("text"), value: String = "",
@@ -78,11 +80,13 @@ extension HTML {
             return options.isEmpty
                 ? input : "\(input)<datalist id=\"\(id)-list\">\(options)</datalist>"
         case .choice(let choices):
-            return "<select \(name)\(marks)>\(options(choices, selected: field.value))</select>"
+            let items: [HTML] = options(
+                choices, selected: field.value, areUserText: field.hasUserChoices)
+            return "<select \(name)\(marks)>\(items)</select>"
         case .paragraphs(let rows):
             return """
                 <textarea \(name) rows="\(rows)" dir="auto" autocomplete="\(field.completion)"\
-                \(marks)>\(HTML(lines: field.value))</textarea>
+                \(marks) translate="no">\(HTML(lines: field.value))</textarea>
                 """
         case .check:
             return """

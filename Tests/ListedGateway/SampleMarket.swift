@@ -42,7 +42,7 @@ package struct SampleMarket: MarketGateway, DocumentGateway {
     }
 
     package func search(_ query: MarketQuery) -> MarketResults { MarketResults() }
-    package func page(of device: DeviceRecord) -> MarketListing.Page? { nil }
+    package func pages(of devices: [DeviceRecord]) -> [DeviceID: MarketListing.Page] { [:] }
     package func generation(of page: MarketListing) -> [CivilMonth: UInt64] { [:] }
     package func supply(_ query: SupplyQuery) -> [DRECRange]? { [] }
 

@@ -35,6 +35,7 @@ extension OpenAPI {
             "owner": .list(.number), "country": .list(.country), "capacityWatts": .list(.number),
             "longitudeHundredths": .list(.small), "commissioned": seconds, "registered": seconds,
             "effective": seconds, "meterClaimedUntil": seconds,
+            "page": .described(.list(.number), "The device's project page; 0 for none."),
         ]),
         "Likenesses": .object(["likenesses": .list(.hash)]),
         "ResolvedLikenesses": .object([

@@ -13,18 +13,22 @@ package enum CSVText {
     /// Columns that were added after release 0.6.0, by schema and in the order of their addition.
     /// They come last, so that the earlier ones keep their positions.
     private static let trailing: [String: [String]] = [
-        "Lot": standing, "Redemption": standing, "OpenOffer": standing, "Certificate": standing,
+        "Lot": standing, "Redemption": standing + ["claim"], "OpenOffer": standing,
+        "Certificate": standing,
         "Retirement": standing + ["registryRetirement"],
         "StatisticsMonth": ["withdrawnKilowattHours"],
         "StatisticsCountry": [
             "certifiedWattHours", "frozenKilowattHours", "withdrawnKilowattHours",
         ],
         "Verification": ["correctedRows"],
-        "Device": ["countsFrom", "predecessor", "buyer", "successor", "meterClaimedUntil"],
+        "Device": ["countsFrom", "predecessor", "buyer", "successor", "meterClaimedUntil"]
+            + oversight,
+        "Account": oversight + ["recovery"], "ReservedDevice": ["suspended"],
         "Reservation": ["localDays"],
     ]
 
     private static let standing = ["standing", "standingParts"]
+    private static let oversight: [String] = ["review", "suspension"]
 
     /// A project's series are one cell, whose text stays as it was released: without these.
     private static let laterTotals: Set = [

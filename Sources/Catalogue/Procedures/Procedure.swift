@@ -25,6 +25,11 @@ package enum Procedure: String, CaseIterable, Sendable {
     case recover = "account-recover"
     case veto = "account-veto"
 
+    /// A token never has the admin or the attesting role, so the others have no route.
+    package static let forTokens: [Procedure] = allCases.filter {
+        !$0.roles.isSubset(of: [.admin, .attesting])
+    }
+
     package static let invoiceFields: [RequestField] = [
         .invoiceNumber, .address, .bank, .taxRate, .paymentDays,
     ]

@@ -7,6 +7,8 @@ package import Wire
 package struct SaleRecord: Sendable {
     package let entry: LogIndex
     package let value: ProtoSaleValue
+    /// The standing of the D-RECs in escrow; empty once the sale is closed.
+    package var parts: [Standing.Part] = []
 
     package init(entry: LogIndex, value: ProtoSaleValue) {
         self.entry = entry
@@ -29,6 +31,8 @@ extension SaleRecord: NumberedItem {
         Field("ranges", "D-RECs", .list(.drecs), about: "While they are in escrow.") {
             $0.value.ranges
         }
+        Field("standing", "Standing", .optional(.verdict)) { $0.parts.map(\.verdict).min() }
+        Field("standingParts", "Parts", .list(.record(Standing.Part.fields))) { $0.parts }
     }
 
     package static let list: ListDescription<SaleRecord> = ListDescription(
@@ -48,8 +52,18 @@ extension SaleRecord: NumberedItem {
     package static func read(
         _ number: UInt64, from records: some RecordReader
     ) throws -> SaleRecord? {
-        try records.message(ProtoSaleValue.self, for: .sale(LogIndex(number)))
-            .map { SaleRecord(entry: LogIndex(number), value: $0) }
+        let entry: LogIndex = LogIndex(number)
+        guard let value = try records.message(ProtoSaleValue.self, for: .sale(entry)) else {
+            return nil
+        }
+        var sale: SaleRecord = SaleRecord(entry: entry, value: value)
+        for range in value.ranges.compactMap({ DRECRange($0) }) {
+            var lot: LotRecord = LotRecord(
+                range: range, owner: AccountID(value.seller), status: .listed, entry: entry)
+            lot.findings = try records.findings(about: lot)
+            sale.parts += lot.standing.parts
+        }
+        return sale
     }
 }
 

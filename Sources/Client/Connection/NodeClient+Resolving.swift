@@ -24,7 +24,8 @@ extension NodeClient {
                     commissioned: Timestamp(found.commissioned[row]),
                     registered: Timestamp(found.registered[row]),
                     effective: Timestamp(found.effective[row]),
-                    meterClaimedUntil: claimed == 0 ? nil : Timestamp(claimed))
+                    meterClaimedUntil: claimed == 0 ? nil : Timestamp(claimed),
+                    page: found.page?[row] ?? 0)
             }
         }
         return devices

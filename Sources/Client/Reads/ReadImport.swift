@@ -112,8 +112,6 @@ package struct ReadImport: Sendable {
 
     /// Entries with submitted rows that are pending a review, by their owner.
     var entriesUnderReview: [AccountID: Set<LogIndex>] = [:]
-    /// By owner.
-    var pagesOfDevices: [AccountID: [DeviceID: UInt64]] = [:]
 
     mutating func submit(_ items: [ReadRows.Item]) async throws {
         (replaced, withKnownCounter, assignments) = ([], [], [:])
@@ -134,7 +132,6 @@ package struct ReadImport: Sendable {
     {
         try await act(for: owner)
         let earlier = report.entriesUnderReview.count
-        try await loadPages(for: records)
         let (distinct, repeated) = ReadImport.apart(records)
         try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
         // Recorded by now, unless they were refused.
@@ -307,7 +304,7 @@ package struct ReadImport: Sendable {
         for (id, carry) in after {
             if let device = recorded.known(id) { changed[device] = carry }
         }
-        return (groupedByPage(reads), changed)
+        return (recorded.groupedByPage(reads), changed)
     }
 
     func rows(_ reads: [WholeRead]) throws -> [ReadRow] {

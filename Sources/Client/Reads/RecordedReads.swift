@@ -122,6 +122,16 @@ package struct RecordedReads: Sendable {
     /// As ``device(_:)``, of those that were asked for.
     func known(_ id: ExternalID) -> DeviceID? { devices[id]??.id }
 
+    /// Puts the rows of each project page together, and those without one last. A D-REC belongs to
+    /// a page only if all its energy does, and a sale takes few ranges.
+    func groupedByPage(_ reads: [WholeRead]) -> [WholeRead] {
+        var groups: [UInt64: [WholeRead]] = Dictionary(grouping: reads) {
+            devices[$0.record.externalID]??.page ?? 0
+        }
+        let others: [WholeRead] = groups.removeValue(forKey: 0) ?? []
+        return groups.sorted { $0.key < $1.key }.flatMap(\.value) + others
+    }
+
     /// A read with what follows from its device's registration; nil for an unknown device.
     package mutating func placed(_ record: Intake.ReadRecord) async throws -> Intake.ReadRecord? {
         guard let device = try await device(record.externalID) else { return nil }

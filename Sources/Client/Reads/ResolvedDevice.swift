@@ -13,6 +13,8 @@ package struct ResolvedDevice: Equatable, Sendable {
     let effective: Timestamp
     /// The time until which another device had its meter, if older rules forgot that.
     let meterClaimedUntil: Timestamp?
+    /// The number of its project page; 0 if none is known.
+    var page: UInt64 = 0
 }
 
 extension ResolvedDevice {

@@ -23,7 +23,7 @@ extension HTML {
     /// A user's text with its line breaks.
     package static func prose(_ text: String?) -> HTML {
         guard let text, !text.isEmpty else { return .empty }
-        return "<p class=\"prose\">\(HTML(lines: text))</p>\n"
+        return "<p class=\"prose\"><bdi>\(HTML(lines: text))</bdi></p>\n"
     }
 
     /// Escaping would make line breaks visible, like other control characters.

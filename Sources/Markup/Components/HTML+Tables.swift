@@ -100,11 +100,12 @@ extension HTML {
     }
 
     package static func options(
-        _ choices: [(value: String, name: String)], selected: String
+        _ choices: [(value: String, name: String)], selected: String, areUserText: Bool = false
     ) -> [HTML] {
         choices.map { choice in
             let mark: HTML = choice.value == selected ? " selected" : .empty
-            return "<option value=\"\(choice.value)\"\(mark)>\(choice.name)</option>"
+            let verbatim: HTML = areUserText ? " translate=\"no\"" : .empty
+            return "<option value=\"\(choice.value)\"\(mark)\(verbatim)>\(choice.name)</option>"
         }
     }
 

@@ -54,11 +54,18 @@ extension Marketplace: MarketGateway {
         return index[number]
     }
 
-    func page(of device: DeviceRecord) async throws -> MarketListing.Page? {
+    func pages(of devices: [DeviceRecord]) async throws -> [DeviceID: MarketListing.Page] {
         try await followDocuments()
-        return pages[AccountID(device.value.owner)]?.values
-            .filter { $0.presentation.devices.contains(device.id) }
-            .max { $0.record.value.entry < $1.record.value.entry }
+        var found: [DeviceID: MarketListing.Page] = [:]
+        for (owner, own) in Dictionary(grouping: devices, by: \.value.owner) {
+            let newestFirst: [MarketListing.Page] = (pages[AccountID(owner)] ?? [:]).values.sorted {
+                $0.record.value.entry > $1.record.value.entry
+            }
+            for device in own {
+                found[device.id] = newestFirst.first { $0.presentation.devices.contains(device.id) }
+            }
+        }
+        return found
     }
 
     func generation(of page: MarketListing) async throws -> [CivilMonth: UInt64] {
@@ -77,7 +84,7 @@ extension Marketplace: MarketGateway {
                 return try access.sellable(of: query.seller, at: time)
             }
             let sale: SaleRecord? = try access.item(entry.rawValue, at: time)
-            return sale?.value.ranges.compactMap { DRECRange($0) }.merged
+            return sale?.parts.filter { !$0.verdict.isFault }.map(\.range).merged
         }
         guard var ranges = candidates else { return nil }
         if let number = query.page {

@@ -69,7 +69,7 @@ struct DevicePage: Sendable {
     private func oversight(of record: DeviceRecord, _ names: inout AccountNames) async throws
         -> HTML
     {
-        let project: HTML? = try await gateway.market?.page(of: record).map {
+        let project: HTML? = try await gateway.market?.pages(of: [record])[record.id].map {
             .paragraph(
                 tr(
                     "Part of <a>{name}</a>.", ["name": HTML(user: $0.presentation.name)],

@@ -88,9 +88,10 @@ struct CasesView {
         (send.defaults[.subject], send.defaults[.devices]) = (
             project?.page?.presentation.name, project?.devices.all.text
         )
-        let reviewer: HTML.FormField = .init(
+        var reviewer: HTML.FormField = .init(
             "to", tr("Reviewer"), .choice(reviewers.map { ("\($0.id)", $0.name) }),
             value: send.text(.to), problem: send.state.problems["to"])
+        reviewer.hasUserChoices = true
         let slots: [HTML] = FileSlot.devicePapers.map {
             send.files(HTML($0.phrase), name: $0.rawValue)
         }

@@ -29,7 +29,7 @@ OWN = {"limit", "cursor", "format", "before", "ids", "externalIdHash", "meterHas
 BAD = {
     "owner": ("x", "P1", "A0", ""), "account": ("x", "A-1"), "country": ("KE", "ken", "KENYA", ""),
     "location": ("D", "1"), "kind": ("windmill", ""), "status": ("gone", "unspecified", ""),
-    "off-taker": ("nobody", ""), "device-kind": ("windmill", "offTaker"),
+    "claimant": ("nobody", ""), "off-taker": ("nobody", ""), "device-kind": ("windmill", "offTaker"),
     "commissioned": ("21", "1969", "10000", "02021", "-2021", "2021-01"), "vintage": ("x", "1969"),
     "year": ("x", "3", ""), "series": ("x", "101", "1-2021", "101-2021-1", "101-2021-1..2", ""),
     "action": ("steal", "", "unspecified"), "reason": ("tired", ""),

@@ -100,6 +100,20 @@ class SaleTests(SalesNetwork):
         paid = datetime.date.fromisoformat(self.on_ledger(sale)["paid"][:10])
         self.refused("sale", "cancel", sale, *seller, says=("807", str(paid + datetime.timedelta(90))))
 
+    def test_every_view_of_an_escrow_has_the_standing_of_its_drecs(self):
+        seller, _, page = self.shop()
+        sale = self.escrow(seller, page, 100)
+        self.assertIn("100 kWh  EUR 2.45", self.drec("sale", "list", *seller).stdout)
+        one = self.on_ledger(sale)
+        self.drec("account", "suspend", one["seller"], *self.initiative)
+        parts = self.ask(f"/v1/drecs/{one['ranges'][0]}")["standingParts"]
+        self.assertEqual(set(parts[0]["notes"]), {"inEscrow", "holderSuspended"})
+        [thread] = self.ask(f"/v1/threads?ids={sale}")["items"]
+        for view in self.on_ledger(sale), self.ask("/v1/sales")["items"][0], thread["sales"][0]:
+            self.assertEqual((view["standing"], view["standingParts"]), ("offered", parts))
+        self.drec("sale", "cancel", sale, *self.buyer)
+        self.assertIsNone(self.on_ledger(sale)["standing"])
+
     def test_neither_party_can_slip_in_newer_terms(self):
         seller, _, page = self.shop()
         first = self.number(*self.order(page, 1_000))

@@ -14,7 +14,7 @@ def generate(document, folder, name):
     source, settings = Path(folder, "openapi.json"), Path(folder, "generator.json")
     source.write_text(json.dumps(document), encoding="utf-8")
     # The generator has only one media type for bytes.
-    overrides = {"application/protobuf": "application/octet-stream"}
+    overrides = dict.fromkeys(("application/protobuf", "image/jpeg"), "application/octet-stream")
     settings.write_text(json.dumps({"content_type_overrides": overrides}), encoding="utf-8")
     done = processes.run(
         [sys.executable, "-m", "openapi_python_client", "generate", "--path", str(source),

@@ -28,7 +28,7 @@ def pages(client):
         assert status in (200, 303), url
         if client.headers.get_content_type() == "text/html":
             yield url, page
-        for link in [target, *map(html.unescape, re.findall(r'href="([^"#]*)', page))]:
+        for link in [target.partition("#")[0], *map(html.unescape, re.findall(r'href="([^"#]*)', page))]:
             kind = re.sub(r"=[^&]*|\d+", "", link)
             if link.startswith("/my") and not link.endswith(".xlsx") and kind not in kinds:
                 kinds.add(kind)

@@ -327,7 +327,9 @@ class PortalWalkTests(PortalWalk):
         page.click("text=Open an account")
         self.look(page)
         self.fill(page, kind="developer", legalName=f"Hill School {login}", country="Kenya",
+                  registration="PVT-7", address="Nakuru", contact="+254 51 000",
                   name="Amina", login=login, password=PASSWORD)
+        page.click("text=I accept these terms")
         page.click("main button:has-text('Apply')")
         page.wait_for_selector("text=Your account is awaiting approval")
         self.look(page)

@@ -25,7 +25,9 @@ FAULTS = ORDER[:3]
 LABELS = {"retired": "withdrawn without a claim", "offered": "for sale", "available": "not redeemed"}
 LISTS = ["/v1/lots", "/v1/redemptions", "/v1/retirements", "/v1/offers", "/v1/eacs"]
 OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{id}", "/v1/eacs/{id}",
-                "/v1/drecs/{id}", "/v1/drecs/{id}/provenance"]
+                "/v1/drecs/{id}", "/v1/drecs/{id}/provenance", "/v1/accounts/{id}/supply",
+                # Compared in cli/test_sales.py.
+                "/v1/sales", "/v1/sales/{id}", "/v1/threads"]
 #: They name D-RECs without a verdict: the history never changes, a selection has only available ones, and a double
 #: claim is itself the reason for a verdict.
 WITHOUT_STANDING = re.compile(r"/v1/(accounts/\{id\}/(matching|transactions)|transactions|entries|blocks|doubles)")
@@ -208,6 +210,11 @@ class StandingTests(PortalNetwork):
         naming = {path for path, text in answers.items() if "DREC101-" in text and not WITHOUT_STANDING.match(path)}
         self.assertEqual(naming, set(LISTS + OTHER_ROUTES))
 
+    def test_the_supply_for_sales_has_only_available_drecs(self):
+        names = [name for account in self.get("/v1/accounts")["items"]
+                 for name in self.get(f"/v1/accounts/{account['id']}/supply")["ranges"]]
+        self.assertEqual({self.get(f"/v1/drecs/{name}")["standing"] for name in names}, {"available"})
+
     def test_lists_agree_as_json_csv_page_and_command(self):
         seen, shapes = set(), set()
         for path in LISTS:
@@ -228,8 +235,8 @@ class StandingTests(PortalNetwork):
                 seen.add(item["standing"])
                 shapes.add(tuple(verdict if verdict in FAULTS else "" for verdict, _ in itertools.groupby(verdicts)))
             # New columns come last, and a page of one item continues inside a split run.
-            self.assertEqual([name for name in rows[0] if name != "registryRetirement"][-2:],
-                             ["standing", "standingParts"])
+            later = {"/v1/retirements": ["registryRetirement"], "/v1/redemptions": ["claim"]}.get(path, [])
+            self.assertEqual(list(rows[0])[-2 - len(later):], ["standing", "standingParts", *later])
             if path in ("/v1/eacs", "/v1/retirements"):
                 paged, cursor = [], ""
                 while cursor is not None:

@@ -57,7 +57,7 @@ class TokenClient(PortalNetwork):
         self.assertEqual(self.document["components"]["securitySchemes"]["token"]["scheme"], "bearer")
         public = json.loads(self.network.get("/openapi.json", self.network.public)[1])
         added = [item for path, item in self.document["paths"].items() if path not in public["paths"]]
-        self.assertEqual([one["security"] for item in added for one in item.values()], [[{"token": []}]] * 11)
+        self.assertEqual([one["security"] for item in added for one in item.values()], [[{"token": []}]] * 30)
 
     def test_from_registration_to_redemption(self):
         account, models = self.sign_up("ada"), self.models
@@ -133,6 +133,7 @@ class TokenClient(PortalNetwork):
             if query := {one["name"] for one in operation["parameters"] if one["in"] == "query"}:
                 self.assertEqual(accepted(f"{name}?other=1", {}), query)
             else:
-                schema = operation["requestBody"]["content"]["application/json"]["schema"]["$ref"].split("/")[-1]
-                self.assertEqual(
-                    accepted(name, {"other": 1}), set(self.document["components"]["schemas"][schema]["properties"]))
+                schema = operation["requestBody"]["content"]["application/json"]["schema"]
+                if "$ref" in schema:
+                    schema = self.document["components"]["schemas"][schema["$ref"].split("/")[-1]]
+                self.assertEqual(accepted(name, {"other": 1}), set(schema["properties"]), name)

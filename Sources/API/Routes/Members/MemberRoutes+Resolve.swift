@@ -51,7 +51,11 @@ extension MemberRoutes {
         ) { request, _ in
             let hashes = try await Self.hashes("externalIdHashes", in: request)
             let found = try await gateway.devices(externalIDs: hashes).map { $0.map { [$0] } ?? [] }
-            return Answer(Self.columns(Self.deviceColumns, of: found), .none).response(to: request)
+            let pages: [DeviceID: MarketListing.Page] =
+                try await gateway.market?.pages(of: found.flatMap(\.self)) ?? [:]
+            var columns = Self.deviceColumns
+            columns["page"] = { .unsigned(pages[$0.id]?.record.number.rawValue ?? 0) }
+            return Answer(Self.columns(columns, of: found), .none).response(to: request)
         }
         table.add(
             .post, "/v1/likenesses/resolve",

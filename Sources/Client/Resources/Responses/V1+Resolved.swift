@@ -13,10 +13,12 @@ extension V1 {
         let registered: [UInt64]
         let effective: [UInt64]
         let meterClaimedUntil: [UInt64]
+        /// Nil before version 0.8.0.
+        let page: [UInt64]?
 
         var columnLengths: [Int] {
             [device, owner, capacityWatts, commissioned, registered, effective, meterClaimedUntil]
-                .map(\.count) + [country.count, longitudeHundredths.count]
+                .map(\.count) + [country.count, longitudeHundredths.count, (page ?? device).count]
         }
     }
 
