@@ -32,15 +32,13 @@ let package = Package(
                 "consensus.proto", "snapshot.proto", "profile.proto", "generate.sh",
                 "make-fields.py",
             ], swiftSettings: fuzzed),
+        .target(name: "CCountries"),
         .target(
-            name: "Primitives", dependencies: ["CSodium", "Crypto", "Wire", protobuf],
+            name: "Primitives", dependencies: ["CCountries", "CSodium", "Crypto", "Wire", protobuf],
             exclude: [
                 "Countries/make-countries.py", "Countries/make-foreign-names.py",
-                "Countries/LICENSE.unicode",
-            ],
-            resources: [
-                .embedInCode("Countries/countries.txt"),
-                .embedInCode("Countries/foreign-names.txt"),
+                "Countries/LICENSE.unicode", "Countries/countries.txt",
+                "Countries/foreign-names.txt",
             ], swiftSettings: fuzzed),
         .target(name: "CTranslations", sources: ["translations.c"]),
         .target(

@@ -52,7 +52,9 @@ struct ImportMatrix {
             Row("CStorage", level: 0, own: []),
             Row("CPhotos", level: 0, own: []),
             Row("Wire", level: 0, own: [], others: ["SwiftProtobuf"]),
-            Row("Primitives", level: 1, own: zero, others: ["Crypto"]),
+            Row("CCountries", level: 0, own: []),
+            Row("CPageFiles", level: 0, own: []),
+            Row("Primitives", level: 1, own: zero.union(["CCountries"]), others: ["Crypto"]),
             Row("CTranslations", level: 0, own: []),
             Row(
                 "Localization", level: 2, own: ["CTranslations", "Primitives"],
@@ -118,6 +120,7 @@ struct ImportMatrix {
                 "Pages", level: 6,
                 own: toThree.union([
                     "Localization", "Catalogue", "Gateway", "Markup", "MarketViews", "Claims",
+                    "CPageFiles",
                 ]),
                 others: ["Hummingbird", "Mustache"]),
             Row(

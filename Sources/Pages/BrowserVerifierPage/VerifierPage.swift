@@ -1,3 +1,4 @@
+import CPageFiles
 import Claims
 import Foundation
 import Localization
@@ -60,28 +61,11 @@ enum VerifierPage {
         return Array("<script type=\"text/plain\" id=\"report-template\">\(text)</script>\n".utf8)
     }
 
-    private static let style = Stylesheet.bytes + PackageResources.verify_css
+    private static let style: [UInt8] =
+        Stylesheet.bytes + String(cString: drec_verifier_style()).utf8
 
-    /// In the order of their imports.
-    private static let script = joined([
-        PackageResources.words_js, PackageResources.sha256_js,
-        PackageResources.bytes_js, PackageResources.strict_json_js, PackageResources.fields_js,
-        PackageResources.kinds_js, PackageResources.messages_js, PackageResources.trees_js,
-        PackageResources.proof_file_js, PackageResources.disclosure_js,
-        PackageResources.authorities_js,
-        PackageResources.entries_js, PackageResources.ranges_js, PackageResources.mints_js,
-        PackageResources.movements_js, PackageResources.shared_reads_js,
-        PackageResources.origins_js, PackageResources.certificates_js,
-        PackageResources.lineage_js, PackageResources.evidence_js, PackageResources.energy_js,
-        PackageResources.verified_js, PackageResources.statement_js,
-        PackageResources.proof_check_js, PackageResources.page_parts_js,
-        PackageResources.verified_parts_js, PackageResources.zip_js, PackageResources.claim_js,
-        PackageResources.claim_markets_js, PackageResources.report_proofs_js,
-        PackageResources.report_tally_js, PackageResources.report_figures_js,
-        PackageResources.report_tables_js, PackageResources.report_template_js,
-        PackageResources.report_check_js, PackageResources.report_parts_js,
-        PackageResources.page_js,
-    ])
+    private static let script: [UInt8] = joined(
+        (0..<drec_verifier_module_count()).map { String(cString: drec_verifier_module($0)) })
 
     /// A source of the policy: the hash of what may run or apply.
     private static func source(_ content: [UInt8]) -> String {
@@ -90,13 +74,11 @@ enum VerifierPage {
 
     /// Modules as one: a module inside of a document can import from nowhere, so what they import
     /// from one another stands before them, under the same name.
-    private static func joined(_ modules: [[UInt8]]) -> [UInt8] {
+    private static func joined(_ modules: [String]) -> [UInt8] {
         var script = "\n"
         for module in modules {
             var isImport = false
-            for line in String(decoding: module, as: UTF8.self).split(
-                separator: "\n", omittingEmptySubsequences: false)
-            {
+            for line in module.split(separator: "\n", omittingEmptySubsequences: false) {
                 if line.hasPrefix("import ") { isImport = true }
                 if !isImport {
                     script += line.hasPrefix("export ") ? line.dropFirst(7) : line

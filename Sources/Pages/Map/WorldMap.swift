@@ -1,3 +1,4 @@
+import CPageFiles
 import Localization
 import Markup
 import Primitives
@@ -90,9 +91,7 @@ enum WorldMap {
 
     private static let outlines: [String: Outline] = {
         var outlines: [String: Outline] = [:]
-        for line in String(decoding: PackageResources.world_txt, as: UTF8.self)
-            .split(separator: "\n")
-        {
+        for line in String(cString: drec_world_map()).split(separator: "\n") {
             let parts = line.split(separator: " ", maxSplits: 3)
             guard parts.count >= 3, let x = Int(parts[1]), let y = Int(parts[2]) else { continue }
             outlines[String(parts[0])] = Outline(

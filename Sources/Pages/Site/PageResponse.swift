@@ -1,3 +1,4 @@
+import CPageFiles
 import Gateway
 import HTTPTypes
 import Hummingbird
@@ -74,7 +75,8 @@ enum PageResponse {
     }
 
     // The same as long as the process runs.
-    private static let picture = Tagged(PackageResources.share_png)
+    private static let picture: Tagged = Tagged(
+        Array(UnsafeBufferPointer(start: drec_share_picture(), count: drec_share_picture_size())))
     private static let style = Tagged(Stylesheet.bytes)
     private static let verifierPages = Dictionary(
         uniqueKeysWithValues: Language.all.map { ($0.code, Tagged(VerifierPage.bytes(in: $0))) })

@@ -1,3 +1,4 @@
+import CCountries
 import Foundation
 
 /// A country of ISO 3166-1: what people call it, and where it lies.
@@ -17,7 +18,7 @@ package struct Country: Sendable {
 
     /// All countries, by their codes.
     package static let all: [Country] = String(
-        decoding: PackageResources.countries_txt, as: UTF8.self
+        cString: drec_countries()
     ).split(separator: "\n").compactMap { line in
         let parts = line.split(separator: " ", maxSplits: 6)
         guard parts.count == 7, let code = CountryCode(parts[0]) else { return nil }
@@ -43,9 +44,7 @@ package struct Country: Sendable {
     private static let byForeignKey: [String: Country] = {
         let countries = Dictionary(uniqueKeysWithValues: all.map { ("\($0.code)", $0) })
         var table: [String: Country] = [:]
-        for line in String(decoding: PackageResources.foreign_names_txt, as: UTF8.self)
-            .split(separator: "\n")
-        {
+        for line in String(cString: drec_foreign_country_names()).split(separator: "\n") {
             for name in line.dropFirst(4).split(separator: "|") {
                 table[key(String(name))] = countries[String(line.prefix(3))]
             }
