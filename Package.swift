@@ -10,7 +10,6 @@ let house: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
 ]
 
-let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let protobuf = Target.Dependency.product(name: "SwiftProtobuf", package: "swift-protobuf")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics")
@@ -21,8 +20,6 @@ let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
-let x509 = Target.Dependency.product(name: "X509", package: "swift-certificates")
-let asn1 = Target.Dependency.product(name: "SwiftASN1", package: "swift-asn1")
 let nioHTTPTypes = Target.Dependency.product(name: "NIOHTTPTypes", package: "swift-nio-extras")
 let httpTypes = Target.Dependency.product(name: "HTTPTypes", package: "swift-http-types")
 let hummingbirdTesting = Target.Dependency.product(
@@ -41,8 +38,6 @@ let package = Package(
     // Exact versions: all members of a network run the same code from the same commit, and the
     // canonical bytes of transactions and blocks rest on swift-protobuf's serializer.
     dependencies: [
-        // SHA-256.
-        .package(url: "https://github.com/apple/swift-crypto.git", exact: "4.5.2"),
         // The public formats.
         .package(url: "https://github.com/apple/swift-protobuf.git", exact: "1.39.0"),
         // Structured logs.
@@ -70,10 +65,6 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-nio-extras.git", exact: "1.35.2"),
         // Peers' connections: TLS 1.3 with keys of our own.
         .package(url: "https://github.com/apple/swift-nio-ssl.git", exact: "2.37.6"),
-        // The certificate around a node's TLS key, made when it starts.
-        .package(url: "https://github.com/apple/swift-certificates.git", exact: "1.21.1"),
-        // That certificate's bytes (DER).
-        .package(url: "https://github.com/apple/swift-asn1.git", exact: "1.7.4"),
         // Methods, statuses and fields of HTTP.
         .package(url: "https://github.com/apple/swift-http-types.git", exact: "1.8.0"),
         // Names of files, as the package below takes them.
@@ -85,8 +76,11 @@ let package = Package(
 
         // Used only through the packages above; see the target IndirectPackages.
         .package(url: "https://github.com/apple/swift-algorithms.git", exact: "1.2.1"),
+        .package(url: "https://github.com/apple/swift-asn1.git", exact: "1.7.4"),
         .package(url: "https://github.com/apple/swift-async-algorithms.git", exact: "1.1.4"),
         .package(url: "https://github.com/apple/swift-atomics.git", exact: "1.3.0"),
+        .package(url: "https://github.com/apple/swift-certificates.git", exact: "1.21.1"),
+        .package(url: "https://github.com/apple/swift-crypto.git", exact: "4.5.2"),
         .package(url: "https://github.com/apple/swift-distributed-tracing.git", exact: "1.7.3"),
         .package(url: "https://github.com/apple/swift-http-structured-headers.git", exact: "1.7.0"),
         .package(url: "https://github.com/apple/swift-nio-http2.git", exact: "1.46.0"),
@@ -97,6 +91,9 @@ let package = Package(
     targets: [
         .systemLibrary(
             name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
+        // Hashes, and the certificate around a node's TLS key.
+        .systemLibrary(
+            name: "CLibcrypto", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
         // QR codes of printed statements.
         .systemLibrary(
             name: "CQRCode", pkgConfig: "libqrencode", providers: [.apt(["libqrencode-dev"])]),
@@ -118,6 +115,9 @@ let package = Package(
                 .product(name: "Algorithms", package: "swift-algorithms"),
                 .product(name: "AsyncAlgorithms", package: "swift-async-algorithms"),
                 .product(name: "Atomics", package: "swift-atomics"),
+                .product(name: "SwiftASN1", package: "swift-asn1"),
+                .product(name: "X509", package: "swift-certificates"),
+                .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "Tracing", package: "swift-distributed-tracing"),
                 .product(
                     name: "RawStructuredFieldValues", package: "swift-http-structured-headers"),
@@ -141,7 +141,8 @@ let package = Package(
         // The tables of countries, as data in the program.
         .target(name: "CCountries"),
         .target(
-            name: "Primitives", dependencies: ["CCountries", "CSodium", "Wire", crypto, protobuf],
+            name: "Primitives",
+            dependencies: ["CCountries", "CLibcrypto", "CSodium", "Wire", protobuf],
             exclude: [
                 "Countries/make-countries.py", "Countries/make-foreign-names.py",
                 "Countries/LICENSE.unicode", "Countries/countries.txt",
@@ -191,7 +192,7 @@ let package = Package(
         .target(
             name: "Peering",
             dependencies: [
-                "Primitives", nioCore, nioPosix, nioSSL, x509, asn1, lifecycle, logging, metrics,
+                "Primitives", "CLibcrypto", nioCore, nioPosix, nioSSL, lifecycle, logging, metrics,
                 .product(name: "NIOFoundationCompat", package: "swift-nio"),
                 .product(name: "NIOTLS", package: "swift-nio"),
             ], swiftSettings: house),
@@ -260,7 +261,7 @@ let package = Package(
         .target(
             name: "Connectors",
             dependencies: [
-                "Primitives", "Intake", "Outbound", crypto, nioCore, nioHTTP1, nioSSL,
+                "Primitives", "Intake", "Outbound", nioCore, nioHTTP1, nioSSL,
                 .product(name: "NIOHTTPCompression", package: "swift-nio-extras"),
                 .product(name: "AsyncHTTPClient", package: "async-http-client"),
             ], resources: [.embedInCode("connectors.json")], swiftSettings: house),
@@ -294,7 +295,7 @@ let package = Package(
                 "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
                 "Workflows", "Claims",
                 "Markup",
-                "MarketViews", "CPhotos", "CSodium", "CZxcvbn", crypto, grdb, hummingbird,
+                "MarketViews", "CPhotos", "CSodium", "CZxcvbn", grdb, hummingbird,
                 httpTypes, lifecycle, logging,
                 nioCore,
                 nioPosix, protobuf, subprocess, system, "Inboxes", "Gzip",
@@ -304,7 +305,7 @@ let package = Package(
             name: "Archive",
             dependencies: [
                 "Primitives", "Wire", "Merkle", "Ledger", "Catalogue", "Verifier", "API", "Client",
-                "Parquet", crypto, protobuf,
+                "Parquet", protobuf,
             ],
             resources: [
                 .embedInCode("SQL/duckdb.sql"), .embedInCode("SQL/spark.sql"),
@@ -321,7 +322,7 @@ let package = Package(
                 "Store",
                 "Registry", "Gateway", "Intake", "Client", "Workflows", "Peering", "Node", "API",
                 "Markup", "Claims",
-                "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite, crypto,
+                "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite,
                 hummingbird, httpTypes, lifecycle, logging, metrics, protobuf, nioCore, nioPosix,
                 nioSSL,
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -430,7 +431,7 @@ let package = Package(
             name: "VerifierTests",
             dependencies: [
                 "Verifier", "Merkle", "Primitives", "Wire", "Ledger", "Catalogue", "Replica",
-                "Store", "SampleNetworks", "Mutations", protobuf, crypto,
+                "Store", "SampleNetworks", "Mutations", "CSodium", protobuf,
             ], swiftSettings: house),
         .testTarget(
             name: "ConnectorsTests",
@@ -445,8 +446,7 @@ let package = Package(
         .testTarget(
             name: "PeeringTests",
             dependencies: [
-                "Peering", "Primitives", nioCore, nioPosix, nioSSL, x509, asn1, lifecycle,
-                logging,
+                "Peering", "Primitives", nioCore, nioPosix, nioSSL, lifecycle, logging,
             ], swiftSettings: house),
         .testTarget(
             name: "NodeTests",

@@ -12,7 +12,7 @@ FROM ${BUILD_IMAGE} AS program
 # hadolint ignore=DL3008
 RUN apt-get update -q \
     && apt-get install -q -y --no-install-recommends \
-        libsodium-dev libsqlite3-dev libqrencode-dev libminizip-dev libexpat1-dev \
+        libsodium-dev libssl-dev libsqlite3-dev libqrencode-dev libminizip-dev libexpat1-dev \
         libzxcvbn-dev libturbojpeg0-dev libexif-dev pkg-config build-essential debhelper python3 \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source

@@ -48,7 +48,7 @@ missing_commands() {
 missing_libraries() {
     local pair
     missing_commands pkg-config:pkg-config git:git
-    for pair in libsodium:libsodium-dev sqlite3:libsqlite3-dev libqrencode:libqrencode-dev \
+    for pair in libsodium:libsodium-dev libcrypto:libssl-dev sqlite3:libsqlite3-dev libqrencode:libqrencode-dev \
         minizip:libminizip-dev expat:libexpat1-dev libturbojpeg:libturbojpeg0-dev libexif:libexif-dev; do
         pkg-config --exists "${pair%:*}" 2>/dev/null || echo "${pair#*:}"
     done

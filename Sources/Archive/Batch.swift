@@ -1,4 +1,3 @@
-import Crypto
 import Parquet
 import Primitives
 import Wire
@@ -8,7 +7,7 @@ final class Batch {
     enum Mode { case write, compare }
 
     private final class Output {
-        var hash: SHA256 = SHA256()
+        var hash: SHA256Hasher = SHA256Hasher()
         var draft: Draft?
     }
 
@@ -49,7 +48,7 @@ final class Batch {
             try withWriter(of: table) { try $0.finish() }
             let file: Manifest.File = Manifest.File(
                 table: table.name, first: first, end: end, rows: writer.rowCount,
-                sha256: Array(output.hash.finalize()).hex)
+                sha256: output.hash.finalize().hex)
             return (file, output.draft)
         }
     }
@@ -63,7 +62,7 @@ final class Batch {
             let writer: ParquetWriter = try ParquetWriter(
                 table.columns, matching: mode == .compare ? folder.reader(table, first: first) : nil
             ) { bytes in
-                output.hash.update(data: bytes)
+                output.hash.update(bytes)
                 try output.draft?.write(bytes)
             }
             files[table.name] = (writer, output)

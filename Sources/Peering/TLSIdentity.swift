@@ -1,10 +1,7 @@
-import Foundation
 import NIOCore
 import NIOSSL
 import Primitives
-import SwiftASN1
 import Synchronization
-import X509
 
 /// The node's certificate, made of its key when it starts, and the TLS settings around it.
 ///
@@ -23,8 +20,6 @@ final class TLSIdentity: Sendable {
     private static let publicKeyPrefix: [UInt8] = [
         0x30, 0x2A, 0x30, 0x05, 0x06, 0x03, 0x2B, 0x65, 0x70, 0x03, 0x21, 0x00,
     ]
-    /// 2000-01-01, and 9999-12-31T23:59:59Z, which means no end (RFC 5280 §4.1.2.5).
-    private static let validity = (first: 946_684_800.0, last: 253_402_300_799.0)
 
     let client: NIOSSLContext
     let server: NIOSSLContext
@@ -56,21 +51,9 @@ final class TLSIdentity: Sendable {
     private static func certificate(
         of key: SigningKey, _ program: String
     ) throws -> NIOSSLCertificate {
-        let secret = try Certificate.PrivateKey(derBytes: privateKeyPrefix + key.seed)
-        let name = try DistinguishedName {
-            CommonName(key.publicKey.hex)
-            if !program.isEmpty { OrganizationName(program) }
-        }
-        let certificate = try Certificate(
-            version: .v3, serialNumber: .init(1 as UInt8), publicKey: secret.publicKey,
-            notValidBefore: Date(timeIntervalSince1970: validity.first),
-            notValidAfter: Date(timeIntervalSince1970: validity.last),
-            issuer: name, subject: name, signatureAlgorithm: .ed25519,
-            extensions: try .init { Critical(BasicConstraints.notCertificateAuthority) },
-            issuerPrivateKey: secret)
-        var serializer = DER.Serializer()
-        try certificate.serialize(into: &serializer)
-        return try NIOSSLCertificate(bytes: serializer.serializedBytes, format: .der)
+        var certificate: PeerCertificate = PeerCertificate(commonName: key.publicKey.hex)
+        certificate.organization = program
+        return try NIOSSLCertificate(bytes: certificate.signed(by: key), format: .der)
     }
 
     private static func restrict(
@@ -122,17 +105,12 @@ final class TLSIdentity: Sendable {
         }
     }
 
-    /// Nil where it says nothing, as those of older programs.
+    /// Returns nil if the certificate names no program, as in older releases.
     private static func program(of certificate: NIOSSLCertificate) -> String? {
         guard let bytes = try? certificate.toDERBytes(), bytes.count <= 2_048,
-            let subject = try? Certificate(derEncoded: bytes).subject
+            let text = PeerCertificate.organization(in: bytes), text.utf8.count <= 64
         else { return nil }
-        for part in subject.flatMap({ Array($0) })
-        where part.type == .RDNAttributeType.organizationName {
-            let text = part.value.description
-            return text.utf8.count <= 64 ? text : nil
-        }
-        return nil
+        return text
     }
 
     private static func key(of certificate: NIOSSLCertificate) -> PublicKey? {

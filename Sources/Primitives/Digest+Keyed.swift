@@ -1,9 +1,8 @@
-import Crypto
+import CLibcrypto
 
 extension Digest {
-    /// HMAC-SHA256 (RFC 2104) of some bytes: what only those who have the key can make.
+    /// Computes HMAC-SHA256 (RFC 2104), which only holders of the key can do.
     package static func keyed(_ key: [UInt8], over bytes: [UInt8]) -> Digest {
-        HMAC<SHA256>.authenticationCode(for: bytes, using: SymmetricKey(data: key))
-            .withUnsafeBytes { Digest(loading: $0) }
+        Libcrypto.hmac(EVP_sha256(), key: key, over: bytes).withUnsafeBytes { Digest(loading: $0) }
     }
 }

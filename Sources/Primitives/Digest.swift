@@ -1,4 +1,3 @@
-import Crypto
 package import Foundation
 
 /// A SHA-256 value: 32 bytes, compared and ordered as the big-endian number that they spell.
@@ -127,9 +126,9 @@ extension Digest: CustomStringConvertible {
 extension Digest {
     /// SHA-256 of a buffer (FIPS 180-4).
     package static func sha256(_ buffer: UnsafeRawBufferPointer) -> Digest {
-        var hasher = SHA256()
-        hasher.update(bufferPointer: buffer)
-        return hasher.finalize().withUnsafeBytes { Digest(loading: $0) }
+        var hasher: SHA256Hasher = SHA256Hasher()
+        hasher.update(buffer: buffer)
+        return hasher.finalize()
     }
 
     /// SHA-256 of some bytes.
@@ -145,9 +144,9 @@ extension Digest {
     /// SHA-256 of `0x00 ‖ tag ‖ 0x00 ‖ payload`: every hash of a structure names its kind, so that
     /// no hash of one kind is ever that of another.
     package static func tagged(_ tag: HashTag, _ payload: [UInt8]) -> Digest {
-        var hasher = SHA256()
-        tag.prefix.withUnsafeBytes { hasher.update(bufferPointer: $0) }
-        payload.withUnsafeBytes { hasher.update(bufferPointer: $0) }
-        return hasher.finalize().withUnsafeBytes { Digest(loading: $0) }
+        var hasher: SHA256Hasher = SHA256Hasher()
+        tag.prefix.withUnsafeBytes { hasher.update(buffer: $0) }
+        payload.withUnsafeBytes { hasher.update(buffer: $0) }
+        return hasher.finalize()
     }
 }

@@ -4,8 +4,7 @@ import PackageDescription
 // Coverage-guided fuzzing of everything that decodes bytes from outside; see the script `run`.
 //
 // A package of its own, because each target is compiled with libFuzzer's instrumentation. `package`
-// access does not cross packages, so the sources are the product's own, by links. Crypto is a
-// stand-in with the same SHA-256 over libsodium: swift-crypto takes minutes to compile.
+// access does not cross packages, so the sources are the product's own, by links.
 let fuzzed: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("InternalImportsByDefault"),
@@ -24,7 +23,7 @@ let package = Package(
         .systemLibrary(name: "CSodium", path: "Sources/CSodium", pkgConfig: "libsodium"),
         .systemLibrary(name: "CMinizip", path: "Sources/CMinizip", pkgConfig: "minizip"),
         .systemLibrary(name: "CExpat", path: "Sources/CExpat", pkgConfig: "expat"),
-        .target(name: "Crypto", dependencies: ["CSodium"]),
+        .systemLibrary(name: "CLibcrypto", path: "Sources/CLibcrypto", pkgConfig: "libcrypto"),
         .target(
             name: "Wire", dependencies: [protobuf],
             exclude: [
@@ -34,7 +33,8 @@ let package = Package(
             ], swiftSettings: fuzzed),
         .target(name: "CCountries"),
         .target(
-            name: "Primitives", dependencies: ["CCountries", "CSodium", "Crypto", "Wire", protobuf],
+            name: "Primitives",
+            dependencies: ["CCountries", "CLibcrypto", "CSodium", "Wire", protobuf],
             exclude: [
                 "Countries/make-countries.py", "Countries/make-foreign-names.py",
                 "Countries/LICENSE.unicode", "Countries/countries.txt",

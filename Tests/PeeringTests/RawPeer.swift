@@ -4,10 +4,8 @@ import NIOPosix
 import NIOSSL
 import Peering
 import Primitives
-import SwiftASN1
 import Synchronization
 import Testing
-import X509
 
 /// A socket in a test's hands, with TLS of the test's choice or without.
 final class RawPeer: Sendable {
@@ -102,17 +100,11 @@ final class RawPeer: Sendable {
         _ key: SigningKey, _ validity: ClosedRange<Date>
     ) throws -> (NIOSSLCertificate, NIOSSLPrivateKey) {
         let prefix = try #require([UInt8](hex: "302e020100300506032b657004220420"))
-        let secret = try Certificate.PrivateKey(derBytes: prefix + key.seed)
-        let name = try DistinguishedName { CommonName("anything") }
-        let certificate = try Certificate(
-            version: .v3, serialNumber: .init(77 as UInt8), publicKey: secret.publicKey,
-            notValidBefore: validity.lowerBound, notValidAfter: validity.upperBound, issuer: name,
-            subject: name, signatureAlgorithm: .ed25519, extensions: .init([]),
-            issuerPrivateKey: secret)
-        var serializer = DER.Serializer()
-        try certificate.serialize(into: &serializer)
+        var certificate = PeerCertificate(commonName: "anything")
+        let first = Int(validity.lowerBound.timeIntervalSince1970)
+        certificate.validity = first...Int(validity.upperBound.timeIntervalSince1970)
         return (
-            try NIOSSLCertificate(bytes: serializer.serializedBytes, format: .der),
+            try NIOSSLCertificate(bytes: certificate.signed(by: key), format: .der),
             try NIOSSLPrivateKey(bytes: prefix + key.seed, format: .der)
         )
     }

@@ -29,7 +29,6 @@ struct ImportMatrix {
     /// module that declares a member.
     static let families: [String: Set<String>] = [
         "NIO": ["NIOCore", "NIOPosix", "NIOTLS", "NIOHTTP1", "NIOFoundationCompat"],
-        "X509": ["SwiftASN1"],
         "Hummingbird": ["HummingbirdCore", "HTTPTypes", "NIOCore", "NIOHTTPTypes", "Logging"],
         "Metrics": ["CoreMetrics"],
         // Whoever encodes or decodes a message of ours calls SwiftProtobuf's members.
@@ -45,6 +44,7 @@ struct ImportMatrix {
         let shells: Set = ["Store", "Registry", "Peering", "Gateway"]
         return ImportMatrix([
             Row("CSodium", level: 0, own: []),
+            Row("CLibcrypto", level: 0, own: []),
             Row("CQRCode", level: 0, own: []),
             Row("CZxcvbn", level: 0, own: []),
             Row("CMinizip", level: 0, own: []),
@@ -54,7 +54,7 @@ struct ImportMatrix {
             Row("Wire", level: 0, own: [], others: ["SwiftProtobuf"]),
             Row("CCountries", level: 0, own: []),
             Row("CPageFiles", level: 0, own: []),
-            Row("Primitives", level: 1, own: zero.union(["CCountries"]), others: ["Crypto"]),
+            Row("Primitives", level: 1, own: zero.union(["CCountries", "CLibcrypto"])),
             Row("CTranslations", level: 0, own: []),
             Row(
                 "Localization", level: 2, own: ["CTranslations", "Primitives"],
@@ -75,13 +75,12 @@ struct ImportMatrix {
             Row("Outbound", level: 0, own: [], others: ["NIO", "AsyncHTTPClient", "Glibc"]),
             Row(
                 "Connectors", level: 4, own: ["Primitives", "Intake", "Outbound"],
-                others: ["Crypto", "NIO", "NIOSSL", "NIOHTTPCompression", "AsyncHTTPClient"]),
+                others: ["NIO", "NIOSSL", "NIOHTTPCompression", "AsyncHTTPClient"]),
             Row("Inboxes", level: 4, own: ["Primitives", "Intake"]),
             Row("Gzip", level: 1, own: ["CMinizip"]),
             Row("Parquet", level: 2, own: ["Gzip"]),
             Row(
-                "Archive", level: 7, own: toThree.union(["Catalogue", "API", "Client", "Parquet"]),
-                others: ["Crypto"]),
+                "Archive", level: 7, own: toThree.union(["Catalogue", "API", "Client", "Parquet"])),
             Row("Replica", level: 4, own: toThree),
             // Describes what is in the ledger; knows no store, no node and no face.
             Row("Catalogue", level: 4, own: toOne.union(["Localization", "Ledger"])),
@@ -95,10 +94,10 @@ struct ImportMatrix {
                 // Mutex comes with the toolchain.
                 others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
             Row(
-                "Peering", level: 5, own: toOne,
+                "Peering", level: 5, own: toOne.union(["CLibcrypto"]),
                 // Mutex and atomics come with the toolchain.
                 others: [
-                    "NIO", "NIOSSL", "X509", "Logging", "ServiceLifecycle", "Metrics",
+                    "NIO", "NIOSSL", "Logging", "ServiceLifecycle", "Metrics",
                     "Synchronization",
                 ]),
             Row("Gateway", level: 5, own: toThree.union(["Catalogue"])),
@@ -154,7 +153,7 @@ struct ImportMatrix {
                 ],
                 // Mutex and atomics come with the toolchain.
                 others: [
-                    "Crypto", "GRDB", "Hummingbird", "NIO", "ServiceLifecycle", "Logging",
+                    "GRDB", "Hummingbird", "NIO", "ServiceLifecycle", "Logging",
                     "Synchronization", "Subprocess", "SystemPackage",
                 ]),
             Row(

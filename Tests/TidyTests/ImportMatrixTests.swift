@@ -43,7 +43,7 @@ import Testing
         "an import that the table allows is not found",
         arguments: [
             ("Ledger", "package import Merkle"), ("Ledger", "import SwiftProtobuf"),
-            ("Merkle", "import Foundation"), ("Primitives", "import Crypto"),
+            ("Merkle", "import Foundation"), ("Primitives", "import CLibcrypto"),
             ("Store", "import GRDB"), ("Peering", "import NIOCore"),
             ("API", "import HTTPTypes"), ("Commands", "import AsyncHTTPClient"),
             ("Merkle", "// import Ledger"), ("Merkle", #"let important = "import Ledger""#),

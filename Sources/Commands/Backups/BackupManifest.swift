@@ -1,5 +1,4 @@
 import Client
-import Crypto
 import Foundation
 import Primitives
 
@@ -71,14 +70,14 @@ enum BackupFile {
         do {
             let input = try FileHandle(forReadingFrom: URL(fileURLWithPath: source))
             let output = try target.map(create)
-            var hash = SHA256()
+            var hash: SHA256Hasher = SHA256Hasher()
             while let chunk = try input.read(upToCount: 1 << 20), !chunk.isEmpty {
-                hash.update(data: chunk)
+                hash.update(chunk)
                 try output?.write(contentsOf: chunk)
             }
             try output?.synchronize()
             if let target { try DurableFile.keepName(of: target) }
-            return Array(hash.finalize()).hex
+            return hash.finalize().hex
         } catch {
             let work = target.map { "copy \(source) to \($0)" } ?? "read \(source)"
             throw ClientFailure.failed("cannot \(work): \(SystemReason.of(error))")

@@ -1,4 +1,3 @@
-import Crypto
 import Foundation
 import Intake
 import Primitives
@@ -60,7 +59,7 @@ struct Placeholders {
         guard !text.hasControls, format != .number || VendorJSON.isNumber(text) else {
             throw Self.invalid(name)
         }
-        return format == .sha256 ? Array(SHA256.hash(data: Array(text.utf8))).hex : text
+        return format == .sha256 ? Digest.sha256(Array(text.utf8)).hex : text
     }
 
     private static func invalid(_ name: String) -> VendorFailure {

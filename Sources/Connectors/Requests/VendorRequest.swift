@@ -1,11 +1,11 @@
 import AsyncHTTPClient
-import Crypto
 import Foundation
 import NIOCore
 import NIOHTTP1
 import NIOHTTPCompression
 import NIOSSL
 import Outbound
+import Primitives
 
 /// One request to a vendor, bounded in its destination, time and size.
 struct VendorRequest: Sendable {
@@ -32,14 +32,13 @@ struct VendorRequest: Sendable {
     private var method: HTTPMethod { body == nil ? .GET : .POST }
 
     mutating func signForSolis(keyID: String, secret: String, at now: Date) {
-        let digest: String = Data(Insecure.MD5.hash(data: Array((body ?? "").utf8)))
+        let digest: String = Data(LegacyHash.md5(Array((body ?? "").utf8)))
             .base64EncodedString()
         let date: String = DateFormatter.http.string(from: now)
         let lines: [String] = [method.rawValue, digest, "application/json", date, target]
         let signature: Data = Data(
-            HMAC<Insecure.SHA1>.authenticationCode(
-                for: Array(lines.joined(separator: "\n").utf8),
-                using: SymmetricKey(data: Array(secret.utf8))))
+            LegacyHash.keyedSHA1(
+                Array(secret.utf8), over: Array(lines.joined(separator: "\n").utf8)))
         headers.replaceOrAdd(name: "Content-MD5", value: digest)
         headers.replaceOrAdd(name: "Date", value: date)
         headers.replaceOrAdd(

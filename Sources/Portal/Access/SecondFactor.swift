@@ -1,5 +1,5 @@
-import Crypto
 import Foundation
+import Primitives
 
 /// Codes of an authenticator app: RFC 6238 with SHA-1, six digits and half a minute, which is what
 /// all of them know.
@@ -9,8 +9,7 @@ enum SecondFactor {
 
     static func code(_ secret: [UInt8], step: UInt64) -> String {
         let bytes = withUnsafeBytes(of: step.bigEndian) { Array($0) }
-        let mac = Array(
-            HMAC<Insecure.SHA1>.authenticationCode(for: bytes, using: SymmetricKey(data: secret)))
+        let mac: [UInt8] = LegacyHash.keyedSHA1(secret, over: bytes)
         let offset = Int((mac.last ?? 0) & 0x0F)
         let number = mac[offset..<offset + 4].reduce(UInt32(0)) { $0 << 8 | UInt32($1) }
         let digits = String((number & 0x7FFF_FFFF) % 1_000_000)

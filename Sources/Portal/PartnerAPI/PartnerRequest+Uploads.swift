@@ -1,5 +1,4 @@
 import Client
-import Crypto
 import Foundation
 import HTTPTypes
 import Hummingbird
@@ -61,7 +60,8 @@ extension PartnerRequest {
         let handle = try UploadFiles.create(path)
         defer { try? handle.close() }
         let limit = isJSON ? PartnerRequest.jsonLimit : Upload.byteLimit
-        var (size, hash) = (0, SHA256())
+        var size: Int = 0
+        var hash: SHA256Hasher = SHA256Hasher()
         for try await buffer in http.body {
             size += buffer.readableBytes
             guard size <= limit else {
@@ -71,12 +71,12 @@ extension PartnerRequest {
                         ? "JSON can be at most 16 MB. Send larger tables as CSV."
                         : "A file can be at most 100 MB.")
             }
-            hash.update(data: buffer.readableBytesView)
+            buffer.withUnsafeReadableBytes { hash.update(buffer: $0) }
             try handle.write(contentsOf: buffer.readableBytesView)
         }
         guard isJSON else {
             guard size > 0 else { throw PartnerProblem(.badRequest, "The body is empty.") }
-            return Array(hash.finalize())
+            return hash.finalize().bytes
         }
         do {
             return try await jobs.reader.convertJSON(at: path, size: size, for: account)
