@@ -22,7 +22,10 @@ package struct AddressRange: Equatable, Sendable {
         let other = AddressRange.mapped(address?.octets ?? [])
         guard other.count == octets.count else { return false }
         return (0..<prefixLength).allSatisfy { bit in
-            (octets[bit / 8] ^ other[bit / 8]) & (0x80 >> UInt8(bit % 8)) == 0
+            // As one expression, this takes the compiler many seconds.
+            let mask: UInt8 = 0x80 >> UInt8(bit % 8)
+            let difference: UInt8 = octets[bit / 8] ^ other[bit / 8]
+            return difference & mask == 0
         }
     }
 
