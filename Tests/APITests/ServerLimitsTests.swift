@@ -73,6 +73,21 @@ import Testing
         }
     }
 
+    @Test func `a client that is still downloading is not idle`() async throws {
+        var gateway = SampleGateway()
+        gateway.bytes = [UInt8](repeating: 7, count: 4 * 1_024 * 1_024)
+        let path = "/v1/transactions/\(SampleRecords.digest(0x10))/bytes"
+        try await serving(gateway: gateway) {
+            $0.idleSeconds = 3
+        } _: { port in
+            let connection = try Connection(port: port, buffer: 16 * 1_024)
+            connection.send("GET \(path) HTTP/1.1\r\nHost: a\r\n\r\n")
+            // The count is returned when the connection is closed as idle, after the download.
+            let count = await connection.countSlowly(pausing: 200, forSeconds: 6)
+            #expect(count ?? 0 > 4 * 1_024 * 1_024)
+        }
+    }
+
     @Test func `where there is no room, whoever kept the node waiting longest gives way`()
         async throws
     {

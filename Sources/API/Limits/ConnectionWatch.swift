@@ -4,8 +4,8 @@ import Synchronization
 
 /// Watches one connection: a client that sends or takes too slowly is let go.
 ///
-/// The server's own idle timeout counts any byte as a sign of life; this one wants a whole head, a
-/// whole request and an answer that moves.
+/// It replaces the server library's idle timeout, which counts any byte as a sign of life, and
+/// which starts when a response is queued and so would cut off a slow download.
 final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPRequestPart
     typealias InboundOut = HTTPRequestPart
@@ -20,6 +20,8 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     private var looks: RepeatedTask?
     private var openedAt = NIODeadline.now()
     private var hasSentHead = false
+    /// The last time that a part of a request came, or that a response ended or was still buffered.
+    private var activeAt: NIODeadline = .now()
     /// When the head came of a request that is not complete.
     private var receivingSince: NIODeadline?
     /// Requests whose head came and that are not answered. A refusal may come before the rest of
@@ -60,6 +62,7 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     private func begin(_ context: ChannelHandlerContext) {
         guard connection == nil else { return }
         openedAt = .now()
+        activeAt = openedAt
         taken = (0, openedAt)
         connection = table.admit(context.channel, at: openedAt.uptimeNanoseconds)
         guard connection != nil else { return context.close(promise: nil) }
@@ -101,10 +104,11 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     private var isClientsTurn: Bool { receivingSince != nil || unanswered == 0 }
 
     private func pass(_ part: HTTPRequestPart, _ context: ChannelHandlerContext) {
+        activeAt = .now()
         switch part {
         case .head:
             hasSentHead = true
-            receivingSince = .now()
+            receivingSince = activeAt
             unanswered += 1
         case .body: break
         case .end:
@@ -145,6 +149,7 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
             promise.futureResult.whenComplete { _ in table.release(count, connection) }
             context.write(data, promise: promise)
         case .end:
+            activeAt = .now()
             unanswered = max(0, unanswered - 1)
             if isClientsTurn { wait(true) }
             let promise = promise ?? context.eventLoop.makePromise()
@@ -210,21 +215,23 @@ final class ConnectionWatch: ChannelDuplexHandler, RemovableChannelHandler {
     private func look(_ context: ChannelHandlerContext) {
         let now = NIODeadline.now()
         let limits = table.limits
+        let waiting: Int =
+            (try? context.channel.syncOptions?.getOption(ChannelOptions.bufferedWritableBytes)) ?? 0
+        if waiting > 0 { activeAt = now }
+        let isIdle: Bool = isClientsTurn && now - activeAt >= .seconds(limits.idleSeconds)
         let isLate =
             !hasSentHead && now - openedAt >= .seconds(limits.headSeconds)
             || receivingSince.map { now - $0 >= .seconds(limits.requestSeconds) } ?? false
             || stopsAt.map { now >= $0 } ?? false
-        if isStalled(context, now) {
+        if isStalled(waiting: waiting, now) {
             connection?.breakOff()
-        } else if isLate {
+        } else if isIdle || isLate {
             context.close(promise: nil)
         }
     }
 
     /// Whether an answer waits for the client and it takes nothing of it.
-    private func isStalled(_ context: ChannelHandlerContext, _ now: NIODeadline) -> Bool {
-        let waiting =
-            (try? context.channel.syncOptions?.getOption(ChannelOptions.bufferedWritableBytes)) ?? 0
+    private func isStalled(waiting: Int, _ now: NIODeadline) -> Bool {
         let bytes = written - Int64(waiting)
         guard waiting > 0, bytes <= taken.bytes else {
             taken = (bytes, now)

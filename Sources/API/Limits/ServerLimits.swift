@@ -5,7 +5,7 @@ import NIOCore
 
 /// How much one port of a node takes on, and how long it waits for a client.
 package struct ServerLimits: Equatable, Sendable {
-    /// Seconds for which a connection may be silent between two requests.
+    /// Seconds for which a connection may be silent once its last response is sent.
     package var idleSeconds: Int64 = 60
     /// Seconds until a new connection must have sent the head of its first request.
     package var headSeconds: Int64 = 20
@@ -78,11 +78,11 @@ package struct ServerLimits: Equatable, Sendable {
     ) -> HTTP1Channel.Configuration {
         let logger = Logger(label: ServerLimits.serverName)
         return HTTP1Channel.Configuration(
-            // The library's handler for idleness and a graceful stop has to see what is ready too,
-            // and its own one stands behind all of these.
+            // The library's handler for a graceful stop has to see ready responses too, and its
+            // own instance comes after all of these.
             additionalChannelHandlers: [
                 ConnectionWatch(table),
-                HTTPConnectionStateHandler(idleTimeout: .seconds(idleSeconds), logger: logger),
+                HTTPConnectionStateHandler(logger: logger),
                 ReadyHandler(responder),
             ],
             httpDecoderConfiguration: .init(
