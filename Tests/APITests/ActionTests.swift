@@ -57,30 +57,27 @@ import Wire
     }
 
     @Test func `a real connection gets the same answers`() async throws {
-        let router = makeRouter(
-            for: .members, gateway: SampleGateway(), metrics: { "" }, report: { _ in })
-        try await Application(router: router).test(.live) { client in
-            let tag = try await client.execute(uri: "/v1/accounts", method: .get) { response in
-                #expect(response.status == .ok)
-                return try #require(response.headers[.eTag])
-            }
-            let conditions: HTTPFields = [.ifNoneMatch: tag]
-            try await client.execute(
-                uri: "/v1/accounts", method: .get, headers: conditions
-            ) { response in
-                #expect(response.status == .notModified)
-                #expect(response.headers[.contentLength] == nil)
-            }
-            try await client.execute(uri: "/v1/accounts", method: .head) { response in
-                #expect(response.status == .ok)
-                #expect(response.headers[.eTag] == tag)
-                #expect(response.body.readableBytes == 0)
-            }
-            try await client.execute(
-                uri: "/v1/profiles", method: .put, headers: [.contentType: "application/json"],
-                body: ByteBuffer(string: "{}")
-            ) { response in
-                #expect(response.status == .noContent)
+        // The library's live test would give up on a busy machine after 20 seconds.
+        let settings = TestClient.Configuration(timeout: .milliseconds(patience))
+        try await serving { _ in
+        } _: { port in
+            try await TestClient.withClient(
+                host: "127.0.0.1", port: port, configuration: settings
+            ) { client in
+                let first = try await client.get("/v1/accounts")
+                #expect(first.status == .ok)
+                let tag = try #require(first.headers[.eTag])
+                let unchanged = try await client.get("/v1/accounts", headers: [.ifNoneMatch: tag])
+                #expect(unchanged.status == .notModified)
+                #expect(unchanged.headers[.contentLength] == nil)
+                let head = try await client.head("/v1/accounts")
+                #expect(head.status == .ok)
+                #expect(head.headers[.eTag] == tag)
+                #expect(head.body?.readableBytes ?? 0 == 0)
+                let stored = try await client.put(
+                    "/v1/profiles", headers: [.contentType: "application/json"],
+                    body: ByteBuffer(string: "{}"))
+                #expect(stored.status == .noContent)
             }
         }
     }

@@ -1,4 +1,3 @@
-import Dispatch
 import Foundation
 import Glibc
 import Synchronization
@@ -49,28 +48,43 @@ final class Connection: Sendable {
     /// What comes next: text, nothing where the other side has closed, nil where it is silent.
     func receive(withinMilliseconds limit: Int) async -> String? {
         await waiting { descriptor in
-            var poll = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
-            guard Glibc.poll(&poll, 1, Int32(limit)) > 0 else { return nil }
-            var bytes = [UInt8](repeating: 0, count: 65_536)
-            let count = recv(descriptor, &bytes, bytes.count, 0)
-            return String(decoding: bytes.prefix(max(0, count)), as: UTF8.self)
+            Self.nextChunk(descriptor, within: limit).map { String(decoding: $0, as: UTF8.self) }
+        }
+    }
+
+    /// Returns everything until the other side closes, or nil if it falls silent.
+    func rest() async -> String? {
+        await waiting { descriptor in
+            var all: [UInt8] = []
+            while let chunk = Self.nextChunk(descriptor) {
+                guard !chunk.isEmpty else { return String(decoding: all, as: UTF8.self) }
+                all += chunk
+            }
+            return nil
+        }
+    }
+
+    /// Returns at least `count` bytes, or fewer if the other side closes.
+    func receive(bytes count: Int) async -> String {
+        await waiting { descriptor in
+            var all: [UInt8] = []
+            while all.count < count, let chunk = Self.nextChunk(descriptor), !chunk.isEmpty {
+                all += chunk
+            }
+            return String(decoding: all, as: UTF8.self)
         }
     }
 
     /// The number of bytes that come until the other side closes, taken with a pause after each
     /// piece for so many seconds; nil where the other side falls silent.
     func countSlowly(pausing milliseconds: UInt32, forSeconds seconds: Int) async -> Int? {
-        // On a thread of its own, whatever keeps the others busy.
         await waiting { descriptor in
-            var bytes = [UInt8](repeating: 0, count: 65_536)
             let end = ContinuousClock.now + .seconds(seconds)
             var all = 0
             while true {
-                var poll = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
-                guard Glibc.poll(&poll, 1, Int32(patience)) > 0 else { return nil }
-                let count = recv(descriptor, &bytes, bytes.count, 0)
-                guard count > 0 else { return all }
-                all += count
+                guard let chunk = Self.nextChunk(descriptor) else { return nil }
+                guard !chunk.isEmpty else { return all }
+                all += chunk.count
                 if ContinuousClock.now < end { usleep(1_000 * milliseconds) }
             }
         }
@@ -80,14 +94,10 @@ final class Connection: Sendable {
     /// first answer.
     func keepsAnswering(_ request: String, forSeconds seconds: Int) async -> Bool {
         await waiting { descriptor in
-            var bytes = [UInt8](repeating: 0, count: 65_536)
             var end: ContinuousClock.Instant?
             while end.map({ ContinuousClock.now < $0 }) ?? true {
                 _ = Glibc.send(descriptor, request, request.utf8.count, Int32(MSG_NOSIGNAL))
-                var poll = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
-                guard Glibc.poll(&poll, 1, Int32(patience)) > 0,
-                    recv(descriptor, &bytes, bytes.count, 0) > 0
-                else { return false }
+                guard Self.nextChunk(descriptor)?.isEmpty == false else { return false }
                 end = end ?? .now + .seconds(seconds)
                 usleep(100_000)
             }
@@ -104,12 +114,22 @@ final class Connection: Sendable {
         }
     }
 
-    /// Waits off the threads that serve.
+    /// Blocks until bytes come. Returns none if the other side has closed, and nil if it is silent.
+    private static func nextChunk(_ descriptor: Int32, within limit: Int = patience) -> [UInt8]? {
+        var poll = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
+        guard Glibc.poll(&poll, 1, Int32(limit)) > 0 else { return nil }
+        return [UInt8](unsafeUninitializedCapacity: 65_536) { bytes, count in
+            count = max(0, recv(descriptor, bytes.baseAddress, bytes.count, 0))
+        }
+    }
+
+    /// Runs `body` on a new thread. Dispatch's queues share their threads with all other tests,
+    /// which would delay the client for longer than a server's timeout.
     private func waiting<Value: Sendable>(
         _ body: @escaping @Sendable (Int32) -> Value
     ) async -> Value {
         await withCheckedContinuation { continuation in
-            DispatchQueue.global().async { [self] in
+            Thread.detachNewThread { [self] in
                 continuation.resume(returning: body(descriptor))
             }
         }

@@ -62,9 +62,7 @@ import Wire
         }
         let (ids, last) = soFar.withLock { $0 }
         #expect(!ids.isEmpty && ids.count < expected.count)
-        // The other one may take its time too: other tests keep this one from reading on.
-        try await serving(gateway: CutOffTests.talkative) {
-            $0.stallSeconds = 3_600
+        try await serving(gateway: CutOffTests.talkative) { _ in
         } _: { port in
             let quick = try Connection(port: port)
             quick.send(CutOffTests.asking("/v1/events", "Last-Event-ID: \(last)\r\n"))

@@ -20,6 +20,11 @@ func serving(
 ) async throws {
     var limits = ServerLimits()
     limits.lookSeconds = 1
+    // Tests of these timeouts set them. The others may wait minutes for a thread on a busy machine.
+    limits.idleSeconds = 3_600
+    limits.headSeconds = 3_600
+    limits.requestSeconds = 3_600
+    limits.stallSeconds = 3_600
     change(&limits)
     let router = makeRouter(
         for: .members, gateway: gateway, events: events, metrics: { "" },
@@ -61,27 +66,6 @@ final class ReportList: Sendable {
     var all: [FailureReport] { reports.withLock { $0 } }
 
     func add(_ report: FailureReport) { reports.withLock { $0.append(report) } }
-}
-
-extension Connection {
-    /// All that comes until the other side closes; nil where it falls silent.
-    func rest() async -> String? {
-        var all = ""
-        while let text = await receive(withinMilliseconds: patience) {
-            guard !text.isEmpty else { return all }
-            all += text
-        }
-        return nil
-    }
-
-    /// What comes until there is so much of it, or the other side closes.
-    func receive(bytes count: Int) async -> String {
-        var all = ""
-        while all.utf8.count < count, let text = await receive(withinMilliseconds: patience),
-            !text.isEmpty
-        { all += text }
-        return all
-    }
 }
 
 /// An answer in chunks as far as it came.

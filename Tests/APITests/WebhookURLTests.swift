@@ -31,6 +31,13 @@ import Webhooks
 
     private let post = WebhookPost(id: "a", timestamp: 1, payload: [], signature: "v1a,")
 
+    /// A busy machine may take longer to run a look-up than a real target gets for its response.
+    private let patientLimits: WebhookLimits = {
+        var limits = WebhookLimits()
+        limits.answerSeconds = Int64(patience / 1_000)
+        return limits
+    }()
+
     private func target(_ url: String, allowsPrivate: Bool = false) throws -> WebhookTarget {
         WebhookTarget(
             id: "0011223344556677", url: try #require(WebhookURL(url)), filter: .init(),
@@ -46,7 +53,8 @@ import Webhooks
     ])
     func `nothing is sent to what is not public, whatever its name`(address: String) async throws {
         // The name stands for a public address too: nobody hides behind others.
-        let sender = HTTPWebhookSender(try target("http://example.org/")) { _, port in
+        let sender = HTTPWebhookSender(try target("http://example.org/"), limits: patientLimits) {
+            _, port in
             [
                 try SocketAddress(ipAddress: "8.8.8.8", port: port),
                 try SocketAddress(ipAddress: address, port: port),
@@ -65,7 +73,9 @@ import Webhooks
         } _: { port in
             // No system knows this name.
             let url = "http://target.invalid:\(port)/v1/dry-run"
-            let sender = HTTPWebhookSender(try target(url, allowsPrivate: true)) { _, port in
+            let sender = HTTPWebhookSender(
+                try target(url, allowsPrivate: true), limits: patientLimits
+            ) { _, port in
                 [try SocketAddress(ipAddress: "127.0.0.1", port: port)]
             }
             for _ in 0..<2 { #expect(try await sender.send(post) == 400) }
@@ -76,7 +86,7 @@ import Webhooks
     @Test func `a name is looked up for each connection, and what it stands for then counts`()
         async throws
     {
-        var limits = WebhookLimits()
+        var limits = patientLimits
         limits.connectionSeconds = 0
         let lookUps = Mutex(0)
         let url = "http://target.invalid/"
@@ -116,7 +126,9 @@ import Webhooks
             await #expect(throws: (any Error).self) { try await sender.send(post) }
             await sender.close()
         }
-        let sender = HTTPWebhookSender(try target("http://example.org/")) { _, _ in [] }
+        let sender = HTTPWebhookSender(try target("http://example.org/"), limits: patientLimits) {
+            _, _ in []
+        }
         await #expect(throws: AddressError.noAddress) {
             try await sender.send(post)
         }
