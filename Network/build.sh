@@ -7,16 +7,26 @@
 
 # Prints a line each minute, and errors in full. SwiftPM's whole output is in .build/build.log.
 build() {
-    local configuration=$1 flags=() log reporter status=0
+    local configuration=$1 flags=() library=$root/Network/StandardLibrary log reporter status=0
     shift
     if [ "$configuration" = debug ]; then
         # Line tables are enough for backtraces and profiles, and are quicker to write and to link.
-        flags=(-Xswiftc -gline-tables-only -Xcc -gline-tables-only)
+        flags=(-Xswiftc -gline-tables-only -Xcc -gline-tables-only -Xcxx -gline-tables-only)
         # One compiler process for each module does half the work of SwiftPM's batches, each of which reads
         # the whole module again. The code stays unoptimised. SwiftPM needs an object for each file, which the
         # compiler writes only if it is given threads.
         flags+=(-Xswiftc -whole-module-optimization -Xswiftc -disable-batch-mode
             -Xswiftc -no-emit-module-separately-wmo -Xswiftc -num-threads -Xswiftc 2)
+        # The compiler's checks of its own intermediate code remain in optimised builds. Editors make their
+        # own index.
+        flags+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
+            --disable-index-store)
+        # Each of BoringSSL's 280 files would spend half its time on the same C++ headers. As a module they
+        # are parsed once.
+        flags+=(-Xcxx -fmodules -Xcxx -fno-implicit-module-maps -Xcxx "-fmodules-cache-path=$root/.build/cxx-modules"
+            -Xcxx "-fmodule-map-file=$library/module.modulemap" -Xcxx "--include=$library/headers.h")
+        # The toolchain's linker is several times faster than the system's.
+        flags+=(-Xswiftc -use-ld=lld)
     fi
     mkdir -p -- "$root/.build"
     log=$root/.build/build.log
@@ -24,8 +34,10 @@ build() {
     report_progress "$log" &
     reporter=$!
     # SwiftPM passes the traits of packages on in a random order, and another order recompiles them and all
-    # their dependents. Deterministic hashing fixes the order. Huge pages save the compiler a tenth of its time.
-    run_interruptible env SWIFT_DETERMINISTIC_HASHING=1 GLIBC_TUNABLES=glibc.malloc.hugetlb=1 \
+    # their dependents. Deterministic hashing fixes the order. Huge pages save the compiler a tenth of its time,
+    # and a larger cache of freed memory some percent more.
+    run_interruptible env SWIFT_DETERMINISTIC_HASHING=1 \
+        GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=60000 \
         swift build -c "$configuration" "${flags[@]}" "$@" >"$log" 2>&1 || status=$?
     kill "$reporter" 2>/dev/null || true
     wait "$reporter" 2>/dev/null || true
