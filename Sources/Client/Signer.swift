@@ -135,7 +135,7 @@ package struct Signer: Sendable {
         var body = ProtoTransactionBody()
         body.account = account.rawValue
         body.network = Data(genesis.hash.bytes)
-        body.notAfter = SystemClock.now.rawValue + 3_600
+        body.notAfter = client.clock.now.rawValue + 3_600
         body.channel = channel
         return body
     }

@@ -34,7 +34,7 @@ package struct Business: Sendable {
 
     package var account: AccountID { signer.account }
     package var client: NodeClient { signer.client }
-    var now: Timestamp { SystemClock.now }
+    var now: Timestamp { client.clock.now }
 
     /// - Parameter text: nil for a field that was not sent; empty for one that was cleared.
     /// - Throws: ``InvalidRequest`` before anything is signed, ``UnreadableDocument``.

@@ -8,16 +8,12 @@ package import Primitives
 package struct Trading: Sendable {
     package let account: AccountID
     package let client: NodeClient
-    private let clock: @Sendable () -> Timestamp
+    
 
-    package init(
-        _ account: AccountID, _ client: NodeClient,
-        clock: @escaping @Sendable () -> Timestamp = { SystemClock.now }
-    ) {
+    package init(_ account: AccountID, _ client: NodeClient) {
         self.account = account
         self.client = client
-        self.clock = clock
-    }
+        }
 
-    package var now: Timestamp { clock() }
+    package var now: Timestamp { client.clock.now }
 }

@@ -41,7 +41,7 @@ extension NodeClient {
     package func profile(root: Digest, by key: SigningKey) async throws -> [UInt8]? {
         // Good for some minutes.
         let request = ProfileRequest(
-            root: root, time: SystemClock.now, network: try await network(), signedBy: key)
+            root: root, time: clock.now, network: try await network(), signedBy: key)
         let answer = try await send(
             .get, memberURL + MemberResource.profile(root), authorization: request.authorization)
         if answer.status == 404 { return nil }

@@ -7,6 +7,7 @@ package import Primitives
 package struct NodeClient: Sendable {
     package let publicURL: String
     package let memberURL: String
+    package let clock: WallClock
     let transport: any NodeTransport
     /// Receives progress messages for the terminal.
     let note: @Sendable (String) -> Void
@@ -14,20 +15,22 @@ package struct NodeClient: Sendable {
     /// - Parameter timeout: the longest wait for a response to start or to continue.
     package init(
         publicURL: String, memberURL: String, timeout: TimeAmount = .seconds(60),
-        note: @escaping @Sendable (String) -> Void = { _ in }
+        clock: WallClock = .system, note: @escaping @Sendable (String) -> Void = { _ in }
     ) {
         self.publicURL = publicURL
         self.memberURL = memberURL
+        self.clock = clock
         self.note = note
         transport = HTTPTransport(timeout: timeout)
     }
 
     /// A client of a node in this process. Its requests name the hosts `public` and `member`.
-    package init(transport: any NodeTransport) {
+    package init(transport: any NodeTransport, clock: WallClock = .system) {
         publicURL = "http://public"
         memberURL = "http://member"
         note = { _ in }
         self.transport = transport
+        self.clock = clock
     }
 
     /// The largest response that is read, in bytes.

@@ -52,7 +52,7 @@ final class CarryFile: Sendable {
         for one in state.withLock({ $0.store.pending }) where isWanted(one) {
             let end = try await client.end(of: one.transaction)
             if end == .final { change.carries.merge(one.carries) { $1 } }
-            if end != .unknown || one.until < SystemClock.now.rawValue {
+            if end != .unknown || one.until < client.clock.now.rawValue {
                 change.ended.insert(one.transaction)
             }
         }

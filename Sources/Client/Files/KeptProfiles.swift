@@ -34,10 +34,10 @@ package struct KeptProfiles {
     /// Writes the profiles down.
     ///
     /// - Parameter key: path of the key file that they are kept beside.
-    init(_ profiles: [Profile], beside key: String, network: Digest) throws {
+    init(_ profiles: [Profile], beside key: String, network: Digest, at now: Timestamp) throws {
         self.profiles = profiles
         self.network = network.hex
-        until = SystemClock.now.rawValue + LedgerLimits.validitySeconds
+        until = now.rawValue + LedgerLimits.validitySeconds
         path = key + KeptProfiles.suffix + (profiles.first?.root.hex.prefix(16) ?? "none")
         let file: CanonicalJSON = [
             "format": .string(KeptProfiles.format), "network": .string(self.network),
@@ -66,7 +66,8 @@ package struct KeptProfiles {
     ) async throws {
         guard !profiles.isEmpty else { return try await body(nil) }
         let kept = try KeptProfiles(
-            profiles, beside: signer.path, network: try await signer.genesis().hash)
+            profiles, beside: signer.path, network: try await signer.genesis().hash,
+            at: signer.client.clock.now)
         do {
             try await body(kept)
         } catch ClientFailure.refused(let reason) {
@@ -113,7 +114,7 @@ package struct KeptProfiles {
         if given > 0 {
             signer.client.note("\(given.counted("profile")) of an earlier run given to the node")
         }
-        let isOver = until < SystemClock.now.rawValue
+        let isOver = until < signer.client.clock.seconds
         if given == profiles.count || isOver { remove() }
     }
 }

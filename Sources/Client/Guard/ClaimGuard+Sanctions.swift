@@ -54,7 +54,7 @@ extension ClaimGuard {
                 .accountNotActive,
                 Phrase("The owner {account} is suspended.", ["account": "\(owner.id)"]))
         }
-        let now = SystemClock.now
+        let now = client.clock.now
         let listed = try await client.all(.attestors).filter {
             $0.bannedByEntry == nil && $0.until >= now
         }.map(\.account)
@@ -115,7 +115,7 @@ extension ClaimGuard {
     /// No route lists a project's devices, but a dry run names those that are attested. Either kind
     /// of reading may be the valid one, depending on when the device was registered.
     private func attested(among devices: [DeviceID]) async throws -> [DeviceID] {
-        let start = SystemClock.now.rawValue - 600
+        let start = client.clock.now.rawValue - 600
         let rows = devices.flatMap { device in
             [ProtoReadKind.history, .delta].map {
                 ReadRow(

@@ -24,7 +24,7 @@ struct PaymentEnergy {
     }
 
     func derive(_ file: inout PaymentFile, _ recorded: inout RecordedReads) async throws {
-        let now = SystemClock.now
+        let now = recorded.client.clock.now
         let byDevice = Dictionary(grouping: file.payments, by: \.device)
         let paid = try await paidDevices(byDevice, &recorded)
         for (id, payments) in byDevice {

@@ -85,7 +85,7 @@ extension NodeClient {
     package func evidenceToIssue(of owner: AccountID) async throws -> (
         attested: [V1.Verification], waiting: Int
     ) {
-        let quorum = try await policy(at: SystemClock.now)
+        let quorum = try await policy(at: clock.now)
         let entries = try await unissuedEvidence(of: owner)
         let attested = entries.filter {
             $0.standingAttestors.count >= Int(quorum.auditors) + Int(quorum.operators)

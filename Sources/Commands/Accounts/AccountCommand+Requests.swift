@@ -47,7 +47,7 @@ extension AccountCommand {
             registration?.keys = grants
             let file: RequestFile = RequestFile(
                 registration.map { .registerAccount($0) } ?? .changeKeys(.with { $0.add = grants }),
-                signedBy: key, for: to, network: network)
+                signedBy: key, for: to, network: network, at: node.client.clock.now)
             try NewFile.write(Array(file.text.utf8), to: out)
             node.answer(
                 ["file": .string(out), "fingerprint": .string(file.fingerprint)],

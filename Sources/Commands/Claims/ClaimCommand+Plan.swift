@@ -58,7 +58,8 @@ extension ClaimCommand {
                 throw ValidationError("--contribute: an amount, such as 500kWh")
             }
             let request: ClaimRequest = try ClaimRequest(
-                beneficiary: beneficiary, period: period.moments(), policy: chosenPolicy())
+                beneficiary: beneficiary, period: period.moments(), policy: chosenPolicy(),
+                at: node.client.clock.now)
             let (consumption, tables) = (try consumption(), try FactorTable.load(factors))
             try NewFile.makePrivateDirectory(out)
             let folder: ClaimFolder = ClaimFolder(directory: out)

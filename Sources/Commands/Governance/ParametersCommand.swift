@@ -142,7 +142,7 @@ struct ParametersCommand: AsyncParsableCommand {
         guard let inForce = changes.first(where: { $0.status == .inForce }) else {
             throw ClientFailure.failed("the node has no parameters in force")
         }
-        let earliest = SystemClock.now.rawValue + inForce.parameters.minimumDelaySeconds
+        let earliest = WallClock.command.now.rawValue + inForce.parameters.minimumDelaySeconds
         let time = requested ?? Timestamp(earliest)
         // The list has the latest change first.
         let base = changes.first { $0.effective <= time } ?? inForce

@@ -19,7 +19,7 @@ struct PendingCommand: AsyncParsableCommand {
         @OptionGroup var node: NodeOptions
 
         func run() async throws {
-            let (client, now) = (node.client, SystemClock.now)
+            let (client, now) = (node.client, WallClock.command.now)
             var members: [String: CanonicalJSON] = [:]
             var lines: [String] = []
             func add<Item>(_ name: String, _ items: [WithJSON<Item>], line: (Item) -> String) {

@@ -22,7 +22,7 @@ extension EACCommand {
         var on: Moment?
 
         func run() async throws {
-            let now: Timestamp = on?.timestamp ?? SystemClock.now
+            let now: Timestamp = on?.timestamp ?? WallClock.command.now
             let due = try await DueCertificates(
                 of: owner, programme: programme, at: now, node.client)
             if node.json {

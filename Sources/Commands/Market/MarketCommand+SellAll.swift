@@ -26,7 +26,7 @@ extension MarketCommand {
 
         func validate() throws {
             guard price.micro > 0 else { throw ValidationError("--price must be above 0") }
-            guard until.timestamp > SystemClock.now else {
+            guard until.timestamp > WallClock.command.now else {
                 throw ValidationError("--until must be in the future")
             }
         }

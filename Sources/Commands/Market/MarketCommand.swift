@@ -28,7 +28,7 @@ struct MarketCommand: AsyncParsableCommand {
         @OptionGroup var given: DescribedOptions<Self>
 
         func line(_ item: V1.Offer) -> String {
-            let expiry = item.until < SystemClock.now ? "  expired \(item.until)" : ""
+            let expiry = item.until < WallClock.command.now ? "  expired \(item.until)" : ""
             return "\(item.entry)  \(item.units) \(item.unit?.rawValue ?? "units")  "
                 + "\(item.price) EDM each  \(item.range)  by \(item.seller)\(expiry)"
                 + item.parts.standingRemark

@@ -49,7 +49,7 @@ extension NetworkCommand {
                 publicPort: publicPort, memberPort: memberPort, peerPort: peerPort,
                 portalPort: portalPort)
             plan.routes = try founding.routes()
-            let document = try LocalNetwork.found(plan, in: directory, at: SystemClock.now)
+            let document = try LocalNetwork.found(plan, in: directory, at: WallClock.command.now)
             let nodes = try LocalNetwork(directory: directory).nodes().map {
                 (node: $0, addresses: try $0.addresses())
             }

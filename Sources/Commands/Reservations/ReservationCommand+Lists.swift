@@ -26,7 +26,7 @@ extension ReservationCommand {
                         + (late > 0 ? "  (\(late) Wh after the period)" : ""))
             }
             let value = ProtoReservationValue(item.value)
-            Output.note(value.state(at: SystemClock.now).description)
+            Output.note(value.state(at: WallClock.command.now).description)
             value.terms.conditions.map(\.description).forEach(Output.note)
         }
     }

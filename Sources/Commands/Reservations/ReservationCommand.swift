@@ -72,7 +72,7 @@ struct ReservationCommand: AsyncParsableCommand {
             let words =
                 "\(amount) of \(Digits.count(preview.devices.count, "device", "devices")), "
                 + ClaimedPeriod.words(period) + estimate(preview)
-            if period.start < SystemClock.now {
+            if period.start < WallClock.command.now {
                 Output.note(ProtoReserve.certifiedEnergyStays.description)
             }
             try question.ask("You ask for \(words).", mustBeAnswered: false)

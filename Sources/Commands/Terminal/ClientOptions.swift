@@ -166,6 +166,11 @@ extension FinalReceipt {
 extension Output {
     /// A client that reports delays on standard error.
     static func client(publicURL: String, memberURL: String) -> NodeClient {
-        NodeClient(publicURL: publicURL, memberURL: memberURL) { note($0) }
+        NodeClient(publicURL: publicURL, memberURL: memberURL, clock: .command) { note($0) }
     }
+}
+
+extension WallClock {
+    /// The clock of the running command. Tests that run commands in their own process replace it.
+    @TaskLocal static var command: WallClock = .system
 }

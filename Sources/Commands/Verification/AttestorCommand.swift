@@ -36,7 +36,7 @@ struct AttestorCommand: AsyncParsableCommand {
         var until: Moment?
 
         func run() async throws {
-            let year = Timestamp(SystemClock.now.rawValue + 365 * 86_400)
+            let year = Timestamp(WallClock.command.now.rawValue + 365 * 86_400)
             var action = ProtoSetAttestor()
             action.account = id.rawValue
             action.until = (until?.timestamp ?? year).rawValue

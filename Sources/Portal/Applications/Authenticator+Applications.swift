@@ -72,7 +72,7 @@ extension Authenticator {
             action.allowsRecovery = papers.allowsRecovery && request.kind.mayBeIndividual
             application.request = RequestFile(
                 .registerAccount(action), signedBy: key, for: sponsor,
-                network: try await client.network())
+                network: try await client.network(), at: client.clock.now)
         }
         guard
             let id = try await store.apply(

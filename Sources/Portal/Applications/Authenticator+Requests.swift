@@ -19,7 +19,7 @@ extension Authenticator {
             made: SystemClock.seconds, declined: nil)
         application.request = RequestFile(
             .changeKeys(.with { $0.add = [ProtoKeyGrant(key.publicKey, .all)] }), signedBy: key,
-            for: account.id, network: try await client.network())
+            for: account.id, network: try await client.network(), at: client.clock.now)
         guard let id = try await store.apply(person, application, to: nil, at: SystemClock.seconds)
         else { throw Refusal.loginTaken }
         return try await begin(id, box)
@@ -43,7 +43,8 @@ extension Authenticator {
             })
         else { return application }
         let text: String = RequestFile(
-            old.action, signedBy: key, for: old.account, network: try await client.network()
+            old.action, signedBy: key, for: old.account, network: try await client.network(),
+            at: client.clock.now
         ).text
         try await store.write(
             "UPDATE application SET request = \(text) WHERE person = \(application.id)")

@@ -105,7 +105,7 @@ struct ClaimForm {
                 beneficiary: values["beneficiary"],
                 period: Period(
                     start: days[0], end: Timestamp(days[1].rawValue + Timestamp.secondsPerDay)),
-                policy: ClaimPolicy.builtIn[0])
+                policy: ClaimPolicy.builtIn[0], at: SystemClock.now)
         } catch {
             throw Invalid(
                 problems: FieldNames([.beneficiary: "beneficiary", .period: field]).state(

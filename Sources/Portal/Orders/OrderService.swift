@@ -96,7 +96,7 @@ package struct OrderService: Service {
             var names: [PhraseValue] = []
             try await authenticator.outbox.resuming(Outbox.Operation(number: order.publicKey.bytes))
             {
-                let requests = try await Trading(order.account, signer.client) { now }
+                let requests = try await Trading(order.account, signer.client)
                     .dueRequests(of: LogIndex(reservation), programme: programme)
                 guard !requests.isEmpty else { return }
                 try await signer.submit(all: requests.map(\.action), channel: .web)

@@ -18,11 +18,12 @@ package struct RequestFile: Sendable {
 
     /// - Parameter account: the sponsor of a new account, or the account that gets the key.
     package init(
-        _ action: AnyAction, signedBy key: SigningKey, for account: AccountID, network: Digest
+        _ action: AnyAction, signedBy key: SigningKey, for account: AccountID, network: Digest,
+        at now: Timestamp
     ) {
         self.action = action.consented(
             by: [key], network: network, account: account,
-            notAfter: Timestamp(SystemClock.seconds + LedgerLimits.consentSeconds))
+            notAfter: Timestamp(now.rawValue + LedgerLimits.consentSeconds))
         (body.network, body.account, body.action) = (
             Data(network.bytes), account.rawValue, self.action
         )
@@ -93,7 +94,7 @@ package struct RequestFile: Sendable {
         }
         let network: Digest = try await signer.client.network()
         do {
-            try action.checkConsent(network: network, account: account, at: SystemClock.now)
+            try action.checkConsent(network: network, account: account, at: signer.client.clock.now)
         } catch {
             throw ClientFailure.refused(
                 FailureReason(error.code, Phrase(english: error.detail, or: nil)))

@@ -4,7 +4,7 @@ import Client
 import Intake
 import Ledger
 package import Localization
-import Primitives
+package import Primitives
 
 /// A buyer's choices for a claim.
 package struct ClaimRequest: Codable, Sendable {
@@ -12,12 +12,12 @@ package struct ClaimRequest: Codable, Sendable {
     package let period: Range<Int>
     package var policy: ClaimPolicy
 
-    package init(beneficiary: String, period: Period, policy: ClaimPolicy) throws(InvalidRequest) {
+    package init(beneficiary: String, period: Period, policy: ClaimPolicy, at now: Timestamp) throws(InvalidRequest) {
         let (start, end): (Int, Int) = (Int(period.start.rawValue), Int(period.end.rawValue))
         var invalid: InvalidRequest = InvalidRequest()
         invalid.problems[.beneficiary] = LedgerText.problem(
             beneficiary, limit: LedgerLimits.nameBytes)
-        if period.start > SystemClock.now {
+        if period.start > now {
             invalid.problems[.period] = Phrase("That period is in the future.")
         } else if !ClaimLimits.times.contains(start)
             || !(1...ClaimLimits.days).contains((end - start) / Seconds.day)

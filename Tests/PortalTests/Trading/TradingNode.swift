@@ -25,7 +25,8 @@ final class TradingNode: NodeTransport {
 
     /// For the account A4, on 15 June 2026.
     var trading: Trading {
-        Trading(AccountID(4), NodeClient(transport: self)) { AccessSamples.june(15) }
+        let clock = WallClock { AccessSamples.june(15).rawValue * 1_000 }
+        return Trading(AccountID(4), NodeClient(transport: self, clock: clock))
     }
 
     /// Loads a model for a URL, and checks its number of requests. The login needs two more.
