@@ -91,27 +91,27 @@ extension PortalRoutes {
         guard let number = [UInt8](hex: values["number"]), number.count == 16 else {
             return try await make()
         }
-        var notice: HTML?
-        let answer = try await authenticator.outbox.once(
-            Outbox.Operation(number: number), recovered: { _ in "done" },
+        var notice: HTML = .empty
+        let outcome: Outbox.Outcome<FormResult> = try await context.outbox.once(
+            Outbox.Operation(number: number), recovered: { _ in .done },
             work: {
                 notice = try await make()
-                return "done"
+                return .done
             })
-        if let notice { return notice }
-        if let answer, answer != "done" {
-            // Version 0.6.0 stored the id of a pending transaction.
-            throw ClientFailure.unsettled(transaction: answer)
-        }
-        return answer == nil
-            ? .notice(
+        switch outcome {
+        case .done: return notice
+        case .doneBefore(.done, _): return .done(tr("That was already done and was not repeated."))
+        case .doneBefore(.pending(let transaction), _):
+            throw ClientFailure.unsettled(transaction: transaction)
+        case .running:
+            return .notice(
                 tr(
                     """
                     This form was sent before, and the outcome is not known yet. Check the lists \
                     below before you send it again.
                     """
                 ), .waiting)
-            : .done(tr("That was already done and was not repeated."))
+        }
     }
 
     /// The field that identifies one rendering of a form.

@@ -10,7 +10,10 @@ package import Primitives
 /// The pages that people work on, below `/my`.
 package struct PortalRoutes: Sendable {
     let authenticator: Authenticator
+    let context: PortalContext
+    let node: HostNode
     let jobs: JobService
+    let claims: ClaimService
     let connections: ConnectionService
     /// Where browsers reach the portal: `https://portal.example`.
     var address: String { channels.address }
@@ -20,7 +23,7 @@ package struct PortalRoutes: Sendable {
     /// How users reach the operator.
     let contact: String?
     let summaries: ReadSummaries
-    let answers = KeptAnswers()
+    let answers: KeptAnswers
     private var isSecure: Bool { address.hasPrefix("https:") }
 
     private var pages: LoginPages {
@@ -30,23 +33,24 @@ package struct PortalRoutes: Sendable {
     var store: PortalStore { authenticator.store }
     var client: NodeClient { authenticator.client }
 
-    package init(
-        _ authenticator: Authenticator, jobs: JobService, connections: ConnectionService,
-        channels: NotificationChannels,
-        sponsor: AccountID?, contact: String?
-    ) {
-        self.authenticator = authenticator
-        summaries = ReadSummaries(authenticator.client)
+    package init(_ services: PortalServices, sponsor: AccountID?, contact: String?) {
+        context = services.context
+        node = services.node
+        authenticator = services.authenticator
+        jobs = services.jobs
+        connections = services.connections
+        claims = services.claims
+        channels = services.channels
+        answers = KeptAnswers(context.clock)
+        summaries = ReadSummaries(context.client)
         self.sponsor = sponsor
-        self.jobs = jobs
-        self.connections = connections
         self.contact = contact
-        self.channels = channels
     }
 
     package func add(to router: Router<some RequestContext>) {
         addLogins(to: router)
-        PartnerRoutes(authenticator: authenticator, jobs: jobs, address: address).add(to: router)
+        PartnerRoutes(authenticator: authenticator, jobs: jobs, claims: claims, address: address)
+            .add(to: router)
         addFleet(to: router)
         addUploads(to: router)
         router.post("/my/upload") { request, context in
@@ -272,10 +276,10 @@ package struct PortalRoutes: Sendable {
     private func visitor(_ cookie: String) async throws -> Visitor? {
         guard var visitor = try await authenticator.visitor(cookie) else { return nil }
         // A busy node must not fail a page for the sake of its banner and menu.
-        visitor.isNetworkStalled = (try? await jobs.node.ledger.isStalled()) ?? false
+        visitor.isNetworkStalled = (try? await node.ledger.isStalled()) ?? false
         if !visitor.isClient, visitor.roles.contains(.admin) {
             visitor.isMember =
-                (try? await jobs.node.ledger.members())?.contains(visitor.own) == true
+                (try? await node.ledger.members())?.contains(visitor.own) == true
         }
         return visitor
     }

@@ -9,9 +9,11 @@ import Primitives
 /// password, a token or an invitation's secret, or with `portal.key` for background work.
 package struct PortalStore: Sendable {
     let queue: DatabaseQueue
+    let clock: WallClock
 
     /// Opens the file, and creates it where it is missing.
-    package init(path: String) throws {
+    init(path: String, clock: WallClock) throws {
+        self.clock = clock
         let descriptor = Foundation.open(path, O_CREAT | O_RDWR | O_CLOEXEC, 0o600)
         if descriptor >= 0 { Foundation.close(descriptor) }
         var configuration = Configuration()

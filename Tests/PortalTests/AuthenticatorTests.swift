@@ -39,9 +39,9 @@ final class AuthenticatorTests {
                 """
             }
         }
-        let store = try PortalStore(path: path)
-        let authenticator = try Authenticator(
-            store: store, client: NodeClient(transport: node), folder: folder)
+        let authenticator = Authenticator(
+            try PortalContext(folder: folder, client: NodeClient(transport: node)))
+        let store = authenticator.store
         let code = try await authenticator.keep(Sample.signingKey(1), of: Sample.own, for: "Ann")
         let cookie = try await Language.$current.withValue(.pseudo) {
             try await authenticator.join(
@@ -72,7 +72,7 @@ final class AuthenticatorTests {
             }
         }
         try old.close()
-        let holders = try await PortalStore(path: path).keyHolders(in: Sample.own)
+        let holders = try await PortalStore(path: path, clock: .system).keyHolders(in: Sample.own)
         let expected: [(KeyHolder.Kind, String)] = [
             (.person, "Eve"), (.invitation, "Zoë"), (.token, "太陽"), (.order, ""),
         ]

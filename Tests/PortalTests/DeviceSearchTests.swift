@@ -25,7 +25,7 @@ final class DeviceSearchTests {
 
     @Test("Quotes and query operators are searched as text, within one account")
     func operators() async throws {
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         let names = ["The \"Sun\" Inn", "east OR west", "east", "name:x*", "ÉCOLE Nord"]
         let hashes = try await add(names, of: owner, to: store)
         try await add(names, of: other, to: store)
@@ -37,7 +37,7 @@ final class DeviceSearchTests {
 
     @Test("A text in more names than the index returns finds them all")
     func commonText() async throws {
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         let many = (0...PortalStore.commonTextMatches).map { "home-\($0)" }
         let others = try await add(many, of: other, to: store)
         let own = try await add(["home-1"], of: owner, to: store)
@@ -47,7 +47,7 @@ final class DeviceSearchTests {
 
     @Test("An erased name leaves no piece in the file, and the others are still found")
     func erasure() async throws {
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         let hashes = try await add(["Жуков", "Clinic"], of: owner, to: store)
         try await store.eraseName(of: (owner, hashes[0]))
         // Only the index has the name in lower case.
@@ -67,6 +67,8 @@ final class DeviceSearchTests {
             try $0.execute(sql: "INSERT INTO device_name VALUES (x'\(hash.hex)', 2, 'Old roof')")
         }
         try old.close()
-        #expect(try await PortalStore(path: path).devices(named: "roof", of: [owner]) == [hash])
+        #expect(
+            try await PortalStore(path: path, clock: .system).devices(named: "roof", of: [owner])
+                == [hash])
     }
 }

@@ -4,7 +4,6 @@ import Foundation
 import GRDB
 import Ledger
 import Localization
-import Logging
 import Primitives
 import Synchronization
 import Testing
@@ -52,7 +51,7 @@ final class NoticeTests {
                     """)
         }
         try old.close()
-        store = try PortalStore(path: folder + "/portal.sqlite")
+        store = try PortalStore(path: folder + "/portal.sqlite", clock: .system)
     }
 
     deinit { try? FileManager.default.removeItem(atPath: folder) }
@@ -111,7 +110,7 @@ final class NoticeTests {
         var watch = OutageWatch(store, ledger)
         func reports(stalled: Bool, _ times: UInt64...) async throws -> [NoticeKind] {
             ledger.stalled.withLock { $0 = stalled }
-            for time in times { try await watch.check(at: time) }
+            for time in times { try await watch.run(at: Timestamp(time)) }
             return try await send(at: newYear).filter { $0.account.rawValue > 0 }.map(\.kind)
         }
         #expect(try await reports(stalled: true, 0, 119) == [])
@@ -129,7 +128,7 @@ final class NoticeTests {
         try await store.add(Token(id: [1], key: own, name: "Meter", ends: newYear), at: 1)
         var counts: [Int] = []
         for days: UInt64 in [8, 7, 6] {
-            try await Reminders(store: store, client: client).add(
+            try await Reminders(store: store, client: client).run(
                 at: Timestamp(newYear - days * day))
             counts.append(try await send(at: newYear).count)
         }
@@ -138,10 +137,12 @@ final class NoticeTests {
 
     @Test func `a failing webhook is retried ever later, and stops after three days`() async throws
     {
-        let authenticator = try Authenticator(store: store, client: client, folder: folder)
-        try await authenticator.hasher.stop()
+        let seconds = Atomic<UInt64>(0)
+        let clock = WallClock { seconds.load(ordering: .relaxed) * 1_000 }
+        let context = try PortalContext(
+            folder: folder, client: NodeClient(transport: CannedNode { _, _ in "" }, clock: clock))
         let url = "https://hill.example/in"
-        let secret = Seal.encrypt([1], authenticator.nodeKey, at: AccountWebhook.place(url))
+        let secret = Seal.encrypt([1], context.keys.portalKey, at: AccountWebhook.place(url))
         let webhook = AccountWebhook(
             id: 1, account: account, url: url, encryptedSecret: secret, maker: key)
         #expect(try await store.add(webhook, at: 0))
@@ -149,12 +150,13 @@ final class NoticeTests {
             webhook, by: key,
             test: webhook.message(id: "1", type: "test", time: Timestamp(0), .null, at: 0))
         let channels = NotificationChannels(address: "", mailer: nil, webhooks: FailingServer())
-        let queue = DeliveryQueue(authenticator, channels, Logger(label: "test"))
+        let queue = DeliveryQueue(.webhooks, context, channels)
         var attempts: [UInt64] = []
         for time in [0, 4, 5, 24, 25, 3 * day, 4 * day] {
-            for recipient in try await queue.claimRecipients(at: time) {
+            seconds.store(time, ordering: .relaxed)
+            for recipient in try await queue.due(at: clock.now) {
                 attempts.append(time)
-                await queue.send(to: recipient) { time }
+                try await queue.run(recipient, at: clock.now)
             }
         }
         #expect(attempts == [0, 5, 25, 3 * day])

@@ -12,7 +12,7 @@ struct PortalStoreTests {
     private func withStore(_ body: (PortalStore) async throws -> Void) async throws {
         let path = NSTemporaryDirectory() + "drec-portal-\(UUID().uuidString).sqlite"
         defer { try? FileManager.default.removeItem(atPath: path) }
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         let mode = try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions]
         #expect(mode as? Int == 0o600)
         try await body(store)

@@ -35,7 +35,7 @@ import Testing
                     """)
         }
         try old.close()
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         let job = try #require(await store.job(1))
         #expect(job.problem?.description == "No {way}." && job.choices == ReadChoices(unit: "Wh"))
         var states: [PartnerSource.State] = []
@@ -48,7 +48,7 @@ import Testing
 
     @Test("A mapping belongs to one account, and omits what is true of one file only")
     func mappings() async throws {
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         try await store.remember(
             ReadChoices(device: "roof", interval: "60", unit: "Wh"), forColumns: "a", of: account)
         #expect(try await store.columnMappings(of: account) == ["a": ReadChoices(unit: "Wh")])
@@ -59,7 +59,7 @@ import Testing
 
     @Test("The list counts beyond a page, and only the files that the role may see")
     func paging() async throws {
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         for index in 0...JobListModel.pageSize + 1 {
             _ = try await store.upload(
                 "File \(index)", index == 3 ? .devices : .reads, size: 1, for: account, key,
@@ -74,7 +74,7 @@ import Testing
 
     @Test("A later upload does not hide a stopped one")
     func stopped() async throws {
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         var ids: [Int64] = []
         for state in [Job.State.done, .stopped, .done] {
             ids.append(
@@ -91,7 +91,7 @@ import Testing
 
     @Test("A client's erasure reaches its aggregator's file, and no other")
     func erasure() async throws {
-        let store = try PortalStore(path: path)
+        let store = try PortalStore(path: path, clock: .system)
         let shared = try await store.upload(
             "a", .reads, size: 1, for: account, key, ReadChoices(), at: 1)
         let other = try await store.upload(

@@ -22,32 +22,16 @@ struct SourceCommand: AsyncParsableCommand {
     struct Place: ParsableArguments {
         @Option(help: "The node's configuration file, JSON.") var config: String
 
-        func open() throws -> (
-            files: PartnerSourceFile, authenticator: Authenticator, folder: String
-        ) {
+        func open() throws -> (files: PartnerSourceFile, context: PortalContext) {
             let configuration = try NodeConfiguration.load(file: config, flags: [:])
             guard configuration.portal != nil else {
                 throw ClientFailure.failed(
                     "\(config) has no portal, which is needed to record the readings: give it one, "
                         + "\"portal\": {\"port\": 8082}")
             }
-            let folder = PortalFiles.folder(configuration.data)
-            return (
-                PartnerSourceFile(folder: folder), try PortalFiles.open(configuration), folder
-            )
+            let context: PortalContext = try PortalFiles.open(configuration)
+            return (PartnerSourceFile(folder: context.folder) { Output.note($0) }, context)
         }
-    }
-
-    /// Changes the list, which one process at a time does.
-    static func change(
-        _ files: PartnerSourceFile, _ body: (inout [PartnerSource]) throws -> Void
-    ) async throws {
-        let lock = try await FileLock(
-            waitingFor: files.path + ".lock", of: "change of sources", note: { Output.note($0) })
-        var sources = try files.load()
-        try body(&sources)
-        try files.write(sources)
-        withExtendedLifetime(lock) {}
     }
 
     static func source(_ name: String, in files: PartnerSourceFile) throws -> PartnerSource {
@@ -113,22 +97,21 @@ extension SourceCommand {
             if let problem = PartnerSource.problem(inName: name) {
                 throw ValidationError("the name has \(problem)")
             }
-            let (files, authenticator, folder) = try place.open()
+            let (files, context) = try place.open()
             guard try files.load().allSatisfy({ $0.name != name }) else {
                 throw ClientFailure.failed(
                     "there is a source \(name) already: remove it first, or choose another name")
             }
             let signer = try signing.signer()
             let begin = since?.timestamp ?? Timestamp(0)
-            let told = try await tried(folder, signer, begin)
-            let source = try await authenticator.makeSource(
-                name, command: command, folder: FileManager.default.currentDirectoryPath,
-                everySeconds: every.seconds, lateSeconds: late.seconds,
-                try reading.choices(), by: signer)
-            var state = PartnerSource.State()
-            state.since = begin.rawValue + (begin.rawValue > 0 ? late.seconds : 0)
-            try await authenticator.store.keep(state, ofSource: name)
-            try await SourceCommand.change(files) { $0.append(source) }
+            let told = try await tried(context.folder, signer, begin)
+            let source = PartnerSource(
+                name: name, account: signer.account, command: command,
+                folder: FileManager.default.currentDirectoryPath, everySeconds: every.seconds,
+                lateSeconds: late.seconds, choices: try reading.choices())
+            if let transaction = try await files.add(source, since: begin, by: signer, context) {
+                throw ClientFailure.unsettled(transaction: transaction)
+            }
             if signing.node.json {
                 Output.json(["source": .string(name), "understood": .string(told)])
             } else {
@@ -164,9 +147,9 @@ extension SourceCommand {
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            let (files, authenticator, _) = try place.open()
+            let (files, context) = try place.open()
             for source in try files.load() {
-                let state = try await authenticator.store.state(ofSource: source.name)
+                let state = try await context.store.state(ofSource: source.name)
                 if json {
                     Output.json([
                         "source": .string(source.name), "account": .string("\(source.account)"),
@@ -198,12 +181,12 @@ extension SourceCommand {
         @Option(help: "Start date, such as 2025-01-01.") var since: Moment?
 
         func run() async throws {
-            let (files, authenticator, _) = try place.open()
+            let (files, context) = try place.open()
             let source = try SourceCommand.source(name, in: files)
-            var state = try await authenticator.store.state(ofSource: name)
+            var state = try await context.store.state(ofSource: name)
             if let since { state.since = since.timestamp.rawValue + source.lateSeconds }
             state.next = 0
-            try await authenticator.store.keep(state, ofSource: name)
+            try await context.store.keep(state, ofSource: name)
             Output.line("The node asks \(name) within seconds.")
         }
     }
@@ -221,11 +204,9 @@ extension SourceCommand {
         @Argument(help: "The source.") var name: String
 
         func run() async throws {
-            let (files, authenticator, _) = try place.open()
+            let (files, context) = try place.open()
             let source = try SourceCommand.source(name, in: files)
-            try await authenticator.end(source, by: try signing.signer())
-            try await SourceCommand.change(files) { $0.removeAll { $0.name == name } }
-            try await authenticator.store.forget(source: name)
+            try await files.remove(source, by: try signing.signer(), context)
             if !signing.node.json { Output.line("\(name) was removed.") }
         }
     }

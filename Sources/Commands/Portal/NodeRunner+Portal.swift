@@ -26,11 +26,7 @@ extension NodeRunner {
         let node: HostNode = HostNode(host, store, profiles)
         let chain: StoredChain = StoredChain(
             network: host.gateway.network.hash, store: store, registry: profiles)
-        let authenticator = try PortalFiles.open(configuration, logger: logger)
-        let jobs = JobService(
-            authenticator, folder: PortalFiles.folder(configuration.data), node: node,
-            factors: portal.factors,
-            logger: logger)
+        let context: PortalContext = try PortalFiles.open(configuration, logger: logger)
         let channels: NotificationChannels = NotificationChannels(
             address: portal.link,
             mailer: portal.mail.map {
@@ -38,16 +34,12 @@ extension NodeRunner {
             },
             webhooks: portal.webhooks == .off
                 ? nil : PortalWebhookTransport(allowsPrivate: portal.webhooks == .any))
-        let connections: ConnectionService = ConnectionService(
-            authenticator, jobs: jobs, logger: logger)
-        let housekeeping = Housekeeping(authenticator, jobs: jobs, logger: logger)
-        await housekeeping.prepare()
-        PortalRoutes(
-            authenticator, jobs: jobs, connections: connections, channels: channels,
-            sponsor: portal.sponsor,
-            contact: portal.contact
-        ).add(to: router)
-        let platform: PlatformService = PlatformService(authenticator, jobs: jobs, chain: chain)
+        let services: PortalServices = PortalServices(
+            context, node: node, channels: channels, factors: portal.factors
+        ) { try await PlatformUploadTask(job: $0, context.store) }
+        await services.prepare()
+        PortalRoutes(services, sponsor: portal.sponsor, contact: portal.contact).add(to: router)
+        let platform: PlatformService = PlatformService(services, chain: chain)
         platform.add(to: router)
         var limits = limits
         // A file of a slow line may take its time.
@@ -56,11 +48,7 @@ extension NodeRunner {
             router, host: portal.host, port: portal.port, name: "portal", limits: limits,
             logger: logger)
         return [
-            jobs, jobs.claims, housekeeping, platform, connections,
-            OrderService(authenticator, jobs: jobs, logger: logger),
-            PullService(authenticator, jobs: jobs, logger: logger),
-            MintService(authenticator, jobs: jobs, logger: logger),
-            NotificationService(authenticator, node: node, channels: channels, logger: logger),
+            services, platform,
             ListeningServer(server: server, host: portal.host, port: portal.port),
         ]
     }
@@ -106,16 +94,16 @@ enum PortalFiles {
 
     /// Opens the portal's files, and makes them where they are missing.
     static func open(_ configuration: NodeConfiguration, logger: Logger = Logger(label: "drec"))
-        throws -> Authenticator
+        throws -> PortalContext
     {
         let folder = folder(configuration.data)
         try NewFile.makePrivateDirectory(folder)
-        return try Authenticator(
-            store: PortalStore(path: "\(folder)/portal.sqlite"),
+        return try PortalContext(
+            folder: folder,
             client: NodeClient(
                 publicURL: address(configuration.publicHost, configuration.publicPort),
                 memberURL: address(configuration.memberHost, configuration.memberPort)),
-            folder: folder, logger: logger)
+            logger: logger)
     }
 
     /// Of this very node, whatever addresses it listens at.

@@ -41,21 +41,20 @@ struct PlatformCommand: AsyncParsableCommand {
                 throw ClientFailure.failed(
                     "\(config) has no portal: give it one, \"portal\": {\"port\": 8082}")
             }
-            let (given, authenticator): (Signer, Authenticator) = (
-                try signing.signer(), try PortalFiles.open(configuration)
-            )
+            let given: Signer = try signing.signer()
+            let context: PortalContext = try PortalFiles.open(configuration)
             // The old ids go into this node's portal, so the accounts must be on its network.
             let signer: Signer = Signer(
-                client: authenticator.client, account: given.account, keys: given.keys,
+                client: context.client, account: given.account, keys: given.keys,
                 path: given.path)
             let export: PlatformExport = try await PlatformExport(
                 folder: folder, home: signer.client.get(.account(signer.account)).country,
-                skipsUnknown: skipUnknown)
+                skipsUnknown: skipUnknown, at: context.client.clock.now)
             let files: String = PortalFiles.folder(configuration.data)
             let lock: FileLock = try await FileLock(
                 waitingFor: "\(files)/platform.lock", note: { Output.note($0) })
             defer { withExtendedLifetime(lock) {} }
-            var move: PlatformImport = PlatformImport(export, signer, authenticator, folder: files)
+            var move: PlatformImport = PlatformImport(export, signer, Authenticator(context))
             move.acceptsDoubts = acceptDoubts
             if dryRun || !question.yes {
                 let isComplete: Bool = try await show(move, export, link: portal.link)

@@ -36,7 +36,7 @@ struct PortalCommand: AsyncParsableCommand {
                     "\(config) has no portal: give it one, \"portal\": {\"port\": 8082}")
             }
             let signer = try signing.signer()
-            let granted = try await PortalFiles.open(configuration).invite(
+            let granted = try await Authenticator(PortalFiles.open(configuration)).invite(
                 name, roles, by: signer, channel: .cli)
             if let transaction = granted.transaction {
                 Output.note("drec: the link works once \(transaction) is final")

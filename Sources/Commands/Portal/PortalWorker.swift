@@ -3,18 +3,24 @@ import Portal
 
 /// The child process in which the portal reads one uploaded file.
 enum PortalWorker {
-    static var isRequested: Bool { CommandLine.arguments.dropFirst() == [FileTask.argument] }
+    static var isRequested: Bool { CommandLine.arguments.dropFirst() == [ChildRequest.argument] }
+
+    private static let tasks: [any ChildTask.Type] = [
+        FileTask.self, JobImport.self, PlatformUploadTask.self, ClaimTask.self,
+    ]
 
     /// Reads a task from standard input, and writes its outcome to standard output.
     static func run() async throws {
         // A node that is killed cannot stop its children, and its next start repeats their work.
         let node = getppid()
-        let task = try FileTask(parsing: FileHandle.standardInput.readToEnd() ?? Data())
+        let request: ChildRequest = try JSONDecoder().decode(
+            ChildRequest.self, from: FileHandle.standardInput.readToEnd() ?? Data())
+        let task: any ChildTask = try request.task(among: tasks)
         Thread.detachNewThread {
             while getppid() == node { usleep(50_000) }
             _exit(1)
         }
-        limit(RLIMIT_DATA.rawValue, to: FileTask.memoryBytes)
+        limit(RLIMIT_DATA.rawValue, to: ChildRequest.memoryBytes)
         limit(RLIMIT_CPU.rawValue, to: task.processorSeconds)
         limit(RLIMIT_CORE.rawValue, to: 0)
         // Consensus and requests go first, for processors and for memory. Both are best effort.
@@ -25,7 +31,8 @@ enum PortalWorker {
         }
         try? FileHandle(forWritingAtPath: "/proc/self/oom_score_adj")?
             .write(contentsOf: Data("1000".utf8))
-        try FileHandle.standardOutput.write(contentsOf: await task.perform())
+        try FileHandle.standardOutput.write(
+            contentsOf: await task.reply(in: request.folder, request.client))
     }
 
     /// Re-encodes a photo and exits, if this process was started for that.

@@ -44,6 +44,9 @@ package enum MetricCatalogue {
         "drec_peering_ended": "Connections with peers that ended, by the reason.",
         "drec_peering_refused": "Connections closed immediately after opening.",
         "drec_pending_transactions": "Transactions that were received and are not decided yet.",
+        "drec_portal_routine_failures": "Failed runs of the portal's background work, by routine.",
+        "drec_portal_routine_success_timestamp_seconds":
+            "Time at which a routine last finished an item or had none to do, since 1970.",
         "drec_profiles_dropped_orders":
             "Orders to erase profiles dropped because the queue was full.",
         "drec_profiles_erased": "Profiles erased on orders that other nodes passed on.",

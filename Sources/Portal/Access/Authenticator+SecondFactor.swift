@@ -20,11 +20,11 @@ extension Authenticator {
         else { return .wrong }
         // A million codes are soon tried: failures count as wrong passwords do.
         let client = "code"
-        let wait = try await store.attempt(session.login, of: client, at: SystemClock.seconds)
+        let wait = try await store.attempt(session.login, of: client, at: context.clock.seconds)
         guard wait == 0 else { return .wait(seconds: wait) }
         guard
             let step = SecondFactor.step(
-                of: code, secret, at: SystemClock.seconds, after: sealed.lastStep),
+                of: code, secret, at: context.clock.seconds, after: sealed.lastStep),
             try await store.letIn(id, of: session.person, step: step)
         else {
             log("code failed", session.login)
@@ -41,7 +41,7 @@ extension Authenticator {
     func enableCodes(_ secret: [UInt8], _ code: String, _ cookie: String) async throws -> Bool {
         // Replacing the app would avoid the password that turning it off asks for.
         guard let (_, session, box) = try await open(cookie), session.second == nil,
-            let step = SecondFactor.step(of: code, secret, at: SystemClock.seconds, after: 0)
+            let step = SecondFactor.step(of: code, secret, at: context.clock.seconds, after: 0)
         else { return false }
         let sealed = Seal.encrypt(secret, box, at: Authenticator.second(session.login))
         try await store.setSecond(sealed, step: step, of: session.person)
@@ -77,7 +77,7 @@ extension Authenticator {
     func check(_ password: String, of login: String) async throws -> Proof {
         guard let person = try await store.person(login: login) else { return .wrong }
         let client = "change"
-        let wait = try await store.attempt(login, of: client, at: SystemClock.seconds)
+        let wait = try await store.attempt(login, of: client, at: context.clock.seconds)
         guard wait == 0 else { return .wait(seconds: wait) }
         guard let opener = try await hasher.key(of: password, person.cost) else {
             return .wait(seconds: 1)

@@ -3,83 +3,19 @@ package import Client
 import Foundation
 package import Ledger
 import Localization
-package import Logging
+import Logging
 import Primitives
 package import Wire
 
-/// The logged-in user and their decrypted signing key.
-struct Visitor: Sendable {
-    let name: String
-    let login: String
-    /// The account that the user acts for now.
-    let account: AccountID
-    /// Its legal name, or its number where it has none.
-    let accountName: String
-    /// The user's own account, which differs while acting for a client.
-    let own: AccountID
-    let ownKind: ProtoAccountKind
-    let key: SigningKey
-    /// The user's permissions for ``account``, as the ledger has them now.
-    let roles: KeyRoles
-    /// The takeover key of the own account, until it is on paper.
-    let sheet: [UInt8]?
-    /// Whether a login asks for a code of an app.
-    let hasSecond: Bool
-    /// Whether the user's account requires such codes.
-    let needsSecond: Bool
-    /// The time of the user's previous visit.
-    let since: Timestamp
-    /// Whether the user votes for an account that runs an authority.
-    var isMember: Bool = false
-    var isNetworkStalled: Bool = false
-
-    /// Whether the user registers others' accounts.
-    var maySponsor: Bool { own == account && roles.contains(.admin) && ownKind.maySponsor }
-    private var attests: Bool { own == account && roles.contains(.attesting) }
-    /// Whether the user reviews held readings.
-    var isReviewer: Bool { attests && ownKind.mayReview }
-    /// Whether the user attests readings.
-    var isAttestor: Bool { attests && ownKind.attests != nil }
-    /// Whether the user speaks for a registry.
-    var isRegistry: Bool { attests && ownKind == .registry }
-    /// Whether the account oversees others, and so rarely holds certificates.
-    var judges: Bool { isAttestor || isRegistry || isInitiative }
-    /// Whether the user acts for a client.
-    var isClient: Bool { own != account }
-    /// Whether the account may own devices, which clients are assumed to.
-    var generates: Bool { isClient || ownKind.mayOwnDevices }
-    var isInitiative: Bool { own == account && own == .initiative && roles.contains(.admin) }
-}
-
 /// Authenticates users: invitations, logins and sessions.
 package struct Authenticator: Sendable {
-    package let store: PortalStore
-    package let client: NodeClient
-    /// `portal.key`, which encrypts the keys of background work.
-    let nodeKey: [UInt8]
+    let context: PortalContext
     let hasher = PasswordHasher()
-    let outbox: Outbox
-    /// Logins and changes of credentials go here.
-    let logger: Logger
 
-    /// - Parameter folder: contains `portal.key`, which is created if it is missing.
-    package init(
-        store: PortalStore, client: NodeClient, folder: String,
-        logger: Logger = Logger(label: "drec")
-    ) throws {
-        self.logger = logger
-        outbox = Outbox(store, client)
-        self.store = store
-        self.client = client
-        let path = folder + "/portal.key"
-        if !FileManager.default.fileExists(atPath: path) {
-            try KeyFile.writePrivately(Seal.random(), to: path)
-        }
-        nodeKey = try KeyFile.readFile(path, limit: Seal.keyByteCount)
-        guard nodeKey.count == Seal.keyByteCount else {
-            throw ClientFailure.failed("\(path) is not the portal's key")
-        }
-    }
+    var store: PortalStore { context.store }
+    var client: NodeClient { context.client }
+
+    package init(_ context: PortalContext) { self.context = context }
 
     static let invitationSeconds: UInt64 = 7 * 86_400
 
@@ -96,11 +32,12 @@ package struct Authenticator: Sendable {
     package func invite(
         _ name: String, _ roles: KeyRoles, by signer: Signer, channel: ProtoChannel
     ) async throws -> Granted {
-        let key = try KeyFile.random()
-        let secret = try await keep(key, of: signer.account, for: name)
-        return Granted(
-            secret: secret,
-            transaction: try await grantKept(key, roles, by: signer, channel: channel))
+        let secret: [UInt8] = Seal.random()
+        let transaction: String? = try await context.keys.issue(
+            roles, at: PersonKey.place, under: Authenticator.halves(of: secret).key, by: signer,
+            channel: channel
+        ) { try await addInvitation($0, for: name, secret: secret) }
+        return Granted(secret: secret.hex, transaction: transaction)
     }
 
     /// An invitation or token, which works once its key is on the ledger.
@@ -110,29 +47,28 @@ package struct Authenticator: Sendable {
         package let transaction: String?
     }
 
-    /// Decrypts a signing key with `portal.key`; nil if that file was replaced.
-    func signingKey(_ seed: [UInt8], at place: Seal.Place) -> SigningKey? {
-        Seal.decrypt(seed, nodeKey, at: place).flatMap { SigningKey(seed: $0) }
-    }
-
     /// Stores a key as an invitation, and returns the secret that decrypts it.
     func keep(_ key: SigningKey, of account: AccountID, for name: String) async throws -> String {
         let secret = Seal.random()
-        let (id, opener) = Authenticator.halves(of: secret)
+        let seed: [UInt8] = Seal.encrypt(
+            key.seed, Authenticator.halves(of: secret).key, at: PersonKey.place(key.publicKey))
+        try await addInvitation(
+            PersonKey(publicKey: key.publicKey, account: account, seed: seed), for: name,
+            secret: secret)
+        return secret.hex
+    }
+
+    private func addInvitation(_ key: PersonKey, for name: String, secret: [UInt8]) async throws {
         try await store.add(
             PortalStore.Invitation(
-                id: id,
-                key: PersonKey(
-                    publicKey: key.publicKey, account: account,
-                    seed: Seal.encrypt(key.seed, opener, at: PersonKey.place(key.publicKey))),
-                name: name, ends: SystemClock.seconds + Authenticator.invitationSeconds))
-        return secret.hex
+                id: Authenticator.halves(of: secret).id, key: key, name: name,
+                ends: context.clock.seconds + Authenticator.invitationSeconds))
     }
 
     func invitation(_ code: String) async throws -> PortalStore.Invitation? {
         guard let secret = [UInt8](hex: code) else { return nil }
         return try await store.invitation(
-            Authenticator.halves(of: secret).id, at: SystemClock.seconds)
+            Authenticator.halves(of: secret).id, at: context.clock.seconds)
     }
 
     enum Refusal: Error {
@@ -156,11 +92,11 @@ package struct Authenticator: Sendable {
         else { throw Refusal.codeUnknown }
         let first = try await store.firstPerson(own.publicKey)
         let takeover = first.flatMap {
-            signingKey($0.takeover, at: FirstPerson.place(own.publicKey, "takeover"))
+            context.keys.open($0.takeover, at: FirstPerson.place(own.publicKey, "takeover"))
         }
         let (newcomer, box) = try await newcomer(credentials, own.account, key, sheet: takeover)
         let person = try await store.join(
-            newcomer, invitation: invitation.id, at: SystemClock.seconds)
+            newcomer, invitation: invitation.id, at: context.clock.seconds)
         guard let person else {
             let holder = try await store.person(login: credentials.login)
             let keys = try await store.keys(of: holder?.id ?? 0)
@@ -189,10 +125,10 @@ package struct Authenticator: Sendable {
     ///   separately, so that a stranger cannot lock the user out.
     func logIn(_ login: String, _ password: String, seen: String?) async throws -> Login {
         let isKnown = seen.flatMap { [UInt8](hex: $0) }.flatMap {
-            Seal.decrypt($0, nodeKey, at: Authenticator.browser(login))
+            Seal.decrypt($0, context.keys.portalKey, at: Authenticator.browser(login))
         }
         let client = isKnown == nil ? "" : seen ?? ""
-        let wait = try await store.attempt(login, of: client, at: SystemClock.seconds)
+        let wait = try await store.attempt(login, of: client, at: context.clock.seconds)
         guard wait == 0 else { return .wait(seconds: wait) }
         let person = try await store.person(login: login)
         // An unknown name must take equally long.
@@ -211,7 +147,7 @@ package struct Authenticator: Sendable {
     }
 
     func log(_ event: String, _ login: String) {
-        logger.info("\(event)", metadata: ["login": "\(login)"])
+        context.logger.info("\(event)", metadata: ["login": "\(login)"])
     }
 
     private static func browser(_ login: String) -> Seal.Place {
@@ -220,7 +156,7 @@ package struct Authenticator: Sendable {
 
     /// The cookie that marks a browser as having logged in.
     func mark(of login: String) -> String {
-        Seal.encrypt([1], nodeKey, at: Authenticator.browser(login)).hex
+        Seal.encrypt([1], context.keys.portalKey, at: Authenticator.browser(login)).hex
     }
 
     /// Starts a session. Its cookie both identifies it and decrypts the box key.
@@ -231,7 +167,7 @@ package struct Authenticator: Sendable {
         let (id, key) = Authenticator.halves(of: secret)
         try await store.begin(
             id, of: person, box: Seal.encrypt(box, key, at: Authenticator.place(id)), waits: waits,
-            at: SystemClock.seconds)
+            at: context.clock.seconds)
         return secret.hex
     }
 
@@ -245,7 +181,7 @@ package struct Authenticator: Sendable {
     ) async throws -> (id: [UInt8], session: PortalStore.Session, box: [UInt8])? {
         guard let secret = [UInt8](hex: cookie) else { return nil }
         let (id, opener) = Authenticator.halves(of: secret)
-        guard let session = try await store.session(id, at: SystemClock.seconds),
+        guard let session = try await store.session(id, at: context.clock.seconds),
             let box = Seal.decrypt(session.box, opener, at: Authenticator.place(id))
         else { return nil }
         if !session.waits, session.language != Language.current.code {

@@ -32,7 +32,7 @@ struct ApplyPages: Sendable {
         let values: FormValues = sent.values
         let form = CredentialFields(values)
         var problems = form.problems
-        let papers: CompanyPapers = CompanyPapers(sent, &problems)
+        let papers: CompanyPapers = CompanyPapers(sent, at: routes.context.clock.now, &problems)
         guard let request = AccountForm.request(values, &problems) else {
             return try await page(values, problems: problems)
         }

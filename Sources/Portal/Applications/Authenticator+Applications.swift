@@ -64,8 +64,8 @@ extension Authenticator {
             id: 0, applicant: credentials.name, kind: request.kind, legalName: request.legalName,
             country: request.country.description, publicKey: key.publicKey,
             seed: takesConsent
-                ? [] : Seal.encrypt(key.seed, nodeKey, at: Application.place(key.publicKey)),
-            takeoverKey: takeover.publicKey, made: SystemClock.seconds, declined: nil,
+                ? [] : context.keys.seal(key, at: Application.place(key.publicKey)),
+            takeoverKey: takeover.publicKey, made: context.clock.seconds, declined: nil,
             details: papers.fields)
         if takesConsent {
             var action: ProtoRegisterAccount = application.registration
@@ -76,7 +76,7 @@ extension Authenticator {
         }
         guard
             let id = try await store.apply(
-                person, application, files: papers.files, to: sponsor, at: SystemClock.seconds)
+                person, application, files: papers.files, to: sponsor, at: context.clock.seconds)
         else {
             throw Refusal.loginTaken
         }
@@ -90,7 +90,7 @@ extension Authenticator {
         // The account exists if only the response to an earlier attempt was lost.
         if let account = try await account(of: application.publicKey) { return account }
         if let request = application.request, let action = request.registration {
-            guard request.expiry > SystemClock.now else {
+            guard request.expiry > context.clock.now else {
                 throw ClientFailure.refused(
                     Phrase("The application has expired. It is renewed when the applicant logs in.")
                 )
@@ -98,7 +98,9 @@ extension Authenticator {
             return try await register(action, nil, by: signer)
         }
         let place = Application.place(application.publicKey)
-        guard let key = signingKey(application.seed, at: place) else { throw Refusal.codeUnknown }
+        guard let key = context.keys.open(application.seed, at: place) else {
+            throw Refusal.codeUnknown
+        }
         return try await register(application.registration, key, by: signer)
     }
 
@@ -141,9 +143,9 @@ extension Authenticator {
         try await store.add(
             FirstPerson(
                 publicKey: key.publicKey, sponsor: signer.account, name: name,
-                seed: Seal.encrypt(key.seed, nodeKey, at: FirstPerson.place(key.publicKey, "seed")),
-                takeover: Seal.encrypt(
-                    takeover.seed, nodeKey, at: FirstPerson.place(key.publicKey, "takeover"))))
+                seed: context.keys.seal(key, at: FirstPerson.place(key.publicKey, "seed")),
+                takeover: context.keys.seal(
+                    takeover, at: FirstPerson.place(key.publicKey, "takeover"))))
         do {
             let account = try await register(action, key, by: signer)
             return (account, try await keep(key, of: account, for: name))
@@ -158,7 +160,7 @@ extension Authenticator {
         _ key: PublicKey, for sponsor: AccountID
     ) async throws -> (name: String, code: String)? {
         guard let person = try await store.firstPerson(key), person.sponsor == sponsor,
-            let signing = signingKey(person.seed, at: FirstPerson.place(key, "seed")),
+            let signing = context.keys.open(person.seed, at: FirstPerson.place(key, "seed")),
             let account = try await account(of: key)
         else { return nil }
         try await store.forgetInvitation(of: key)
@@ -177,7 +179,7 @@ extension Authenticator {
     ///
     /// Every other key and delegation of the account ends, and there is a new sheet.
     func recover(
-        _ account: AccountID, with code: [UInt8], as credentials: Credentials, path: String
+        _ account: AccountID, with code: [UInt8], as credentials: Credentials
     ) async throws -> String {
         guard let takeover = SigningKey(seed: code),
             try await client.find(.account(account))?.takeoverKey == takeover.publicKey
@@ -185,14 +187,14 @@ extension Authenticator {
         let (key, next) = (try KeyFile.random(), try KeyFile.random())
         // Stored before signing, so that a crash in between loses no key.
         let (person, box) = try await newcomer(credentials, account, key, sheet: next)
-        guard let id = try await store.takeOver(person, at: SystemClock.seconds) else {
+        guard let id = try await store.takeOver(person, at: context.clock.seconds) else {
             throw Refusal.loginTaken
         }
         let action = ProtoTakeOver.with {
             $0.keys = [ProtoKeyGrant(key.publicKey, .all)]
             $0.takeoverKey = Data(next.publicKey.bytes)
         }
-        let signer = Signer(client: client, account: account, keys: [takeover, key], path: path)
+        let signer = context.signer(account, takeover, key)
         _ = try await signer.submit(.takeOver(action), channel: .web)
         try await store.keep(only: person.key)
         log("account recovered", credentials.login)

@@ -16,11 +16,12 @@ extension Authenticator {
         var application: Application = Application(
             id: 0, applicant: credentials.name, kind: .unspecified, legalName: account.name,
             country: "", publicKey: key.publicKey, seed: [], takeoverKey: key.publicKey,
-            made: SystemClock.seconds, declined: nil)
+            made: context.clock.seconds, declined: nil)
         application.request = RequestFile(
             .changeKeys(.with { $0.add = [ProtoKeyGrant(key.publicKey, .all)] }), signedBy: key,
             for: account.id, network: try await client.network(), at: client.clock.now)
-        guard let id = try await store.apply(person, application, to: nil, at: SystemClock.seconds)
+        guard
+            let id = try await store.apply(person, application, to: nil, at: context.clock.seconds)
         else { throw Refusal.loginTaken }
         return try await begin(id, box)
     }
@@ -35,7 +36,7 @@ extension Authenticator {
             try await store.accept(application, as: key.account)
             return nil
         }
-        guard old.expiry.rawValue < SystemClock.seconds + 7 * Timestamp.secondsPerDay,
+        guard old.expiry.rawValue < context.clock.seconds + 7 * Timestamp.secondsPerDay,
             let box = try await open(cookie)?.box,
             let own = try await store.keys(of: application.id).first,
             let key = Seal.decrypt(own.seed, box, at: PersonKey.place(own.publicKey)).flatMap({

@@ -50,7 +50,7 @@ struct CompanyPapers: Sendable {
 
 extension CompanyPapers {
     /// The released form had none of these fields, and still applies without papers.
-    init(_ form: FileForm, _ problems: inout [String: String]) {
+    init(_ form: FileForm, at now: Timestamp, _ problems: inout [String: String]) {
         let values: FormValues = form.values
         self.init(files: form.files, allowsRecovery: values["allowRecovery"] == "yes")
         guard form.isMultipart else { return }
@@ -62,7 +62,7 @@ extension CompanyPapers {
             }
         }
         values.checkLengths(lengths, &problems)
-        fields["termsAccepted"] = SystemClock.now.description
+        fields["termsAccepted"] = now.description
         if values["terms"] != "yes" {
             problems["terms"] = Phrase("Accept the terms to apply.").localized
         }

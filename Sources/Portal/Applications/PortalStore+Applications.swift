@@ -164,7 +164,7 @@ extension PortalStore {
     func accept(_ application: Application, as account: AccountID) async throws {
         let key = application.publicKey
         let notice: Notice = Notice(
-            kind: .applicationAccepted, account: account, source: key.hex, time: SystemClock.now,
+            kind: .applicationAccepted, account: account, source: key.hex, time: clock.now,
             user: key)
         try await write(
             "UPDATE person_key SET account = \(account) WHERE public_key = \(key)",

@@ -69,9 +69,9 @@ struct ComparisonPage: Sendable {
                         Phrase("The readings differ, so nothing was signed."))
                 }
                 _ = try await reads.attest(
-                    routes.jobs.signer(visitor.account, visitor.key), channel: .web)
+                    routes.context.signer(visitor.account, visitor.key), channel: .web)
                 try? FileManager.default.removeItem(atPath: routes.jobs.files.file(job.id))
-                try await routes.store.end(job.id, .done, at: SystemClock.seconds)
+                try await routes.store.end(job.id, .done, at: routes.context.clock.seconds)
                 return .done(tr("You have attested these readings."))
             }
         } catch ClientFailure.refused(let reason) {

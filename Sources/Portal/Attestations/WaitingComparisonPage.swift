@@ -44,7 +44,7 @@ struct WaitingComparisonPage: Sendable {
             let entries = try await WaitingEvidence(
                 for: visitor.account, owner: owner.account, routes.client
             ).entries.filter { agreeing.contains($0.entry.rawValue) }
-            try await routes.jobs.signer(visitor.account, visitor.key)
+            try await routes.context.signer(visitor.account, visitor.key)
                 .attest(entries, channel: .web) { tally.add($0.entry, $1) }
             let notice = tally.notice(
                 tr(
@@ -55,7 +55,7 @@ struct WaitingComparisonPage: Sendable {
             guard owner.account == nil, found.disputedCount == 0, tally.done == found.agreeingCount
             else { return try await page(values, notice: notice) }
             try? FileManager.default.removeItem(atPath: routes.jobs.files.file(job.id))
-            try await routes.store.end(job.id, .done, at: SystemClock.seconds)
+            try await routes.store.end(job.id, .done, at: routes.context.clock.seconds)
             return try await AttestationsPage(routes, visitor).list(FormValues(), notice: notice)
         } catch is ImportProblem {
             return try await page(values)

@@ -15,6 +15,7 @@ struct CaseView {
     let accounts: [AccountID: V1.Account]
     let visitor: Visitor
     let form: FormState
+    let now: Timestamp
     var devices: (approved: Int, total: Int)?
     var warnings: [Phrase] = []
 
@@ -119,7 +120,7 @@ struct CaseView {
                 .lines(
                     deal.invoices.map {
                         "\(user: $0.number): \(HTML.money($0.total)) "
-                            + $0.badge(in: deal, at: SystemClock.now)
+                            + $0.badge(in: deal, at: now)
                     })
             ),
         ])

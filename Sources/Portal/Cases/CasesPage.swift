@@ -39,7 +39,7 @@ struct CasesPage: VisitorPage {
             }
             view.reviewers = candidates.filter { $0.mayReview(own) }
             if let number = LogIndex(argument: form.values["page"]) {
-                view.project = try await routes.jobs.node.ledger.page(number)
+                view.project = try await routes.node.ledger.page(number)
             }
         }
         return .page(view.page)
@@ -65,7 +65,7 @@ struct CasesPage: VisitorPage {
             thread: thread, deal: deal,
             accounts: try await routes.client.accounts(
                 thread.parties + (deal?.thread.parties ?? [])),
-            visitor: visitor, form: form)
+            visitor: visitor, form: form, now: routes.context.clock.now)
         if let deal, visitor.isInitiative {
             view.warnings = try await business.warnings(
                 about: deal, seller: nil, business.deliveries(of: deal))

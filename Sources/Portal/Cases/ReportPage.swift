@@ -46,8 +46,8 @@ final class ReportPage: Sendable {
         guard !form.hasProblems else { return page(form) }
         let report: AbuseReport = AbuseReport(
             about: values["about"], text: values.exact("text"), contact: values["contact"],
-            time: SystemClock.now)
-        let members: Set<AccountID> = try await routes.jobs.node.ledger.members().union([
+            time: routes.context.clock.now)
+        let members: Set<AccountID> = try await routes.node.ledger.members().union([
             .initiative
         ])
         // The port sets this header, and overwrites a client's own.
@@ -66,7 +66,7 @@ final class ReportPage: Sendable {
     }
 
     private func admits(_ address: String) -> Bool {
-        let now: UInt64 = SystemClock.seconds
+        let now: UInt64 = routes.context.clock.seconds
         return recent.withLock { recent in
             recent.removeAll { $0.time + 3_600 <= now }
             guard recent.count < 1_000,

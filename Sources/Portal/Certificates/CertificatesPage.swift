@@ -39,18 +39,21 @@ struct CertificatesPage: VisitorPage {
         }
         // A user who goes back to the review sees other certificates under the same form number.
         let request = String(Digest.sha256(Array(values["drecs"].utf8)).hex.prefix(16))
-        func submit() async throws -> String {
+        func submit() async throws -> ReceiptResult {
             let review = try await CertificateForm.preview(values, trading)
-            return "/my/receipts/\(try await signed(review.action).index.rawValue) \(request)"
+            return ReceiptResult(entry: try await signed(review.action).index)
         }
         do {
-            let result = try await routes.authenticator.outbox.once(
+            switch try await routes.context.outbox.once(
                 Outbox.Operation(number: number, request: request),
-                recovered: { "/my/receipts/\($0.entry.rawValue) \($0.request)" }, work: submit)
-            guard let parts = result?.split(separator: " "), let path = parts.first else {
-                return .page(ReceiptView.inProgress.page)
+                recovered: { ReceiptResult(entry: $0) }, work: submit)
+            {
+            case .done(let receipt), .doneBefore(let receipt, isSameInput: true):
+                return .redirect("/my/receipts/\(receipt.entry.rawValue)")
+            case .doneBefore(let receipt, isSameInput: false):
+                return .redirect("/my/receipts/\(receipt.entry.rawValue)?before=yes")
+            case .running: return .page(ReceiptView.inProgress.page)
             }
-            return .redirect(parts.last == request[...] ? "\(path)" : "\(path)?before=yes")
         } catch let invalid as InvalidRequest {
             return try await page(CertificateForm.names.state(values, invalid))
         }

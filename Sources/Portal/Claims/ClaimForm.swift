@@ -27,7 +27,8 @@ struct ClaimForm {
             claim = try service.find(values["claim"], of: account).claim
         } else {
             let new: StoredClaim = StoredClaim(
-                try Self.request(values), of: account, in: service.folder)
+                try Self.request(values, at: service.context.clock.now), of: account,
+                in: service.folder)
             guard uploads["consumption"] != nil else {
                 throw Invalid("consumption", Phrase("Choose a file."))
             }
@@ -85,7 +86,7 @@ struct ClaimForm {
         return all
     }
 
-    private static func request(_ values: FormValues) throws -> ClaimRequest {
+    private static func request(_ values: FormValues, at now: Timestamp) throws -> ClaimRequest {
         let isYear: Bool = values["from"].isEmpty && values["through"].isEmpty
         let texts: [String] =
             isYear
@@ -105,7 +106,7 @@ struct ClaimForm {
                 beneficiary: values["beneficiary"],
                 period: Period(
                     start: days[0], end: Timestamp(days[1].rawValue + Timestamp.secondsPerDay)),
-                policy: ClaimPolicy.builtIn[0], at: SystemClock.now)
+                policy: ClaimPolicy.builtIn[0], at: now)
         } catch {
             throw Invalid(
                 problems: FieldNames([.beneficiary: "beneficiary", .period: field]).state(

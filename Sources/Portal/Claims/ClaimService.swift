@@ -4,39 +4,42 @@ import Foundation
 import Intake
 import Localization
 import Primitives
-import ServiceLifecycle
 import Synchronization
 import Workflows
 
 /// Runs the steps of claims in the background: one for each account, and two at a time.
 ///
 /// It stores no key, so after a kill the user continues an interrupted step.
-package final class ClaimService: Service {
+final class ClaimService: Routine {
     /// The raw values are published.
     enum Stage: String {
         case working, planned, reported, interrupted, failed
     }
 
-    private static let places: Int = 2
     private static let answerTime: Duration = .seconds(10)
 
-    let folder: String
-    private let reader: FileReader
+    let schedule: Schedule = Schedule(
+        "report", every: .seconds(10), atOnce: 2, timeLimit: .seconds(6 * 3_600))
+    let context: PortalContext
+    private let scheduler: Scheduler
+    private let children: ChildRunner
     private let factors: String?
-    private let nodeKey: [UInt8]
-    private let node: HostNode
-    private let queue:
-        (stream: AsyncStream<ClaimTask>, continuation: AsyncStream<ClaimTask>.Continuation) =
-            AsyncStream.makeStream()
+    /// The steps that wait for their turn, the oldest first.
+    private let queue: Mutex<[ClaimTask]> = Mutex([])
     /// The id of the claim that each account works on.
     private let busy: Mutex<[AccountID: String]> = Mutex([:])
 
-    init(_ reader: FileReader, folder: String, factors: String?, nodeKey: [UInt8], node: HostNode) {
-        (self.reader, self.folder, self.factors, self.nodeKey, self.node) = (
-            reader, folder, factors, nodeKey, node
-        )
+    /// - Parameter factors: the path of the operator's emission factors.
+    init(
+        _ context: PortalContext, _ scheduler: Scheduler, _ children: ChildRunner, factors: String?
+    ) {
+        self.context = context
+        self.scheduler = scheduler
+        self.children = children
+        self.factors = factors
     }
 
+    var folder: String { context.folder }
     var hasFactors: Bool { factors != nil }
 
     /// The account's claims with their stages.
@@ -71,11 +74,13 @@ package final class ClaimService: Service {
             release(claim)
             throw error
         }
-        let secret: Digest = Digest.sha256(Array("claim salt \(claim.account) ".utf8) + nodeKey)
-        queue.continuation.yield(
-            ClaimTask(
-                claim: claim, factors: factors, secret: secret.bytes,
-                seed: claim.record.step == .redeem ? key.seed : nil, isFromToken: isFromToken))
+        let secret: Digest = Digest.sha256(
+            Array("claim salt \(claim.account) ".utf8) + context.keys.portalKey)
+        let task: ClaimTask = ClaimTask(
+            claim: claim, factors: factors, secret: secret.bytes,
+            seed: claim.record.step == .redeem ? key.seed : nil, isFromToken: isFromToken)
+        queue.withLock { $0.append(task) }
+        scheduler.wake(ClaimService.self)
         let deadline: ContinuousClock.Instant = .now + Self.answerTime
         while .now < deadline, busy.withLock({ $0[claim.account] == claim.id }) {
             try await Task.sleep(for: .milliseconds(20))
@@ -88,24 +93,20 @@ package final class ClaimService: Service {
         try claim.delete()
     }
 
-    package func run() async throws {
-        await cancelWhenGracefulShutdown {
-            await withTaskGroup(of: Void.self) { group in
-                var started: Int = 0
-                for await task in self.queue.stream {
-                    if started >= Self.places { await group.next() } else { started += 1 }
-                    group.addTask { await self.work(on: task) }
-                }
-            }
-        }
-    }
+    func due(at now: Timestamp) -> [AccountID] { queue.withLock { $0.map(\.claim.account) } }
 
-    private func work(on task: ClaimTask) async {
+    func run(_ account: AccountID, at now: Timestamp) async {
+        let next: ClaimTask? = queue.withLock { queue in
+            guard let index = queue.firstIndex(where: { $0.claim.account == account }) else {
+                return nil
+            }
+            return queue.remove(at: index)
+        }
+        guard let task = next else { return }
         var claim: StoredClaim = task.claim
         defer { release(claim) }
         do {
-            try await node.waitUntilCaughtUp()
-            try await reader.perform(task)
+            _ = try await children.attempt(task).get()
             claim.record.isDone = true
         } catch {
             claim.record.problem =

@@ -1,6 +1,6 @@
 import Catalogue
 import Claims
-import Client
+package import Client
 import Foundation
 import Intake
 import Localization
@@ -9,7 +9,7 @@ import Wire
 import Workflows
 
 /// The step of a claim, as a child process carries it out.
-struct ClaimTask: Codable, Sendable {
+package struct ClaimTask: ChildTask {
     let claim: StoredClaim
     /// The path of the operator's emission factors.
     let factors: String?
@@ -19,7 +19,14 @@ struct ClaimTask: Codable, Sendable {
     let seed: [UInt8]?
     let isFromToken: Bool
 
-    func perform(_ client: NodeClient) async throws {
+    package var processorSeconds: UInt64 { 3_600 }
+
+    package func perform(in folder: String, _ client: NodeClient) async throws -> NoOutput {
+        try await runStep(client)
+        return NoOutput()
+    }
+
+    private func runStep(_ client: NodeClient) async throws {
         let (folder, record): (ClaimFolder, StoredClaim.Record) = (claim.folder, claim.record)
         var steps: ClaimSteps = ClaimSteps(folder, claim.account, client)
         steps.standardFactors = try factors.map { try FactorTable(TableFile(path: $0)) }

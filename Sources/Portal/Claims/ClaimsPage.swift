@@ -16,14 +16,14 @@ struct ClaimsPage: VisitorPage {
     let routes: PortalRoutes
     let visitor: Visitor
 
-    private var service: ClaimService { routes.jobs.claims }
+    private var service: ClaimService { routes.claims }
 
     func list(_ form: FormState) throws -> PortalAnswer {
         try require(.trading)
         return .page(
             ClaimsView(
                 claims: try service.all(of: visitor.account), name: visitor.accountName,
-                hasFactors: service.hasFactors, form: form
+                hasFactors: service.hasFactors, form: form, now: routes.context.clock.now
             ).page)
     }
 

@@ -13,6 +13,7 @@ struct ClaimsView {
     /// Whether the operator has loaded emission factors.
     let hasFactors: Bool
     let form: FormState
+    let now: Timestamp
 
     var page: PortalPage {
         let rows: [[HTML]] = claims.map {
@@ -36,7 +37,7 @@ struct ClaimsView {
 
     private var upload: HTML {
         // Most reports are made in the months after their year.
-        let year: Int = CivilDay(Timestamp(SystemClock.seconds - 270 * Timestamp.secondsPerDay))
+        let year: Int = CivilDay(Timestamp(now.rawValue - 270 * Timestamp.secondsPerDay))
             .year
         let main: [HTML.FormField] = [
             .consumption(isRequired: true),

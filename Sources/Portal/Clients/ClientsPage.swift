@@ -59,7 +59,7 @@ struct ClientsPage: VisitorPage {
     private func clients(_ query: FormValues) async throws -> [FleetAccount] {
         let loader = FleetLoader(routes, visitor)
         return try await loader.withUploads(
-            loader.clients(year: query.totalsYear), at: SystemClock.now)
+            loader.clients(year: query.totalsYear), at: routes.context.clock.now)
     }
 
     // MARK: Changes

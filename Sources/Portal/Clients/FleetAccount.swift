@@ -88,7 +88,7 @@ struct FleetLoader: VisitorPage {
         let shared = try await routes.store.sharedFiles(
             of: [visitor.account: visitor.roles], since: start)
         // An unreadable file is in the operator's log, and no reason to fail a page.
-        let sources = (try? PartnerSourceFile(folder: routes.jobs.folder).load()) ?? []
+        let sources = (try? PartnerSourceFile(folder: routes.context.folder).load()) ?? []
         var accounts = accounts
         for (index, account) in accounts.enumerated() where account.roles != nil {
             accounts[index].latestFile = files[account.id]

@@ -36,8 +36,8 @@ struct AccountWebhook: Sendable {
         Phrase(value: .user(URL(string: url)?.host() ?? ""))
     }
 
-    func secret(_ nodeKey: [UInt8]) -> [UInt8]? {
-        Seal.decrypt(encryptedSecret, nodeKey, at: Self.place(url))
+    func secret(_ portalKey: [UInt8]) -> [UInt8]? {
+        Seal.decrypt(encryptedSecret, portalKey, at: Self.place(url))
     }
 
     /// A webhook must not keep informing an administrator whose access has ended.

@@ -1,14 +1,17 @@
+import Client
 import Localization
 import Logging
 import Primitives
-import Synchronization
 
 /// Sends queued messages at least once, and in order for each recipient.
-final class DeliveryQueue: Sendable {
+struct DeliveryQueue: Routine {
+    /// Each is a routine of its own, so that slow webhooks delay no mail.
+    enum Medium: String, CaseIterable {
+        case mail, webhooks
+    }
+
     /// A message is abandoned if it still fails at this age.
     static let retrySeconds: UInt64 = 3 * Timestamp.secondsPerDay
-    /// Mail and webhooks each serve this many recipients at a time.
-    private static let width: Int = 16
     /// A recipient with a backlog then makes room for others.
     private static let turnSeconds: UInt64 = 10
 
@@ -21,39 +24,33 @@ final class DeliveryQueue: Sendable {
         let description: String
     }
 
-    private let authenticator: Authenticator
+    let schedule: Schedule
+    private let medium: Medium
+    private let context: PortalContext
     private let channels: NotificationChannels
-    private let logger: Logger
-    private let busy: Mutex<Set<Delivery.Recipient>> = Mutex([])
-    private var store: PortalStore { authenticator.store }
 
-    init(_ authenticator: Authenticator, _ channels: NotificationChannels, _ logger: Logger) {
-        (self.authenticator, self.channels, self.logger) = (authenticator, channels, logger)
+    private var store: PortalStore { context.store }
+
+    init(_ medium: Medium, _ context: PortalContext, _ channels: NotificationChannels) {
+        // With a full disk a message is sent but stays queued, so the first pause is long.
+        schedule = Schedule(
+            "delivery", step: medium.rawValue, every: .seconds(1), atOnce: 16,
+            pauses: Duration.seconds(600)...Duration.seconds(3_600), waitsForNode: false)
+        self.medium = medium
+        self.context = context
+        self.channels = channels
     }
 
-    /// The caller must call ``send(to:clock:)`` for each.
-    func claimRecipients(at now: UInt64) async throws -> [Delivery.Recipient] {
-        let due: [Delivery.Recipient] = try await store.recipients(dueAt: now)
-        return busy.withLock { busy in
-            due.filter { one in
-                busy.count { $0.isMail == one.isMail } < Self.width && busy.insert(one).inserted
-            }
-        }
+    func due(at now: Timestamp) async throws -> [Delivery.Recipient] {
+        try await store.recipients(dueAt: now.rawValue).filter { $0.isMail == (medium == .mail) }
     }
 
-    func send(to recipient: Delivery.Recipient, clock: () -> UInt64) async {
-        let end: UInt64 = clock() + Self.turnSeconds
-        do {
-            while clock() < end, let next = try await store.delivery(to: recipient, dueAt: clock())
-            {
-                try await attempt(next, at: clock())
-            }
-        } catch {
-            if !Task.isCancelled { logger.error("delivery", metadata: ["error": "\(error)"]) }
-            // With a full disk the same message would otherwise go out every second.
-            try? await Task.sleep(for: .seconds(600))
+    func run(_ recipient: Delivery.Recipient, at start: Timestamp) async throws {
+        while case let now = context.clock.seconds, now < start.rawValue + Self.turnSeconds,
+            let next = try await store.delivery(to: recipient, dueAt: now)
+        {
+            try await attempt(next, at: now)
         }
-        _ = busy.withLock { $0.remove(recipient) }
     }
 
     private func attempt(_ delivery: Delivery, at now: UInt64) async throws {
@@ -82,7 +79,7 @@ final class DeliveryQueue: Sendable {
         case (.webhook(let id), .post(let json)):
             guard let transport = channels.webhooks, let webhook = try await store.webhook(id)
             else { return }
-            guard let secret = webhook.secret(authenticator.nodeKey) else {
+            guard let secret = webhook.secret(context.keys.portalKey) else {
                 throw Rejection(description: "portal.key was replaced: add the webhook again")
             }
             let status: Int = try await transport.post(
@@ -97,7 +94,8 @@ final class DeliveryQueue: Sendable {
         let failure: String = String("\(error)".prefix(200))
         let isFinal: Bool = error is Rejection || now >= delivery.made + Self.retrySeconds
         if delivery.recipient.isMail {
-            logger.warning("mail", metadata: ["error": "\(failure)", "retry": "\(!isFinal)"])
+            context.logger.warning(
+                "mail", metadata: ["error": "\(failure)", "retry": "\(!isFinal)"])
         }
         if !isFinal {
             let pause: UInt64 = min(3_600, 5 << (2 * min(delivery.failures, 5)))

@@ -45,7 +45,7 @@ struct WebhooksPage: VisitorPage {
         if values["do"] == "remove" {
             try await routes.store.remove(webhook)
         } else {
-            let now: Timestamp = SystemClock.now
+            let now: Timestamp = routes.context.clock.now
             let test: Delivery = webhook.message(
                 id: "test_" + Seal.random(16).hex, type: "test", time: now,
                 ["account": .string("\(visitor.own)")], at: now.rawValue)
@@ -66,9 +66,9 @@ struct WebhooksPage: VisitorPage {
         let webhook: AccountWebhook = AccountWebhook(
             id: 0, account: visitor.own, url: url,
             encryptedSecret: Seal.encrypt(
-                secret, routes.authenticator.nodeKey, at: AccountWebhook.place(url)),
+                secret, routes.context.keys.portalKey, at: AccountWebhook.place(url)),
             maker: visitor.key.publicKey)
-        guard try await routes.store.add(webhook, at: SystemClock.seconds) else {
+        guard try await routes.store.add(webhook, at: routes.context.clock.seconds) else {
             return try await page(
                 values,
                 problem: Phrase(

@@ -30,7 +30,7 @@ struct DeviceClosing: VisitorPage {
         }
         let problem: Phrase
         do {
-            let end = try DeviceFields.start("end", values, now: SystemClock.now)
+            let end = try DeviceFields.start("end", values, now: routes.context.clock.now)
             for (owner, own) in Dictionary(grouping: devices, by: \.owner).sorted(by: {
                 $0.key < $1.key
             }) {

@@ -48,7 +48,7 @@ struct DevicePage: VisitorPage {
     }
 
     func editor(for owner: AccountID) -> DeviceEditor {
-        DeviceEditor(routes.jobs.signer(owner, visitor.key), channel: .web)
+        DeviceEditor(routes.context.signer(owner, visitor.key), channel: .web)
     }
 
     private func find(_ text: String) async throws -> DeviceModel? {
@@ -56,7 +56,7 @@ struct DevicePage: VisitorPage {
             let device = try await routes.client.find(.device(id)),
             let roles = try await roles(for: device.owner)
         else { return nil }
-        var model = DeviceModel(now: SystemClock.now, device: device, roles: roles)
+        var model = DeviceModel(now: routes.context.clock.now, device: device, roles: roles)
         model.name = try await routes.store.names(of: [device])[id]
         model.mayErase = device.owner == visitor.account && DeviceErasure(routes, visitor).isAllowed
         return model

@@ -3,35 +3,29 @@ import Foundation
 import Intake
 import Localization
 import Primitives
-import Subprocess
 import Synchronization
-import SystemPackage
 
 /// Runs ``FileTask``s in child processes, a few at a time, and caches previews.
 final class FileReader: Sendable {
-    /// The child ended without an answer, most likely at one of its limits.
-    struct Crash: Error {
-        let problem: ImportProblem
-    }
+    private typealias Outcome = ChildOutcome<FileTask.Output>
 
     private struct State {
         /// The accounts for which a preview runs. Each gets one child at a time.
         var reading: Set<AccountID> = []
         /// The oldest first.
-        var cache: [(key: Digest, outcome: FileTask.Outcome)] = []
+        var cache: [(key: Digest, outcome: Outcome)] = []
     }
 
     private static let concurrentPreviews = 2
     private static let queueTimeout = Duration.seconds(300)
     private static let cacheLimit = 200
-    private static let outputLimit = 4 * 1_024 * 1_024
 
-    private let folder: String
+    private let children: ChildRunner
     private let client: NodeClient
     private let state = Mutex(State())
 
-    init(folder: String, _ client: NodeClient) {
-        self.folder = folder
+    init(_ children: ChildRunner, _ client: NodeClient) {
+        self.children = children
         self.client = client
     }
 
@@ -54,12 +48,12 @@ final class FileReader: Sendable {
     /// Nil if the file is not a table.
     func outline(at path: String, for account: AccountID) async throws -> ColumnOutline? {
         let outcome = try await inTurn(of: account) { try await attempt(.outline(path: path)) }
-        guard case .outline(let found) = outcome else { return nil }
+        guard case .outline(let found)? = try? outcome.get().findings else { return nil }
         return found
     }
 
     func validate(_ file: UploadedFile) async throws {
-        _ = try await inTurn(of: file.account) { try await attempt(.validate(file)) }.checked()
+        _ = try await inTurn(of: file.account) { try await attempt(.validate(file)) }.get()
     }
 
     func comparison(
@@ -89,32 +83,22 @@ final class FileReader: Sendable {
         // No larger than any form that the node parses.
         if size <= FormValues.byteLimit { return try JSONTable.convert(path) }
         let outcome = try await inTurn(of: account) { try await attempt(.convertJSON(path: path)) }
-        guard case .converted(let hash) = try outcome.checked() else {
+        guard case .converted(let hash) = try outcome.get().findings else {
             throw FileReader.otherAnswer
         }
         return hash
     }
 
     func convertLinks(at path: String, for account: AccountID) async throws {
-        _ = try await inTurn(of: account) { try await attempt(.convertLinks(path: path)) }.checked()
+        _ = try await inTurn(of: account) { try await attempt(.convertLinks(path: path)) }.get()
     }
-
-    /// ``JobService`` limits the jobs that run together, so this does not wait for a turn.
-    ///
-    /// - Throws: ``Crash``, ``Intake/ImportProblem``, ``Client/ClientFailure``.
-    func record(job: Int64) async throws {
-        _ = try await run(.record(job: job)).checked()
-    }
-
-    /// ``ClaimService`` limits the steps that run together.
-    func perform(_ task: ClaimTask) async throws { _ = try await attempt(.claim(task)).checked() }
 
     func forgetPreviews() { state.withLock { $0.cache = [] } }
 
     private static let otherAnswer = ClientFailure.failed("the file's reader gave another answer")
 
     private func preview(_ work: FileTask.Work, of file: UploadedFile) async throws
-        -> FileTask.Outcome
+        -> FileTask.Findings
     {
         try await preview(
             work, for: file.account, about: file.choices.servesClients == true ? nil : file.account)
@@ -123,10 +107,10 @@ final class FileReader: Sendable {
     /// - Parameter subject: the account on whose entries the result depends; nil for all accounts.
     private func preview(
         _ work: FileTask.Work, for account: AccountID, about subject: AccountID?
-    ) async throws -> FileTask.Outcome {
+    ) async throws -> FileTask.Findings {
         let key = try await cacheKey(work, subject)
         let cached = { self.state.withLock { $0.cache.last { $0.key == key }?.outcome } }
-        if let outcome = cached() { return try outcome.checked() }
+        if let outcome = cached() { return try outcome.get().findings }
         return try await inTurn(of: account) {
             if let outcome = cached() { return outcome }
             let outcome = try await attempt(work)
@@ -135,23 +119,23 @@ final class FileReader: Sendable {
                 $0.cache = $0.cache.suffix(FileReader.cacheLimit - 1) + [(key, outcome)]
             }
             return outcome
-        }.checked()
+        }.get().findings
     }
 
     private func cacheKey(_ work: FileTask.Work, _ subject: AccountID?) async throws -> Digest {
         let latest = try await client.first(.transactions(account: subject))?.entry
         // A reading whose period has not ended becomes valid as time passes.
-        let version = "\(latest?.rawValue ?? 0) \(SystemClock.now.rawValue / 600)"
+        let version = "\(latest?.rawValue ?? 0) \(client.clock.seconds / 600)"
         // The number of a discarded upload, and so its path, is used again.
-        let path = FileTask(work, folder: folder, client).path
+        let path = FileTask(work: work).path
         let written = try? FileManager.default.attributesOfItem(atPath: path)[.modificationDate]
         let text = "\(work) \(version) \((written as? Date)?.timeIntervalSince1970 ?? 0)"
         return Digest.sha256(Array(text.utf8))
     }
 
     private func inTurn(
-        of account: AccountID, _ body: () async throws -> FileTask.Outcome
-    ) async throws -> FileTask.Outcome {
+        of account: AccountID, _ body: () async throws -> Outcome
+    ) async throws -> Outcome {
         let deadline = ContinuousClock.now + FileReader.queueTimeout
         while !state.withLock({
             $0.reading.count < FileReader.concurrentPreviews && $0.reading.insert(account).inserted
@@ -165,58 +149,7 @@ final class FileReader: Sendable {
         return try await body()
     }
 
-    private func attempt(_ work: FileTask.Work) async throws -> FileTask.Outcome {
-        do {
-            return try await run(work)
-        } catch let crash as Crash {
-            return .problem(crash.problem)
-        }
-    }
-
-    private func run(_ work: FileTask.Work) async throws -> FileTask.Outcome {
-        let task = FileTask(work, folder: folder, client)
-        let status: TerminationStatus
-        do {
-            // This path runs the node's own version, even after an upgrade has replaced the file.
-            let result = try await Subprocess.run(
-                .path("/proc/self/exe"), arguments: [FileTask.argument],
-                environment: .inherit.updating(["SWIFT_BACKTRACE": "enable=no"]),
-                input: ChildInput(bytes: Array(try JSONEncoder().encode(task))),
-                output: .bytes(limit: FileReader.outputLimit), error: .discarded)
-            let answer = Data(result.standardOutput)
-            if let reply = try? JSONDecoder().decode(FileTask.Reply.self, from: answer) {
-                RequestCounter.current?.add(reply.requests)
-                return reply.outcome
-            }
-            status = result.terminationStatus
-        } catch let error as SubprocessError {
-            try Task.checkCancellation()
-            throw ClientFailure.failed("the file's reader could not be run: \(error)")
-        }
-        try Task.checkCancellation()
-        // A service manager or a terminal signals the whole group when it stops the node.
-        guard status != .signaled(SIGTERM), status != .signaled(SIGINT) else {
-            throw ClientFailure.failed("the file's reader was stopped")
-        }
-        let cause =
-            status == .signaled(SIGXCPU)
-            ? Phrase(
-                "The file could not be read within {minutes} minutes.",
-                ["minutes": task.processorSeconds / 60])
-            : Phrase(
-                "The file could not be read within {size} GB of memory.",
-                ["size": FileTask.memoryBytes >> 30])
-        throw Crash(problem: ImportProblem(cause, Phrase("Split it, or save it as CSV.")))
-    }
-}
-
-extension FileTask.Outcome {
-    fileprivate func checked() throws -> Self {
-        switch self {
-        case .problem(let problem): throw problem
-        case .refused(let reason): throw ClientFailure.refused(reason)
-        case .failed(let reason): throw ClientFailure.failed(reason)
-        default: self
-        }
+    private func attempt(_ work: FileTask.Work) async throws -> Outcome {
+        try await children.attempt(FileTask(work: work))
     }
 }

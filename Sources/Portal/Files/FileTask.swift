@@ -1,17 +1,9 @@
-import Client
-package import Foundation
+package import Client
 import Intake
-import Localization
 import Primitives
-import Workflows
 
-/// Work on an uploaded file. A child process does it, so that no file can exhaust the node's memory
-/// or threads.
-package struct FileTask: Codable, Sendable {
-    /// The program's only argument when it runs as that child.
-    package static let argument = "--portal-worker"
-    package static let memoryBytes: UInt64 = 1 << 30
-
+/// Previews or converts an uploaded file.
+package struct FileTask: ChildTask {
     enum Work: Codable, Sendable {
         case readings(UploadedFile, ReviewExport?)
         case devices(UploadedFile, ReviewExport?)
@@ -24,18 +16,9 @@ package struct FileTask: Codable, Sendable {
         case waiting(UploadedFile, owner: AccountID?)
         case convertJSON(path: String)
         case convertLinks(path: String)
-        case record(job: Int64)
-        case claim(ClaimTask)
     }
 
-    /// The child's output.
-    struct Reply: Codable {
-        let outcome: Outcome
-        /// Its requests to the node, which count as the page's.
-        let requests: Int
-    }
-
-    enum Outcome: Codable, Sendable {
+    enum Findings: Codable, Sendable {
         case readings(ReadingsFindings)
         case devices(DeviceFindings)
         case comparison(ComparisonFindings)
@@ -43,59 +26,15 @@ package struct FileTask: Codable, Sendable {
         case converted(hash: [UInt8])
         case outline(ColumnOutline)
         case done
-        case problem(ImportProblem)
-        case refused(FailureReason)
-        /// The node did not answer; another try may work.
-        case failed(FailureReason)
+    }
+
+    package struct Output: Codable, Sendable {
+        let findings: Findings
     }
 
     let work: Work
-    /// The portal's folder.
-    let folder: String
-    let publicURL: String
-    let memberURL: String
 
-    /// The limit on the child's processor time.
-    package var processorSeconds: UInt64 {
-        switch work {
-        case .record, .claim: 3_600
-        default: 120
-        }
-    }
-
-    /// Reads the task that the node has written to the child's input.
-    package init(parsing bytes: Data) throws {
-        self = try JSONDecoder().decode(FileTask.self, from: bytes)
-    }
-
-    init(_ work: Work, folder: String, _ client: NodeClient) {
-        self.work = work
-        self.folder = folder
-        publicURL = client.publicURL
-        memberURL = client.memberURL
-    }
-
-    /// - Returns: the bytes for the child's output.
-    package func perform() async throws -> Data {
-        let outcome: Outcome
-        let counter = RequestCounter()
-        do {
-            outcome = try await RequestCounter.$current.withValue(counter) { try await result() }
-        } catch let failure as ClientFailure {
-            outcome = failure.isRefusal ? .refused(failure.reason) : .failed(failure.reason)
-        } catch let error where FullDisk.isCause(of: error) {
-            outcome = .failed(FailureReason(FullDisk.phrase))
-        } catch let error as IntakeError {
-            outcome = .problem(error.problem)
-        } catch let problem as ImportProblem {
-            outcome = .problem(problem)
-        } catch {
-            // A library's message may contain the server's folder.
-            outcome = .problem(
-                ImportProblem(Phrase(verbatim: "\(error)".replacing(folder, with: ""))))
-        }
-        return try JSONEncoder().encode(Reply(outcome: outcome, requests: counter.count))
-    }
+    package var processorSeconds: UInt64 { 120 }
 
     var path: String {
         switch work {
@@ -105,13 +44,14 @@ package struct FileTask: Codable, Sendable {
         case .outline(let path), .comparison(let path, _, _),
             .convertJSON(let path), .convertLinks(let path):
             path
-        case .record(let job): UploadFiles(folder: folder).file(job)
-        case .claim(let task): task.claim.folder.prefix
         }
     }
 
-    private func result() async throws -> Outcome {
-        let client = NodeClient(publicURL: publicURL, memberURL: memberURL)
+    package func perform(in folder: String, _ client: NodeClient) async throws -> Output {
+        Output(findings: try await findings(client))
+    }
+
+    private func findings(_ client: NodeClient) async throws -> Findings {
         switch work {
         case .readings(let file, let export):
             return .readings(try await ReadingsFindings(file, export: export, client))
@@ -129,15 +69,6 @@ package struct FileTask: Codable, Sendable {
         case .convertJSON(let path): return .converted(hash: try JSONTable.convert(path))
         case .convertLinks(let path):
             try LinkTable.convert(path)
-            return .done
-        case .claim(let task):
-            try await task.perform(client)
-            return .done
-        case .record(let id):
-            let store = try PortalStore(path: folder + "/portal.sqlite")
-            let authenticator = try Authenticator(store: store, client: client, folder: folder)
-            try await JobImport(authenticator: authenticator, files: UploadFiles(folder: folder))
-                .record(id)
             return .done
         }
     }

@@ -28,7 +28,7 @@ struct Upload: VisitorPage {
 
     func take(_ request: Request) async throws -> PortalAnswer {
         do {
-            return try await Upload.receive(request, in: routes.jobs.folder, keep)
+            return try await Upload.receive(request, in: routes.context.folder, keep)
         } catch is MultipartReader.Problem {
             return .page(
                 .problem(

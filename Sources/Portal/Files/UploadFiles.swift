@@ -16,9 +16,6 @@ struct UploadFiles: Sendable {
     private func summary(_ id: Int64) -> String { file(id) + ".refused.json" }
     func temporary() -> String { "\(folder)/upload-\(Seal.random(16).hex)" }
 
-    /// The path beside which an account's imports keep fractions and profiles.
-    func path(of account: AccountID) -> String { "\(folder)/\(account)" }
-
     /// Opens a new private file for writing.
     static func create(_ path: String) throws -> FileHandle {
         let descriptor = open(path, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0o600)

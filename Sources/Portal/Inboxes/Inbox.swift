@@ -44,7 +44,7 @@ extension Connection {
     var inboxKind: Inbox.Kind? { Inbox.Kind(rawValue: kind) }
 
     /// Identifies a series, payer or payment without its name, so that the name can be erased.
-    func code(of name: String, _ nodeKey: [UInt8]) -> String {
-        Array(Digest.sha256(Array("inbox \(id) \(name)".utf8) + nodeKey).bytes.prefix(12)).hex
+    func code(of name: String, _ portalKey: [UInt8]) -> String {
+        Array(Digest.sha256(Array("inbox \(id) \(name)".utf8) + portalKey).bytes.prefix(12)).hex
     }
 }

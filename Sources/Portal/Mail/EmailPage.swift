@@ -59,7 +59,7 @@ struct EmailPage: VisitorPage {
         if let problem = try await passwordProblem(values) {
             return try await page(values, problems: ["password": problem])
         }
-        let now: UInt64 = SystemClock.seconds
+        let now: UInt64 = routes.context.clock.seconds
         guard try await routes.store.requestConfirmation(of: address, for: key, at: now) else {
             let problem: Phrase = Phrase("Too many links were sent today. Try again tomorrow.")
             return try await page(values, problems: ["address": problem])
@@ -71,7 +71,7 @@ struct EmailPage: VisitorPage {
     static func confirmation(code: String, isSent: Bool, _ store: PortalStore) async throws
         -> PortalAnswer
     {
-        let now: UInt64 = SystemClock.seconds
+        let now: UInt64 = store.clock.seconds
         guard let address = try await store.pendingAddress(code: code, at: now) else {
             return .page(EmailView.expiredLink)
         }

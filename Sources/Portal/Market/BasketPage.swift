@@ -69,9 +69,9 @@ struct BasketPage: VisitorPage {
         ]
         for name in OriginFilter.names { texts[RequestField(originName: name)] = values.list(name) }
         if values["when"] == "forward" {
-            var start: UInt64 = SystemClock.seconds + Timestamp.secondsPerDay
+            var start: UInt64 = routes.context.clock.seconds + Timestamp.secondsPerDay
             if let page = LogIndex(argument: values["add"]),
-                let free = try await routes.jobs.node.ledger.page(page)?.devices.freeFrom
+                let free = try await routes.node.ledger.page(page)?.devices.freeFrom
             {
                 start = max(start, free.rawValue + Timestamp.secondsPerDay - 1)
             }

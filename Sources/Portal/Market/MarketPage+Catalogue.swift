@@ -8,7 +8,7 @@ import Primitives
 extension MarketPage {
     /// Project pages and offers as cards, with the filters and the basket.
     func catalogue(_ form: FormState) async throws -> HTML {
-        let ledger: any HostLedger = routes.jobs.node.ledger
+        let ledger: any HostLedger = routes.node.ledger
         var (query, problem): (MarketQuery, HTML) = (MarketQuery(), .empty)
         do { query = try MarketQuery(parsing: form.values.list) } catch {
             problem = .notice(HTML(error.phrase), .bad)

@@ -6,28 +6,35 @@ import Primitives
 import Wire
 
 /// Turns new ledger entries into notices for the accounts that use this portal.
-struct LedgerFollower {
+actor LedgerFollower: Chore {
     /// Entries without a notice after which the position is stored anyway.
     private static let silentEntries: UInt64 = 1_000
 
-    private let authenticator: Authenticator
+    nonisolated let schedule: Schedule = Schedule(
+        "notifications", step: "ledger", every: .seconds(1),
+        pauses: Duration.seconds(1)...Duration.seconds(60), waitsForNode: false)
+    private let context: PortalContext
     private let node: HostNode
     /// The next entry to read, and the one that the file has.
     private var position: (next: UInt64, stored: UInt64)?
-    private var store: PortalStore { authenticator.store }
-    private var client: NodeClient { authenticator.client }
+    private var store: PortalStore { context.store }
+    private var client: NodeClient { context.client }
 
-    init(_ authenticator: Authenticator, _ node: HostNode) {
-        (self.authenticator, self.node) = (authenticator, node)
+    init(_ context: PortalContext, _ node: HostNode) {
+        self.context = context
+        self.node = node
     }
 
+    func run(at now: Timestamp) async throws { while try await advance() {} }
+
     /// - Returns: whether there were new entries.
-    mutating func advance() async throws -> Bool {
-        var (next, stored) = try await start()
-        let entries: [TransactionRecord] = try await node.ledger.entries(from: next)
+    private func advance() async throws -> Bool {
+        let start: (next: UInt64, stored: UInt64) = try await start()
+        var stored: UInt64 = start.stored
+        let entries: [TransactionRecord] = try await node.ledger.entries(from: start.next)
         guard let last = entries.last else { return false }
         let notices: [Notice] = try await notices(of: entries)
-        next = last.index.rawValue + 1
+        let next: UInt64 = last.index.rawValue + 1
         if !notices.isEmpty || next - stored >= Self.silentEntries {
             try await store.add(notices, nextEntry: next)
             stored = next
@@ -36,7 +43,7 @@ struct LedgerFollower {
         return true
     }
 
-    private mutating func start() async throws -> (next: UInt64, stored: UInt64) {
+    private func start() async throws -> (next: UInt64, stored: UInt64) {
         if let position { return position }
         if try await store.nextNoticeEntry() == nil {
             // The history before the first start is not news.

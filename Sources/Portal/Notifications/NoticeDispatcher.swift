@@ -3,10 +3,15 @@ import Ledger
 import Primitives
 
 /// Queues the mail and the webhook messages of notices that are due.
-struct NoticeDispatcher: Sendable {
+struct NoticeDispatcher: Chore {
+    let schedule: Schedule = Schedule(
+        "notifications", step: "dispatch", every: .seconds(1),
+        pauses: Duration.seconds(1)...Duration.seconds(60), waitsForNode: false)
     let store: PortalStore
     let client: NodeClient
     let channels: NotificationChannels
+
+    func run(at now: Timestamp) async throws { while try await dispatch(at: now.rawValue) {} }
 
     /// - Returns: whether any were due.
     func dispatch(at now: UInt64) async throws -> Bool {

@@ -2,19 +2,24 @@ import GRDB
 import Primitives
 
 /// Notifies the members' administrators when the network stalls, and when it resumes.
-struct OutageWatch {
+actor OutageWatch: Chore {
     /// A new state must last this long, so that a restart of a few nodes sends no mail.
     static let delaySeconds: UInt64 = 120
 
+    nonisolated let schedule: Schedule = Schedule(
+        "notifications", step: "outages", every: .seconds(1),
+        pauses: Duration.seconds(1)...Duration.seconds(60), waitsForNode: false)
     private let store: PortalStore
     private let ledger: any HostLedger
     private var state: (isStalled: Bool, since: UInt64, isReported: Bool)?
 
     init(_ store: PortalStore, _ ledger: any HostLedger) {
-        (self.store, self.ledger) = (store, ledger)
+        self.store = store
+        self.ledger = ledger
     }
 
-    mutating func check(at now: UInt64) async throws {
+    func run(at time: Timestamp) async throws {
+        let now: UInt64 = time.rawValue
         let isStalled: Bool = try await ledger.isStalled()
         if state?.isStalled != isStalled { state = (isStalled, now, false) }
         guard let (_, since, isReported) = state, !isReported, now >= since + Self.delaySeconds
@@ -25,7 +30,7 @@ struct OutageWatch {
         for account in try await store.accountsInUse().intersection(members).union([AccountID(0)]) {
             guard try await lastReport(to: account) != kind else { continue }
             try await store.write(notifying: [
-                Notice(kind: kind, account: account, source: "\(since)", time: Timestamp(now))
+                Notice(kind: kind, account: account, source: "\(since)", time: time)
             ])
         }
         state?.isReported = true

@@ -154,7 +154,7 @@ extension PortalStore {
         try await keys(of: id).map {
             Notice(
                 kind: kind, account: $0.account, source: Seal.random(16).hex,
-                time: SystemClock.now, user: $0.publicKey)
+                time: clock.now, user: $0.publicKey)
         }
     }
 

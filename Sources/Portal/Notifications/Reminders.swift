@@ -7,18 +7,19 @@ import Primitives
 import Wire
 
 /// Notices that follow from the time passing: deadlines and waiting work.
-struct Reminders: Sendable {
+struct Reminders: Chore {
     private static let tokenWarningSeconds: UInt64 = 7 * Timestamp.secondsPerDay
     private static let duties: [OpenWork: NoticeKind] = [
         .reviewsToDecide: .reviewsWaiting, .verificationsToAttest: .attestationsWaiting,
         .registryRequests: .registryRequestsWaiting,
     ]
 
+    let schedule: Schedule = Schedule("notifications", step: "reminders", every: .seconds(600))
     let store: PortalStore
     let client: NodeClient
 
     /// Can be repeated: a token is reported once, and waiting work once a day.
-    func add(at now: Timestamp) async throws {
+    func run(at now: Timestamp) async throws {
         var notices: [Notice] = try await store.read(
             """
             SELECT * FROM token

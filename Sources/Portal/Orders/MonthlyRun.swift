@@ -13,8 +13,8 @@ struct MonthlyRun {
 
     let order: StandingOrder
     let terms: MonthlyOrder
-    let authenticator: Authenticator
-    private var client: NodeClient { authenticator.client }
+    let context: PortalContext
+    private var client: NodeClient { context.client }
     private var trading: Trading { Trading(order.account, client) }
 
     /// The kWh to move this month, as they were first computed.
@@ -22,21 +22,20 @@ struct MonthlyRun {
     /// - Returns: nil if version 0.6.0 has already run this month.
     func plan() async throws -> UInt64? {
         let operation = Outbox.Operation(number: order.number("plan \(order.publicKey.hex)"))
-        let plan = try await authenticator.outbox.once(
-            operation, recovered: { _ in "0" }, work: amount)
-        let numbers = (plan ?? "").split(separator: " ").compactMap { UInt64($0) }
-        // Version 0.6.0 stored the nonce that the month's only transaction would use.
-        if numbers.count == 2 {
+        let plan: OrderAmount? = try await context.outbox.once(
+            operation, recovered: { _ in OrderAmount(0) }, work: computeAmount
+        ).result
+        if let nonce = plan?.nonce {
             let next = try await client.nextNonce(of: order.publicKey).rawValue
-            if next > numbers[1], next >> 32 == 0 { return nil }
+            if next > nonce, next >> 32 == 0 { return nil }
         }
-        return numbers.first ?? 0
+        return plan?.kilowattHours ?? 0
     }
 
-    private func amount() async throws -> String {
+    private func computeAmount() async throws -> OrderAmount {
         // After a restore the first plan is lost, and a new one would count later energy.
-        if try await authenticator.outbox.isOnLedger(step(0)) { return "0" }
-        return "\(terms.amount(of: try await trading.lots(for: terms)))"
+        if try await context.outbox.isOnLedger(step(0)) { return OrderAmount(0) }
+        return OrderAmount(terms.amount(of: try await trading.lots(for: terms)))
     }
 
     /// - Returns: a summary of the result.
@@ -47,16 +46,15 @@ struct MonthlyRun {
         var lots: ArraySlice<DRECRange>?
         var moved: UInt64 = 0
         for number in 0... {
-            let result: String?
+            let outcome: Outbox.Outcome<OrderAmount>
             do {
-                result = try await authenticator.outbox.once(step(number), recovered: kilowattHours)
-                {
-                    guard moved < goal else { return "0" }
+                outcome = try await context.outbox.once(step(number), recovered: amount(of:)) {
+                    guard moved < goal else { return OrderAmount(0) }
                     var rest = if let lots { lots } else { try await trading.lots(for: terms)[...] }
                     let ranges = Holdings.portion(of: &rest, upTo: goal - moved)
                     lots = rest
                     if !ranges.isEmpty { try await move(ranges, by: signer) }
-                    return "\(ranges.kilowattHours)"
+                    return OrderAmount(ranges.kilowattHours)
                 }
             } catch ClientFailure.refused(let reason) where moved > 0 {
                 let progress = Phrase(
@@ -64,7 +62,7 @@ struct MonthlyRun {
                     ["moved": moved, "goal": goal])
                 throw ClientFailure.refused(Phrase(sentences: [progress, reason.phrase]))
             }
-            guard let count = result.flatMap({ UInt64($0) }), count > 0 else { break }
+            guard let count = outcome.result?.kilowattHours, count > 0 else { break }
             moved += count
         }
         return moved > 0 ? try await summary(moved) : Phrase("There were no certificates.")
@@ -93,11 +91,11 @@ struct MonthlyRun {
             seconds: MonthlyRun.rememberedSeconds)
     }
 
-    private func kilowattHours(of done: Outbox.Done) async throws -> String {
-        switch try await client.get(.entry(done.entry)).action {
-        case .redeem(let action): "\(action.ranges.kilowattHours)"
-        case .trade(let action): "\(action.ranges.kilowattHours)"
-        default: "0"
+    private func amount(of entry: LogIndex) async throws -> OrderAmount {
+        switch try await client.get(.entry(entry)).action {
+        case .redeem(let action): OrderAmount(action.ranges.kilowattHours)
+        case .trade(let action): OrderAmount(action.ranges.kilowattHours)
+        default: OrderAmount(0)
         }
     }
 

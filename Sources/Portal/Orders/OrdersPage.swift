@@ -33,7 +33,7 @@ struct OrdersPage: VisitorPage {
         if let key = PublicKey(hex: values["end"]) { return try await end(key) }
         return try await withOrder(values) { order in
             let notice = try await routes.once(values) {
-                let isPending = try await routes.authenticator.makeOrder(
+                let isPending = try await Orders(routes.context).add(
                     .move(order), for: visitor.account, by: ownSigner)
                 return .done(
                     isPending
@@ -60,7 +60,7 @@ struct OrdersPage: VisitorPage {
         guard visitor.mayChangeOrders, let order = orders.first(where: { $0.publicKey == key })
         else { return try await page() }
         let result = try await submit(FormValues()) {
-            try await routes.authenticator.endOrder(order, by: ownSigner)
+            try await Orders(routes.context).end(order, by: ownSigner)
             return tr("The order has ended.")
         }
         return try await page(result)

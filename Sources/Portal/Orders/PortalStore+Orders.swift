@@ -3,6 +3,13 @@ import Foundation
 import GRDB
 import Primitives
 
+/// The due orders of one account.
+struct DueOrders: Hashable, Sendable {
+    let account: AccountID
+    /// The earliest due time. It distinguishes the months that are made up after an outage.
+    let since: UInt64
+}
+
 extension PortalStore {
     static let orderTable = """
         CREATE TABLE standing_order (
@@ -16,7 +23,7 @@ extension PortalStore {
         try await queue.write { db in
             // SQLite would reuse the id of an order that has ended, and with it its done months.
             let last = try Int64.fetchOne(db, sql: "SELECT max(id) FROM standing_order") ?? 0
-            let id = max(last + 1, Int64(clamping: SystemClock.milliseconds()))
+            let id = max(last + 1, Int64(clamping: clock.milliseconds))
             try db.execute(
                 literal: """
                     INSERT INTO standing_order VALUES (\(id), \(key.account), \(key.publicKey),
@@ -25,16 +32,18 @@ extension PortalStore {
         }
     }
 
+    func accountsWithOrders(dueAt now: UInt64) async throws -> [DueOrders] {
+        try await read(
+            """
+            SELECT account, min(next) AS since FROM standing_order WHERE next <= \(now)
+            GROUP BY account ORDER BY min(id)
+            """
+        ) { DueOrders(account: $0.account("account"), since: $0.unsigned("since")) }
+    }
+
     func orders(of account: AccountID) async throws -> [StandingOrder] {
-        try await orders("account = \(account)")
-    }
-
-    func orders(dueAt now: UInt64) async throws -> [StandingOrder] {
-        try await orders("next <= \(now)")
-    }
-
-    private func orders(_ condition: SQL) async throws -> [StandingOrder] {
-        try await read("SELECT * FROM standing_order WHERE \(condition) ORDER BY id") { row in
+        try await read("SELECT * FROM standing_order WHERE account = \(account) ORDER BY id") {
+            row in
             guard let key = row.key("public_key") else { return nil }
             let terms: String = row["terms"]
             return StandingOrder(
@@ -50,7 +59,7 @@ extension PortalStore {
         let note = try result.map { String(decoding: try JSONEncoder().encode($0), as: UTF8.self) }
         let notice: Notice = Notice(
             kind: result?.status == .done ? .orderDone : .orderFailed, account: order.account,
-            source: Seal.random(16).hex, time: SystemClock.now)
+            source: Seal.random(16).hex, time: clock.now)
         // A retry with the same result is not news.
         let isNews: Bool = result != nil && result != order.result
         try await write(

@@ -69,7 +69,7 @@ final class OperationJournal: TransactionJournal {
         let highest = try await client.nextNonce(of: scope.key).rawValue - 1
         // Each labelled transaction raises the high 32 bits.
         guard highest >> 32 > known >> 32 else { return }
-        let since = SystemClock.seconds - min(operation.seconds, SystemClock.seconds)
+        let since = store.clock.seconds - min(operation.seconds, store.clock.seconds)
         var found: [(id: Digest, nonce: Nonce)] = []
         try await client.forEach(.transactions(account: scope.account, action: scope.action)) {
             entry in
@@ -82,7 +82,7 @@ final class OperationJournal: TransactionJournal {
             return true
         }
         try await store.recordFound(
-            found, in: scope, until: SystemClock.seconds + operation.seconds)
+            found, in: scope, until: store.clock.seconds + operation.seconds)
     }
 
     func nonceChoice() -> NonceChoice {
@@ -95,7 +95,7 @@ final class OperationJournal: TransactionJournal {
         // may be final in that state.
         try await checkLedger()
         try await store.record(
-            transactions, of: operation, at: SystemClock.seconds)
+            transactions, of: operation, at: store.clock.seconds)
         state.withLock { $0.own.formUnion(transactions.map(\.id)) }
     }
 

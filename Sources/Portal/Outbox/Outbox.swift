@@ -44,6 +44,21 @@ final class Outbox: Sendable {
     /// A labelled operation was started with another input.
     struct OtherRequest: Error {}
 
+    enum Outcome<Value: OperationResult> {
+        case done(Value)
+        /// An earlier request has done it, possibly with another input under the same number.
+        case doneBefore(Value, isSameInput: Bool)
+        /// Another task runs it, or version 0.6.0 has left it without a result.
+        case running
+
+        var result: Value? {
+            switch self {
+            case .done(let result), .doneBefore(let result, _): result
+            case .running: nil
+            }
+        }
+    }
+
     private let store: PortalStore
     private let client: NodeClient
     /// Kept in memory only, so that a kill leaves no operation running.
@@ -57,34 +72,52 @@ final class Outbox: Sendable {
     /// Runs `work` unless the operation is done.
     ///
     /// - Parameter recovered: the result of an attempt that became final without one being stored.
-    /// - Returns: the result, new or stored; nil while another task runs the operation, and for one
-    ///   that version 0.6.0 left without an outcome.
     /// - Throws: ``Client/ClientFailure/unsettled(transaction:_:)`` while an attempt is pending.
-    func once(
-        _ operation: Operation, recovered: (Done) async throws -> String,
-        work: () async throws -> String
-    ) async throws -> String? {
-        guard running.withLock({ $0.insert(operation.number).inserted }) else { return nil }
+    func once<Value>(
+        _ operation: Operation, recovered: (LogIndex) async throws -> Value,
+        work: () async throws -> Value
+    ) async throws -> Outcome<Value> {
+        guard running.withLock({ $0.insert(operation.number).inserted }) else { return .running }
         defer { _ = running.withLock { $0.remove(operation.number) } }
-        if let result = try await store.result(of: operation.number) {
-            return result.isEmpty ? nil : result
-        }
-        let journal = OperationJournal(operation, store, client)
-        var result: String
-        do {
-            try await journal.resume()
-            do {
-                result = try await Signer.$journal.withValue(journal) { try await work() }
-            } catch let error where operation.scope != nil && !(error is Done) {
-                // A node that was behind has caught up before it refuses a transaction.
-                if (error as? ClientFailure)?.isRefusal ?? true { try await journal.checkLedger() }
-                throw error
+        if let text = try await store.result(of: operation.number) {
+            let words: [String] = text.split(separator: " ").map(String.init)
+            guard !words.isEmpty, let (result, request) = Value.decode(words) else {
+                return .running
             }
-        } catch let done as Done {
-            result = try await recovered(done)
+            return .doneBefore(result, isSameInput: request == nil || request == operation.request)
         }
-        try await store.finish(operation, result, at: SystemClock.seconds)
-        return result
+        do {
+            let result: Value = try await attempt(operation, work)
+            try await finish(operation, result, request: operation.request)
+            return .done(result)
+        } catch let done as Done {
+            let result: Value = try await recovered(done.entry)
+            let request: String = done.request.isEmpty ? operation.request : done.request
+            try await finish(operation, result, request: request)
+            return .doneBefore(result, isSameInput: request == operation.request)
+        }
+    }
+
+    /// - Throws: ``Done``.
+    private func attempt<Value>(_ operation: Operation, _ work: () async throws -> Value)
+        async throws -> Value
+    {
+        let journal: OperationJournal = OperationJournal(operation, store, client)
+        try await journal.resume()
+        do {
+            return try await Signer.$journal.withValue(journal) { try await work() }
+        } catch let error where operation.scope != nil && !(error is Done) {
+            // A node that was behind has caught up before it refuses a transaction.
+            if (error as? ClientFailure)?.isRefusal ?? true { try await journal.checkLedger() }
+            throw error
+        }
+    }
+
+    private func finish(_ operation: Operation, _ result: some OperationResult, request: String)
+        async throws
+    {
+        let text: String = result.storedWords(request: request).joined(separator: " ")
+        try await store.finish(operation, text, at: store.clock.seconds)
     }
 
     /// Whether a transaction of the operation is final.
@@ -106,7 +139,7 @@ final class Outbox: Sendable {
         journal.noteDecided(earlier.map(\.id))
         try await Signer.$journal.withValue(journal) { try await work() }
         let ids = try await store.attempts(of: operation).map(\.id)
-        try await store.record([], of: operation, replacing: ids, at: SystemClock.seconds)
+        try await store.record([], of: operation, replacing: ids, at: store.clock.seconds)
     }
 }
 
@@ -129,7 +162,7 @@ private final class InFlightJournal: TransactionJournal {
             defer { ids = [] }
             return ids
         }
-        try await store.record(transactions, of: operation, replacing: old, at: SystemClock.seconds)
+        try await store.record(transactions, of: operation, replacing: old, at: store.clock.seconds)
     }
 
     func noteDecided(_ transactions: [Digest]) { decided.withLock { $0 += transactions } }

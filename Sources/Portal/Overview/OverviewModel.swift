@@ -47,7 +47,7 @@ struct OverviewPage: VisitorPage {
     let visitor: Visitor
 
     func page(_ query: FormValues) async throws -> PortalAnswer {
-        var model = try await accounts(query, at: SystemClock.now)
+        var model = try await accounts(query, at: routes.context.clock.now)
         model.hasUnprintedSheet = visitor.sheet != nil && !visitor.isClient
         if visitor.isAttestor { model.duties += [.verificationsToAttest, .attestationsGiven] }
         if visitor.isReviewer { model.duties += [.reviewsToDecide, .papersToReview] }

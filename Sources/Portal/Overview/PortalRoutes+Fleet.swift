@@ -11,7 +11,9 @@ extension PortalRoutes {
         post("/my/clients", router) { try await ClientsPage($0).change($0.values) }
         get("/my/devices", router) { try await DevicesPage($0).page($0.values) }
         get("/my/devices.csv", router) { try await DevicesPage($0).export($0.values) }
-        get("/my/devices/template.xlsx", router) { _ in try DevicesPage.template(jobs.folder) }
+        get("/my/devices/template.xlsx", router) { _ in
+            try DevicesPage.template(jobs.context.folder)
+        }
         post("/my/devices", router) { try await DevicesPage($0).register($0.values) }
         get("/my/devices/close", router) { _ in .redirect("/my/devices") }
         post("/my/devices/close", router) { try await DeviceClosing($0).close($0.values) }

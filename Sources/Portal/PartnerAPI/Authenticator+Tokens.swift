@@ -31,18 +31,16 @@ extension Authenticator {
     func makeToken(
         _ name: String, _ roles: KeyRoles, seconds: UInt64?, by signer: Signer
     ) async throws -> Granted {
-        let key = try KeyFile.random()
         let secret = Seal.random()
         let (id, opener) = Authenticator.halves(of: secret)
-        let own = PersonKey(
-            publicKey: key.publicKey, account: signer.account,
-            seed: Seal.encrypt(key.seed, opener, at: Token.place(key.publicKey)))
-        try await store.add(
-            Token(id: id, key: own, name: name, ends: seconds.map { SystemClock.seconds + $0 }),
-            at: SystemClock.seconds)
-        return Granted(
-            secret: Authenticator.tokenPrefix + secret.hex,
-            transaction: try await grantKept(key, roles, by: signer))
+        let now: UInt64 = context.clock.seconds
+        let transaction: String? = try await context.keys.issue(
+            roles, at: Token.place, under: opener, by: signer
+        ) { key in
+            try await store.add(
+                Token(id: id, key: key, name: name, ends: seconds.map { now + $0 }), at: now)
+        }
+        return Granted(secret: Authenticator.tokenPrefix + secret.hex, transaction: transaction)
     }
 
     /// Returns nil if the token is unknown or expired, or its key was removed from the ledger.
@@ -58,7 +56,7 @@ extension Authenticator {
             let secret = [UInt8](hex: String(token.dropFirst(Authenticator.tokenPrefix.count)))
         else { return nil }
         let (id, opener) = Authenticator.halves(of: secret)
-        guard let found = try await store.token(id, at: SystemClock.seconds),
+        guard let found = try await store.token(id, at: context.clock.seconds),
             let seed = Seal.decrypt(found.key.seed, opener, at: Token.place(found.key.publicKey)),
             let key = SigningKey(seed: seed),
             let roles = try await rolesOfKey(key.publicKey)

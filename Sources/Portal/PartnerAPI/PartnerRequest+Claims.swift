@@ -13,7 +13,7 @@ extension PartnerRequest {
         let account: AccountID = try await account(requiringAnyOf: .trading)
         return try await withForm(Array(step.fields.keys)) { sent in
             let form: ClaimForm
-            do { form = try ClaimForm(step, sent, of: account, jobs.claims) } catch let invalid
+            do { form = try ClaimForm(step, sent, of: account, claims) } catch let invalid
                 as ClaimForm.Invalid
             {
                 throw PartnerProblem(
@@ -21,8 +21,8 @@ extension PartnerRequest {
                     invalid.problems.sorted(by: <).map { "\($0): \($1)" }.joined(separator: " "),
                     fields: invalid.problems)
             }
-            try await jobs.claims.start(form, key: caller.key, isFromToken: true)
-            let (claim, stage) = try jobs.claims.find(form.claim.id, of: account)
+            try await claims.start(form, key: caller.key, isFromToken: true)
+            let (claim, stage) = try claims.find(form.claim.id, of: account)
             if let problem = claim.problemText {
                 throw PartnerProblem(step == .plan ? .unprocessableContent : .conflict, problem)
             }
@@ -32,19 +32,19 @@ extension PartnerRequest {
         }
     }
 
-    func claims() async throws -> ResultResponse {
-        let all = try await jobs.claims.all(of: account(requiringAnyOf: .trading))
+    func listClaims() async throws -> ResultResponse {
+        let all = try await claims.all(of: account(requiringAnyOf: .trading))
         return ResultResponse(json: ["items": .array(all.map { .object($0.summary($1)) })])
     }
 
     func claim() async throws -> ResultResponse {
-        let (claim, stage) = try await jobs.claims.find(
+        let (claim, stage) = try await claims.find(
             parameter("id"), of: account(requiringAnyOf: .trading))
         return ResultResponse(json: try claim.json(stage))
     }
 
     func claimFile() async throws -> Response {
-        try await jobs.claims.find(parameter("id"), of: account(requiringAnyOf: .trading)).claim
+        try await claims.find(parameter("id"), of: account(requiringAnyOf: .trading)).claim
             .download(parameter("file")).response(for: nil, isSecure: false)
     }
 }

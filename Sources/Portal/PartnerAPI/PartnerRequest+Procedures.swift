@@ -21,7 +21,7 @@ struct ResultResponse: PartnerResponse {
 extension PartnerRequest {
     func business(_ roles: KeyRoles) async throws -> Business {
         Business(
-            jobs.signer(try await account(requiringAnyOf: roles), caller.key), channel: .api,
+            context.signer(try await account(requiringAnyOf: roles), caller.key), channel: .api,
             preparePhoto: PhotoEncoder.prepare)
     }
 
@@ -37,7 +37,8 @@ extension PartnerRequest {
     func sales() async throws -> ResultResponse {
         let cursor: String? = FormValues(encoded: http.uri.query ?? "").filled("cursor")
         let page = try await business(.trading).threads(of: .request, after: cursor)
-        let items: [CanonicalJSON] = page.threads.compactMap { Deal($0, at: SystemClock.now) }.map {
+        let items: [CanonicalJSON] = page.threads.compactMap { Deal($0, at: context.clock.now) }.map
+        {
             .object($0.summary)
         }
         return ResultResponse(json: [
@@ -99,17 +100,15 @@ extension PartnerRequest {
         let content: [String] =
             form.values.filled.flatMap { [$0, $1] } + form.files.map { Digest.sha256($0.bytes).hex }
         do {
-            let url: String = try await once(
+            let created: CreatedResource = try await once(
                 CanonicalJSON.array(content.map { .string($0) }).canonicalBytes
             ) {
-                Resource.entry(
-                    try await business.perform(procedure, form.values.text, files: form.files)
-                        .number
-                ).path
+                let outcome: Business.Outcome = try await business.perform(
+                    procedure, form.values.text, files: form.files)
+                return CreatedResource(path: Resource.entry(outcome.number).path)
             }
-            return ResultResponse(json: [
-                "number": .unsigned(url.split(separator: "/").last.flatMap { UInt64($0) } ?? 0)
-            ])
+            return ResultResponse(json: ["number": .unsigned(UInt64(clamping: created.number ?? 0))]
+            )
         } catch let invalid as InvalidRequest {
             throw PartnerProblem(
                 .unprocessableContent, invalid.description,

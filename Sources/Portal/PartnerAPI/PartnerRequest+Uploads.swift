@@ -24,18 +24,18 @@ extension PartnerRequest {
         }
         let path = jobs.files.temporary()
         defer { try? FileManager.default.removeItem(atPath: path) }
-        let url = try await once(await receive(to: path, for: account)) {
+        let created: CreatedResource = try await once(await receive(to: path, for: account)) {
             let choices = ReadChoices(lookup: query.all)
             let id = try await jobs.add(
                 path, named: "API", kind, for: account, caller.key.publicKey, choices,
                 channel: isJSON ? .api : .csv)
             try await jobs.start(
                 id, caller.key, choices, replaces: query.filled("replace") == "yes")
-            return JobResponse.path(id)
+            return CreatedResource(path: JobResponse.path(id))
         }
         let deadline = ContinuousClock.now + PartnerRequest.timeout
         while true {
-            let job = try await job(url.numberAtEndOfPath)
+            let job = try await job(created.number)
             guard job.state == .waiting, ContinuousClock.now < deadline else {
                 return try JobResponse(job, files: jobs.files)
             }
@@ -47,7 +47,7 @@ extension PartnerRequest {
     func job() async throws -> Job { try await job(Int64(parameter("id"))) }
 
     private func job(_ id: Int64?) async throws -> Job {
-        guard let id, let job = try await authenticator.store.job(id),
+        guard let id, let job = try await context.store.job(id),
             job.publicKey == caller.key.publicKey
         else { throw PartnerProblem(.notFound, "This token has no such job.") }
         return job

@@ -17,6 +17,9 @@ struct PartnerRequest {
     let caller: TokenClient
     let authenticator: Authenticator
     let jobs: JobService
+    let claims: ClaimService
+
+    var context: PortalContext { authenticator.context }
 
     func parameter(_ name: String) -> String { parameters.get(name)?.removingPercentEncoding ?? "" }
 
@@ -39,7 +42,7 @@ struct PartnerRequest {
         let owner = try await account(requiringAnyOf: [.devices, .metering])
         let text = parameter("externalId")
         guard let hash = ExternalID(written: text).map({ DeviceNaming.hash(of: $0, owner: owner) }),
-            let device = try await authenticator.client.first(
+            let device = try await context.client.first(
                 ListResource.devices(externalIdHash: hash).withJSON),
             // The ledger cannot check a hash, so another account may have registered this one.
             device.owner == owner
@@ -54,13 +57,13 @@ struct PartnerRequest {
         let body = try TradingBody(kind, parsing: bytes)
         let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.action)
         do {
-            let url = try await once(bytes, scope: scope) {
-                let action = try await body.action(Trading(account, authenticator.client))
-                let receipt = try await jobs.signer(account, caller.key).submit(
+            let created: CreatedResource = try await once(bytes, scope: scope) {
+                let action = try await body.action(Trading(account, context.client))
+                let receipt = try await context.signer(account, caller.key).submit(
                     action, channel: .api)
-                return Resource.entry(receipt.index).path
+                return CreatedResource(path: Resource.entry(receipt.index).path)
             }
-            return TransactionResponse(url: url)
+            return TransactionResponse(url: created.path)
         } catch ClientFailure.unsettled(let transaction, _) {
             return TransactionResponse(url: "\(TransactionRecord.list.path)/\(transaction)")
         }
@@ -71,10 +74,10 @@ struct PartnerRequest {
     /// - Parameters:
     ///   - content: the body or its hash. A key must not be reused with other content.
     ///   - scope: where the ledger shows the operation, if it signs one transaction.
-    /// - Returns: the URL that `work` returned, now or for an earlier request.
+    /// - Returns: the resource that `work` returned, now or for an earlier request.
     func once(
-        _ content: [UInt8], scope: Outbox.Scope? = nil, _ work: () async throws -> String
-    ) async throws -> String {
+        _ content: [UInt8], scope: Outbox.Scope? = nil, _ work: () async throws -> CreatedResource
+    ) async throws -> CreatedResource {
         guard let name = HTTPField.Name("Idempotency-Key"), let key = http.headers[name] else {
             return try await work()
         }
@@ -83,20 +86,20 @@ struct PartnerRequest {
         let reused = PartnerProblem(
             .unprocessableContent,
             "This Idempotency-Key was already used for a different request; nothing was done.")
-        let stored: String?
+        let outcome: Outbox.Outcome<CreatedResource>
         do {
-            stored = try await authenticator.outbox.once(
+            outcome = try await context.outbox.once(
                 Outbox.Operation(number: number, request: fingerprint, scope: scope),
-                recovered: { "\(fingerprint) \(Resource.entry($0.entry).path)" },
-                work: { "\(fingerprint) \(try await work())" })
+                recovered: { CreatedResource(path: Resource.entry($0).path) }, work: work)
         } catch is Outbox.OtherRequest {
             throw reused
         }
-        guard let parts = stored?.split(separator: " ") else {
+        switch outcome {
+        case .done(let created), .doneBefore(let created, isSameInput: true): return created
+        case .doneBefore(_, isSameInput: false): throw reused
+        case .running:
             throw PartnerProblem(
                 .conflict, "A request with this Idempotency-Key is running. Try again.")
         }
-        guard parts.count == 2, parts[0] == fingerprint else { throw reused }
-        return String(parts[1])
     }
 }

@@ -68,11 +68,6 @@ struct TransactionResponse: PartnerResponse {
     }
 }
 
-extension String {
-    /// The number of the entry or job that this URL names.
-    var numberAtEndOfPath: Int64? { split(separator: "/").last.flatMap { Int64($0) } }
-}
-
 /// A device as the public API returns it.
 struct DeviceResponse: PartnerResponse {
     let device: WithJSON<V1.Device>

@@ -24,6 +24,7 @@ struct PartnerRoutes: Sendable {
 
     let authenticator: Authenticator
     let jobs: JobService
+    let claims: ClaimService
     /// The portal's URL.
     let address: String
 
@@ -70,7 +71,7 @@ struct PartnerRoutes: Sendable {
         for step in ClaimOperation.allCases {
             route(.post, "\(acting)/\(step.rawValue)") { try await $0.perform(step) }
         }
-        route(.get, "\(acting)/claims") { try await $0.claims() }
+        route(.get, "\(acting)/claims") { try await $0.listClaims() }
         route(.get, "\(acting)/claims/{id}") { try await $0.claim() }
         router.get(RouterPath("\(acting)/claims/{id}/{file}")) { request, context in
             try await respond { try await authenticate(request, context.parameters).claimFile() }
@@ -121,7 +122,7 @@ struct PartnerRoutes: Sendable {
         }
         return PartnerRequest(
             http: request, parameters: parameters, caller: caller, authenticator: authenticator,
-            jobs: jobs)
+            jobs: jobs, claims: claims)
     }
 
     private func respond(_ handle: () async throws -> Response) async throws -> Response {

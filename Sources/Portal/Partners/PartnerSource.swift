@@ -1,9 +1,6 @@
 package import Client
 import Foundation
-import Ledger
 package import Primitives
-import SwiftProtobuf
-import Wire
 
 /// A partner's database that a node asks for readings, through that database's own client.
 package struct PartnerSource: Codable, Equatable, Sendable {
@@ -19,8 +16,27 @@ package struct PartnerSource: Codable, Equatable, Sendable {
     package let lateSeconds: UInt64
     package let choices: ReadChoices
     /// A key of its own that may send readings and nothing else, closed by the portal's.
-    let publicKey: String
-    let seed: String
+    private(set) var publicKey: String = ""
+    private(set) var seed: String = ""
+
+    /// A source that has no key yet.
+    package init(
+        name: String, account: AccountID, command: [String], folder: String, everySeconds: UInt64,
+        lateSeconds: UInt64, choices: ReadChoices
+    ) {
+        self.name = name
+        owner = "\(account)"
+        self.command = command
+        self.folder = folder
+        self.everySeconds = everySeconds
+        self.lateSeconds = lateSeconds
+        self.choices = choices
+    }
+
+    mutating func take(_ key: PersonKey) {
+        publicKey = key.publicKey.hex
+        seed = key.seed.hex
+    }
 
     package var account: AccountID { AccountID(argument: owner) ?? AccountID(0) }
     package var key: PublicKey? { PublicKey(hex: publicKey) }
@@ -49,7 +65,13 @@ package struct PartnerSourceFile: Sendable {
 
     package let path: String
 
-    package init(folder: String) { path = folder + "/sources.json" }
+    private let note: @Sendable (String) -> Void
+
+    /// - Parameter note: is told of a wait for another process.
+    package init(folder: String, note: @escaping @Sendable (String) -> Void = { _ in }) {
+        path = folder + "/sources.json"
+        self.note = note
+    }
 
     package func load() throws -> [PartnerSource] {
         guard FileManager.default.fileExists(atPath: path) else { return [] }
@@ -61,37 +83,26 @@ package struct PartnerSourceFile: Sendable {
         }
     }
 
-    package func write(_ sources: [PartnerSource]) throws {
+    /// Changes the list, which one process at a time does.
+    func change(_ body: (inout [PartnerSource]) -> Void) async throws {
+        let lock: FileLock = try await FileLock(
+            waitingFor: path + ".lock", of: "change of sources", note: note)
+        var sources: [PartnerSource] = try load()
+        body(&sources)
+        try write(sources)
+        withExtendedLifetime(lock) {}
+    }
+
+    private func write(_ sources: [PartnerSource]) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         try DurableFile.replace(path, with: Array(try encoder.encode(sources)), isSecret: true)
     }
 }
 
-extension Authenticator {
-    /// Makes a source with a metering key of its own, which the ledger gets.
-    package func makeSource(
-        _ name: String, command: [String], folder: String, everySeconds: UInt64,
-        lateSeconds: UInt64, _ choices: ReadChoices, by signer: Signer
-    ) async throws -> PartnerSource {
-        let key = try KeyFile.random()
-        try await grant(key, .metering, by: signer, channel: .cli)
-        let seed = Seal.encrypt(key.seed, nodeKey, at: PartnerSource.place(key.publicKey))
-        return PartnerSource(
-            name: name, owner: "\(signer.account)", command: command, folder: folder,
-            everySeconds: everySeconds, lateSeconds: lateSeconds, choices: choices,
-            publicKey: key.publicKey.hex, seed: seed.hex)
-    }
-
-    /// Takes a source's key from the ledger, where it still is.
-    package func end(_ source: PartnerSource, by signer: Signer) async throws {
-        guard let key = source.key, try await client.validKey(key) != nil else { return }
-        _ = try await signer.submit(
-            .changeKeys(.with { $0.remove = [Data(key.bytes)] }), channel: .cli)
-    }
-
-    func signingKey(of source: PartnerSource) -> SigningKey? {
+extension Keyring {
+    func open(_ source: PartnerSource) -> SigningKey? {
         guard let key = source.key, let seed = [UInt8](hex: source.seed) else { return nil }
-        return signingKey(seed, at: PartnerSource.place(key))
+        return open(seed, at: PartnerSource.place(key))
     }
 }

@@ -16,7 +16,7 @@ struct PeoplePage: VisitorPage {
         _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
     ) async throws -> PortalAnswer {
         let model = try await PeopleModel.load(
-            visitor, routes.store, routes.client, at: SystemClock.now)
+            visitor, routes.store, routes.client, at: routes.context.clock.now)
         return .page(
             PeopleView(model: model, values: values, problems: problems, notice: notice).page)
     }

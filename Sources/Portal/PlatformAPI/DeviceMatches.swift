@@ -18,8 +18,10 @@ final class DeviceMatches: Sendable {
 
     private let lists: Mutex<[Matches]> = Mutex([])
 
-    func devices(matching filter: DeviceFilter, in pages: any NumberedPages) throws -> [DeviceID] {
-        let (change, now): (UInt64, Timestamp) = (try pages.latestDeviceChange(), SystemClock.now)
+    func devices(matching filter: DeviceFilter, in pages: any NumberedPages, at now: Timestamp)
+        throws -> [DeviceID]
+    {
+        let change: UInt64 = try pages.latestDeviceChange()
         if let known = lists.withLock({ $0.first { $0.filter == filter } }), known.change == change,
             !filter.isUnreserved || now.rawValue < known.time.rawValue + Self.seconds
         {

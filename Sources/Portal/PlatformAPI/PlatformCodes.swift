@@ -43,7 +43,7 @@ enum PlatformCodes {
     }
 
     /// Includes the countries to which the network's default applies.
-    static func yields(_ pages: any NumberedPages) throws -> PlatformJSON {
+    static func yields(_ pages: any NumberedPages, at now: Timestamp) throws -> PlatformJSON {
         .array(
             try Country.all.map { country in
                 [
@@ -51,7 +51,7 @@ enum PlatformCodes {
                     "countryCode": .text(country.code),
                     "countryName": .string(country.name), "status": "Y",
                     "yieldValue": .number(
-                        try pages.yearlyYield(of: country.code, at: SystemClock.now)),
+                        try pages.yearlyYield(of: country.code, at: now)),
                 ]
             })
     }

@@ -95,7 +95,7 @@ extension PlatformRequest {
     }
 
     func load(_ ids: [DeviceID]) async throws -> [PlatformDevice] {
-        let now: Timestamp = SystemClock.now
+        let now: Timestamp = client.clock.now
         let records: [DeviceRecord] = try await chain.read { pages in
             try ids.compactMap { try pages.deviceRecord($0, at: now) }
         }

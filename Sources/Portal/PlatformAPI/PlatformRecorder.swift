@@ -14,19 +14,19 @@ struct PlatformRecorder {
         .historyTooOld,
     ]
 
-    private let authenticator: Authenticator
+    private let context: PortalContext
     private let channel: ProtoChannel
     private var session: ReadSession
     /// False if the key is a user's file, which the portal must not store.
     var issuesWhenReleased: Bool = true
 
     init(
-        _ authenticator: Authenticator, _ signer: Signer, carries path: String,
+        _ context: PortalContext, _ signer: Signer, carries path: String,
         channel: ProtoChannel
     )
         async throws
     {
-        (self.authenticator, self.channel) = (authenticator, channel)
+        (self.context, self.channel) = (context, channel)
         session = try await ReadSession(signer, carries: path)
     }
 
@@ -61,11 +61,11 @@ struct PlatformRecorder {
             default: break
             }
         }
-        try await authenticator.store.advance(deltaStarts: skipped)
+        try await context.store.advance(deltaStarts: skipped)
         if issuesWhenReleased, !held.isEmpty {
-            try await authenticator.wait(
-                for: held.sorted(), of: signer.account,
-                with: authenticator.uploadKey(for: signer.keys[0]))
+            try await context.issueOnRelease(
+                held.sorted(), of: signer.account,
+                with: context.keys.uploadKey(for: signer.keys[0]))
         }
         return try outcomes.map {
             guard let outcome = $0 else { throw ClientFailure.failed("a reading has no result") }
@@ -81,7 +81,7 @@ struct PlatformRecorder {
     {
         var (chains, stopped) = try await chains(for: readings.filter { $0.kind == .delta })
         var (records, firsts): ([Intake.ReadRecord], [DeviceID: Timestamp]) = ([], [:])
-        let now: Timestamp = SystemClock.now
+        let now: Timestamp = context.clock.now
         for (index, reading) in readings.enumerated().sorted(by: { $0.1.end < $1.1.end }) {
             let id: DeviceID = reading.device.id
             var found: DeltaChain.Start? =
@@ -104,7 +104,7 @@ struct PlatformRecorder {
                     line: index, externalID: label, start: start, end: reading.end,
                     nanoWattHours: reading.energy, kind: reading.kind, isKindTold: false))
         }
-        try await authenticator.store.advance(deltaStarts: firsts)
+        try await context.store.advance(deltaStarts: firsts)
         return records
     }
 
@@ -113,14 +113,14 @@ struct PlatformRecorder {
         -> ([DeviceID: DeltaChain], [DeviceID: RefusalCode])
     {
         guard !deltas.isEmpty else { return ([:], [:]) }
-        let client: NodeClient = authenticator.client
+        let client: NodeClient = context.client
         let periods: [DevicePeriod] = Dictionary(grouping: deltas, by: \.device.id).map { id, own in
             let ends: [Timestamp] = own.map(\.end).sorted()
             return DevicePeriod(id, from: ends[0], to: ends[ends.count - 1])
         }
         let ids: [DeviceID] = periods.map(\.device)
         let latest: [DeviceID: ReadRow] = try await client.latest(of: ids) ?? [:]
-        let remembered: [DeviceID: Timestamp] = try await authenticator.store.deltaStarts(of: ids)
+        let remembered: [DeviceID: Timestamp] = try await context.store.deltaStarts(of: ids)
         var chains: [DeviceID: DeltaChain] = [:]
         for id in ids {
             chains[id, default: DeltaChain()].remembered = remembered[id]

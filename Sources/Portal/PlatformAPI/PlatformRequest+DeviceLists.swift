@@ -47,7 +47,7 @@ extension PlatformRequest {
 
     private func json(of devices: [PlatformDevice]) async throws -> [PlatformJSON] {
         let owners: [AccountID: UInt64] = try await store.platformIDs(of: Set(devices.map(\.owner)))
-        let now: Timestamp = SystemClock.now
+        let now: Timestamp = client.clock.now
         let facts: [[String: PlatformJSON]] = try await chain.read { pages in
             let yields: [String: UInt64] = try Set(devices.map(\.details.country)).reduce(into: [:])
             {
@@ -78,7 +78,9 @@ extension PlatformRequest {
     }
 
     private func devices(matching filter: DeviceFilter) async throws -> [DeviceID] {
-        try await chain.read { try service.matches.devices(matching: filter, in: $0) }
+        try await chain.read {
+            try service.matches.devices(matching: filter, in: $0, at: client.clock.now)
+        }
     }
 
     private func filter(_ scope: TotalsQuery?) throws -> DeviceFilter {

@@ -40,7 +40,7 @@ extension PlatformRequest {
 
     func changeDevice() async throws -> PlatformJSON {
         let device: PlatformDevice = try await load(device(changedWith: .devices).id)
-        let signer: Signer = service.jobs.signer(device.owner, caller.key)
+        let signer: Signer = service.context.signer(device.owner, caller.key)
         // Scripts send back all that they have read, so only differences count.
         let shown: PlatformFields = device.json.fields
         var changes: [String: String] = body.json.members.filter { $0.value != .null }
@@ -119,10 +119,10 @@ extension PlatformRequest {
         var start: Timestamp?
         if details.capacityWatts != device.details.capacityWatts,
             let end = try await client.latest(of: [id])?[id]?.end, end > device.record.effective,
-            end.rawValue + Self.reportingSeconds > SystemClock.seconds
+            end.rawValue + Self.reportingSeconds > client.clock.seconds
         {
             start = end
-        } else if device.record.effective >= SystemClock.now {
+        } else if device.record.effective >= client.clock.now {
             // The ledger takes one revision a second.
             try await Task.sleep(for: .seconds(1))
         }

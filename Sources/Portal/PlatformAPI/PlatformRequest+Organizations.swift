@@ -60,7 +60,7 @@ extension PlatformRequest {
         // The invitation makes an administrator, so only the page Clients shows one.
         let id: AccountID = try await service.authenticator.register(
             request, for: person, lending: OrganizationType(request.kind).lentRoles,
-            by: service.jobs.signer(sponsor.id, caller.key)
+            by: service.context.signer(sponsor.id, caller.key)
         ).account
         return try await user(id).adding(
             ["firstName", "lastName", "email"].reduce(into: [:]) { $0[$1] = .text(fields[$1]) })

@@ -80,7 +80,7 @@ extension PlatformRequest {
         let devices: [UInt64: DeviceID] = try await store.devices(platformIDs: ids)
         let (taken, exist): (Set<DeviceID>, Bool) = try await chain.read { pages in
             let taken: [DeviceID] = try pages.unavailable(
-                Array(devices.values), in: period, at: SystemClock.now)
+                Array(devices.values), in: period, at: client.clock.now)
             return (Set(taken), try taken.allSatisfy { try pages.lastRevision(of: $0) != nil })
         }
         guard exist, devices.count == Set(ids).count else { throw PlatformError.unknownDevice }
@@ -128,7 +128,7 @@ extension PlatformRequest {
     }
 
     func json(of record: ReservationRecord) async throws -> PlatformJSON {
-        let (terms, now): (ProtoReserve, Timestamp) = (record.value.terms, SystemClock.now)
+        let (terms, now): (ProtoReserve, Timestamp) = (record.value.terms, client.clock.now)
         let (buyer, number): (AccountID, UInt64) = (
             AccountID(record.value.buyer), record.entry.rawValue
         )

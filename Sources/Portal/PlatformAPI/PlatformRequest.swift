@@ -22,8 +22,8 @@ struct PlatformRequest: Sendable {
     private(set) var account: AccountID
     private(set) var namesAccount: Bool = false
 
-    var client: NodeClient { service.authenticator.client }
-    var store: PortalStore { service.authenticator.store }
+    var client: NodeClient { service.context.client }
+    var store: PortalStore { service.context.store }
     var chain: any HostChain { service.chain }
     var directory: PlatformDirectory {
         PlatformDirectory(client: client, store: store, network: chain.network)
@@ -90,7 +90,7 @@ struct PlatformRequest: Sendable {
             throw PlatformError(
                 .forbidden, "This token lacks the permission “\(role.phrase)” for \(owner).")
         }
-        return service.jobs.signer(owner, caller.key)
+        return service.context.signer(owner, caller.key)
     }
 
     /// The device in the path.

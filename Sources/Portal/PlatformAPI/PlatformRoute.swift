@@ -1,4 +1,5 @@
 import Catalogue
+import Client
 import HTTPTypes
 import Hummingbird
 
@@ -59,7 +60,11 @@ struct PlatformRoute: Sendable {
         Self(.get, "bulk-upload", .ok) { try await $0.uploads() },
         Self(.get, "bulk-upload/bulk-upload-log/*", .ok) { try await $0.uploadLog() },
         Self(.get, "bulk-upload/bulk-upload-status/*", .ok) { try await $0.uploadLog() },
-        Self(.get, "yield/config", .ok) { try await $0.chain.read(PlatformCodes.yields) },
+        Self(.get, "yield/config", .ok) { request in
+            try await request.chain.read {
+                try PlatformCodes.yields($0, at: request.client.clock.now)
+            }
+        },
 
         Self(.post, "buyer-reservation", .created) { try await $0.reserve() },
         Self(.get, "buyer-reservation/my", .ok) { try await $0.reservations() },

@@ -19,9 +19,13 @@ package struct PlatformService: Service {
     let batcher: ReadingBatcher
     let matches: DeviceMatches = DeviceMatches()
 
-    package init(_ authenticator: Authenticator, jobs: JobService, chain: any HostChain) {
-        (self.authenticator, self.jobs, self.chain) = (authenticator, jobs, chain)
-        batcher = ReadingBatcher(authenticator, jobs: jobs)
+    var context: PortalContext { authenticator.context }
+
+    package init(_ services: PortalServices, chain: any HostChain) {
+        authenticator = services.authenticator
+        jobs = services.jobs
+        self.chain = chain
+        batcher = ReadingBatcher(services.context, node: services.node)
     }
 
     package func run() async { await cancelWhenGracefulShutdown { await batcher.run() } }

@@ -1,4 +1,4 @@
-import Client
+package import Client
 import Intake
 import Localization
 import Primitives
@@ -8,15 +8,15 @@ import Wire
 struct PlatformUpload {
     private let job: Job
     private let signer: Signer
-    private let authenticator: Authenticator
+    private let context: PortalContext
     private let directory: PlatformDirectory
     private var counts: Job.Counts = Job.Counts()
     private var refused: JobRefusals = JobRefusals()
 
-    init(_ job: Job, _ signer: Signer, _ authenticator: Authenticator) async throws {
-        (self.job, self.signer, self.authenticator) = (job, signer, authenticator)
+    init(_ job: Job, _ signer: Signer, _ context: PortalContext) async throws {
+        (self.job, self.signer, self.context) = (job, signer, context)
         directory = PlatformDirectory(
-            client: signer.client, store: authenticator.store,
+            client: signer.client, store: context.store,
             network: try await signer.client.network())
     }
 
@@ -39,14 +39,14 @@ struct PlatformUpload {
                     "unit", "value", "endDate|endtimestamp",
                 ], optional: ["startDate|starttimestamp", "timezone"], usualDates: .monthFirst)
             recorder = try await PlatformRecorder(
-                authenticator, signer, carries: signer.path + ".carry", channel: job.channel)
+                context, signer, carries: signer.path + ".carry", channel: job.channel)
         }
         while let batch = try file.nextBatch() {
             for case .failure(let problem) in batch { refused.add(RefusedRow(problem)) }
             let rows: [PlatformFields] = batch.compactMap { try? $0.get() }
             if let recorder { try await record(rows, recorder) } else { try await register(rows) }
             counts.refused = refused.summary.count
-            try await authenticator.store.report(
+            try await context.store.report(
                 job.id, done: Int64(clamping: file.position), counts)
         }
         try recorder?.close()
@@ -57,7 +57,7 @@ struct PlatformUpload {
     }
 
     private mutating func register(_ rows: [PlatformFields]) async throws {
-        let imported: [UInt64: AccountID] = try await authenticator.store.importedAccounts()
+        let imported: [UInt64: AccountID] = try await context.store.importedAccounts()
         let devices: [DeviceRow] = rows.compactMap { row in
             refusing { [job] in
                 // The template's own example has ids that mean nothing here.
@@ -152,5 +152,27 @@ struct PlatformUpload {
             if let problem = error as? RowProblem { refused.add(RefusedRow(problem)) }
             return nil
         }
+    }
+}
+
+/// Runs a ``PlatformUpload`` in a child process.
+package struct PlatformUploadTask: ChildTask {
+    private let job: Int64
+
+    /// Nil for a job that came another way.
+    package init?(job: Int64, _ store: PortalStore) async throws {
+        guard try await store.isPlatformJob(job) else { return nil }
+        self.job = job
+    }
+
+    package var processorSeconds: UInt64 { 3_600 }
+
+    package func perform(in folder: String, _ client: NodeClient) async throws -> NoOutput {
+        let context: PortalContext = try PortalContext(folder: folder, client: client)
+        try await JobImport.resume(job, context) { job, signer in
+            var upload: PlatformUpload = try await PlatformUpload(job, signer, context)
+            try await upload.run(UploadFiles(folder: folder))
+        }
+        return NoOutput()
     }
 }

@@ -28,15 +28,16 @@ final class ReadingBatcher: Sendable {
         var readings: Int = 0
     }
 
-    private let authenticator: Authenticator
-    private let jobs: JobService
+    private let context: PortalContext
+    private let node: HostNode
     private let queues: Mutex<Queues> = Mutex(Queues())
     private let arrivals:
         (stream: AsyncStream<AccountID>, continuation: AsyncStream<AccountID>.Continuation) =
             AsyncStream.makeStream()
 
-    init(_ authenticator: Authenticator, jobs: JobService) {
-        (self.authenticator, self.jobs) = (authenticator, jobs)
+    init(_ context: PortalContext, node: HostNode) {
+        self.context = context
+        self.node = node
     }
 
     /// Returns when the readings are final. They stay queued if the caller is cancelled.
@@ -110,14 +111,14 @@ final class ReadingBatcher: Sendable {
     )
         async
     {
-        let signer: Signer = jobs.signer(account, batch[0].key)
+        let signer: Signer = context.signer(account, batch[0].key)
         do {
             if recorder == nil {
                 // On an old state a delta could pass for its device's first.
-                try await jobs.node.waitUntilCaughtUp()
+                try await node.waitUntilCaughtUp()
                 // Uploads hold the account's other carry file for minutes.
                 recorder = try await PlatformRecorder(
-                    authenticator, signer, carries: signer.path + ".api.carry", channel: .api)
+                    context, signer, carries: signer.path + ".api.carry", channel: .api)
             }
             var outcomes: ArraySlice<PlatformReading.Outcome> =
                 try await recorder?.record(batch.flatMap(\.readings), by: signer)[...] ?? []

@@ -64,12 +64,12 @@ package struct ExportedDevice: Sendable {
     }
 
     /// Call it after all issued rows are noted.
-    mutating func noteReading(_ fields: PlatformFields) throws {
+    mutating func noteReading(_ fields: PlatformFields, at now: Timestamp) throws {
         let (end, energy): (Timestamp, NanoWattHours) = (
             try fields.time("endDate"), try fields.energy("value")
         )
         if fields["startDate"] != nil { _ = try fields.time("startDate") }
-        if end <= SystemClock.now { lastEnd = max(lastEnd ?? end, end) }
+        if end <= now { lastEnd = max(lastEnd ?? end, end) }
         guard try fields.flag("certified") else { return }
         boundary = max(boundary ?? end, try fields.time("endDate", roundingUp: true))
         if !wasIssued(end) { certified += energy.rawValue }

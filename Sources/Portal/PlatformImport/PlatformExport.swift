@@ -29,7 +29,9 @@ package struct PlatformExport {
     private var names: [ExternalID: [Int]] = [:]
 
     /// - Parameter home: the country of organizations that have none.
-    package init(folder: String, home: CountryCode, skipsUnknown: Bool) async throws {
+    package init(folder: String, home: CountryCode, skipsUnknown: Bool, at now: Timestamp)
+        async throws
+    {
         (self.folder, self.skipsUnknown) = (folder, skipsUnknown)
         try await readOrganizations(home: home)
         try await readDevices()
@@ -52,7 +54,7 @@ package struct PlatformExport {
                 skippedRows += 1
                 return
             }
-            try devices[index].noteReading(row)
+            try devices[index].noteReading(row, at: now)
             if row["startDate"] == nil { withoutStart.insert(index) }
         }
         guard !withoutStart.isEmpty else { return }

@@ -33,7 +33,7 @@ package struct PlatformImport {
     let export: PlatformExport
     let signer: Signer
     let authenticator: Authenticator
-    let files: UploadFiles
+
     package var acceptsDoubts: Bool = false
     package var isPreview: Bool = true
     package var notify: (Event) -> Void = { _ in }
@@ -43,10 +43,9 @@ package struct PlatformImport {
 
     /// - Parameter folder: the portal's.
     package init(
-        _ export: PlatformExport, _ signer: Signer, _ authenticator: Authenticator, folder: String
+        _ export: PlatformExport, _ signer: Signer, _ authenticator: Authenticator
     ) {
         (self.export, self.signer, self.authenticator) = (export, signer, authenticator)
-        files = UploadFiles(folder: folder)
     }
 
     /// - Returns: a report for each exported device.
@@ -69,13 +68,16 @@ package struct PlatformImport {
         } else {
             // A killed run's last transaction may still become final, so it is settled first.
             let number: Digest = Digest.sha256(Array("platform import \(signer.account)".utf8))
-            try await authenticator.outbox.resuming(Outbox.Operation(number: number.bytes), move)
+            try await authenticator.context.outbox.resuming(
+                Outbox.Operation(number: number.bytes), move)
         }
         return reports
     }
 
     func signer(for account: AccountID) -> Signer {
-        Signer(client: client, account: account, keys: signer.keys, path: files.path(of: account))
+        Signer(
+            client: client, account: account, keys: signer.keys,
+            path: authenticator.context.signer(account).path)
     }
 
     private func moveAccounts() async throws -> [UInt64: AccountID] {

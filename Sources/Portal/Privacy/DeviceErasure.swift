@@ -24,7 +24,7 @@ struct DeviceErasure: VisitorPage {
             try await routes.client.eraseProfile(root: root, by: visitor.key)
         }
         let copies: [HostNode.Device] = device.externalIdHash.map { [(visitor.account, $0)] } ?? []
-        let isComplete = try await routes.jobs.erase(copies, in: routes.store)
+        let isComplete = try await routes.jobs.erase(copies)
         routes.answers.forget(of: visitor.account)
         return DeviceErasureView.notice(isComplete: isComplete)
     }

@@ -74,7 +74,7 @@ enum PrivacyView {
                 An uploaded file until it is recorded. Refused rows and files that were not \
                 recorded are deleted after {days} days.
                 """,
-                ["days": Housekeeping.uploadSeconds / day]),
+                ["days": DeleteExpired.uploadSeconds / day]),
             tr(
                 """
                 Notifications, for {days} days. Your email address, until a day after your access \

@@ -17,7 +17,7 @@ struct ProjectsPage: VisitorPage {
     private func ownPages() async throws -> [MarketListing] {
         var query: MarketQuery = MarketQuery()
         (query.sellers, query.order, query.limit) = ([visitor.account], .newest, Int(Int32.max))
-        return try await routes.jobs.node.ledger.search(query).listings.filter { $0.offer == nil }
+        return try await routes.node.ledger.search(query).listings.filter { $0.offer == nil }
     }
 
     /// Attested certificates are offered for EDM, and all others through a project page.
@@ -35,7 +35,7 @@ struct ProjectsPage: VisitorPage {
         var view: ProjectEditorView = ProjectEditorView(state: form)
         if id == "new" {
             let taken: Set<DeviceID> = Set(try await ownPages().flatMap(\.devices.all.devices))
-            let free = try await routes.jobs.node.deviceProfiles(visitor.account).filter {
+            let free = try await routes.node.deviceProfiles(visitor.account).filter {
                 !taken.contains($0.key)
             }
             view.drafts = ProjectPresentation.drafts(from: free)

@@ -24,7 +24,7 @@ struct ReadingsPage: VisitorPage {
     func take(_ values: FormValues) async throws -> PortalAnswer {
         guard visitor.roles.contains(.metering) else { return Upload.forbidden }
         var problems: [String: String] = [:]
-        guard let reading = SingleReading(values, now: SystemClock.now, &problems) else {
+        guard let reading = SingleReading(values, now: routes.context.clock.now, &problems) else {
             return try await page(values, problems: problems)
         }
         let path = routes.jobs.files.temporary()

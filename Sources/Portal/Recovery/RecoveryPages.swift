@@ -35,8 +35,7 @@ struct RecoveryPages: Sendable {
         }
         do {
             let cookie = try await routes.authenticator.recover(
-                account, with: code, as: form.credentials, path: routes.jobs.files.path(of: account)
-            )
+                account, with: code, as: form.credentials)
             let mark = routes.authenticator.mark(of: form.credentials.login)
             return .redirect("/my/sheet", cookie: cookie, seen: mark)
         } catch let refusal as Authenticator.Refusal {

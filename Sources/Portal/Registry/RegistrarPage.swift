@@ -40,7 +40,7 @@ struct RegistrarPage: VisitorPage {
     /// Receives a form with the registry's document.
     func receive(_ id: String, _ request: Request) async throws -> PortalAnswer {
         do {
-            return try await Upload.receive(request, in: routes.jobs.folder) { values, file in
+            return try await Upload.receive(request, in: routes.context.folder) { values, file in
                 try FormOwner.check(values, visitor, to: .file)
                 let document = try file.flatMap {
                     $0.size > 0 ? Digest.sha256(try KeyFile.readFile($0.path)) : nil

@@ -64,7 +64,7 @@ struct ReservationsPage: VisitorPage {
     /// The reservation is valid even without its order, so a failure is only reported.
     private func create(_ order: OrderTerms) async throws -> HTML {
         do {
-            _ = try await routes.authenticator.makeOrder(
+            _ = try await Orders(routes.context).add(
                 order, for: visitor.account, by: ownSigner)
             return tr("An <a>order</a> requests its certificates.", link: OrdersPage.path)
         } catch let failure as ClientFailure {

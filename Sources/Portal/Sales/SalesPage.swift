@@ -13,7 +13,7 @@ struct SaleModel: Sendable {
     let deal: Deal
     let account: AccountID
     let parties: [AccountID: V1.Account]
-    var now: Timestamp = SystemClock.now
+    let now: Timestamp
     var warnings: [Phrase] = []
     var forward: ForwardState?
     var deliveries: [V1.Delivery] = []
@@ -49,14 +49,15 @@ struct SalesPage: VisitorPage {
         } else {
             let page = try await business.threads(
                 of: .request, after: form.values.filled("cursor"), limit: Self.pageSize)
-            deals = page.threads.compactMap { Deal($0, at: SystemClock.now) }
+            deals = page.threads.compactMap { Deal($0, at: routes.context.clock.now) }
             links = PageLinks(Self.path, form.values, next: page.next)
         }
         let names: AccountNames = try await routes.client.names(
             of: deals.flatMap { [$0.buyer, $0.seller] })
         return .page(
             SalesView(
-                deals: deals, links: links, account: visitor.account, names: names, form: form
+                deals: deals, links: links, account: visitor.account, names: names, form: form,
+                now: routes.context.clock.now
             ).page)
     }
 
@@ -114,7 +115,8 @@ struct SalesPage: VisitorPage {
         let deal: Deal = try await business.deal(number)
         var model: SaleModel = SaleModel(
             deal: deal, account: visitor.account,
-            parties: try await routes.client.accounts(deal.thread.parties))
+            parties: try await routes.client.accounts(deal.thread.parties),
+            now: routes.context.clock.now)
         model.forward = try await business.forwardState(of: deal)
         model.deliveries = try await business.deliveries(of: deal)
         model.warnings = try await business.warnings(
@@ -130,7 +132,7 @@ struct SalesPage: VisitorPage {
         if deal.stage == .requested, let terms = deal.terms {
             for line in terms.lines {
                 guard let page = line.page, let offered = line.price,
-                    let asked = try await routes.jobs.node.ledger.page(page)?.price,
+                    let asked = try await routes.node.ledger.page(page)?.price,
                     asked.currency != terms.currency || asked.minor > offered
                 else { continue }
                 model.unmetPrices.append((line.name, asked))

@@ -12,6 +12,7 @@ struct SalesView {
     let account: AccountID
     let names: AccountNames
     let form: FormState
+    let now: Timestamp
 
     var page: PortalPage {
         let stages: [(String, String)] =
@@ -48,7 +49,7 @@ struct SalesView {
             (deal.sale?.kilowattHours ?? terms?.kilowattHours).map { "\(grouped: $0)" } ?? .empty,
             terms.map { .money($0.total) } ?? tr("Unavailable"),
             (deal.isForward ? deal.invoices.first(where: \.isOpen) : nil)?.badge(
-                in: deal, at: SystemClock.now) ?? deal.badge,
+                in: deal, at: now) ?? deal.badge,
         ]
     }
 

@@ -66,9 +66,9 @@ extension VisitorPage {
     func once(_ name: String, _ work: () async throws -> LogIndex) async throws -> LogIndex {
         let operation: Outbox.Operation = Outbox.Operation(
             number: Digest.sha256(Array(name.utf8)).bytes, seconds: PortalStore.applicationSeconds)
-        let result: String? = try await routes.authenticator.outbox.once(
-            operation, recovered: { $0.entry.urlText }, work: { try await work().urlText })
-        guard let entry = result.flatMap({ LogIndex(argument: $0) }) else {
+        let outcome: Outbox.Outcome<LogIndex> = try await routes.context.outbox.once(
+            operation, recovered: { $0 }, work: work)
+        guard let entry = outcome.result else {
             throw ClientFailure.failed(Phrase("This form is already being sent."))
         }
         return entry

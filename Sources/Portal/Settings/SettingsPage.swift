@@ -17,7 +17,7 @@ struct SettingsPage: Sendable {
             return .redirect("/my/login")
         }
         let sessions = try await authenticator.store.sessions(
-            of: session.person, at: SystemClock.seconds)
+            of: session.person, at: authenticator.context.clock.seconds)
         let model = SettingsModel(
             name: visitor.name, login: visitor.login,
             newSecret: visitor.hasSecond ? nil : secret ?? Seal.random(SecondFactor.byteCount),
@@ -62,7 +62,7 @@ struct SettingsPage: Sendable {
             return try await authenticator.store.endSessions(of: session.person, except: current)
         }
         let sessions = try await authenticator.store.sessions(
-            of: session.person, at: SystemClock.seconds)
+            of: session.person, at: authenticator.context.clock.seconds)
         for other in sessions where other.id.hex == chosen {
             try await authenticator.store.end(other.id)
         }

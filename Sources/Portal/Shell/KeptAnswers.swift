@@ -18,12 +18,15 @@ final class KeptAnswers: Sendable {
     /// The parameter that names one.
     static let name = "answer"
 
+    private let clock: WallClock
     private let kept = Mutex<[String: Kept]>([:])
+
+    init(_ clock: WallClock) { self.clock = clock }
 
     /// - Returns: where the page is from now on, for this person alone.
     func keep(_ page: PortalPage, at path: String, for visitor: Visitor) -> String {
         let id = Seal.random(16).hex
-        let now = SystemClock.seconds
+        let now = clock.seconds
         kept.withLock { kept in
             if kept.count >= KeptAnswers.limit { kept = kept.filter { $0.value.until > now } }
             if kept.count >= KeptAnswers.limit { kept = [:] }
@@ -56,7 +59,7 @@ final class KeptAnswers: Sendable {
     /// Nil for one that is not there any more, or another person's.
     func page(_ query: FormValues, for visitor: Visitor) -> PortalPage? {
         guard let id = query.filled(KeptAnswers.name), let found = kept.withLock({ $0[id] }),
-            found.key == visitor.key.publicKey, found.until > SystemClock.seconds
+            found.key == visitor.key.publicKey, found.until > clock.seconds
         else { return nil }
         return found.page
     }

@@ -25,9 +25,9 @@ extension VisitorPage {
     init(_ visit: Visit) { self.init(visit.routes, visit.visitor) }
 
     var isTrader: Bool { visitor.roles.contains(.trading) }
-    var signer: Signer { routes.jobs.signer(visitor.account, visitor.key) }
+    var signer: Signer { routes.context.signer(visitor.account, visitor.key) }
     /// Signs for the person's own account, whichever one the person works for.
-    var ownSigner: Signer { routes.jobs.signer(visitor.own, visitor.key) }
+    var ownSigner: Signer { routes.context.signer(visitor.own, visitor.key) }
 
     @discardableResult
     func signed(_ action: ProtoTransactionBody.OneOf_Action) async throws -> FinalReceipt {

@@ -74,39 +74,41 @@ struct Connection: Codable, Sendable, FetchableRecord, PersistableRecord {
         Seal.Place(table: "connection", id: "\(id) \(accountNumber) \(host)")
     }
 
-    func secrets(_ nodeKey: [UInt8]) -> Secrets? {
-        Seal.decrypt(Array(sealedSecrets), nodeKey, at: secretsPlace).flatMap {
+    func secrets(_ portalKey: [UInt8]) -> Secrets? {
+        Seal.decrypt(Array(sealedSecrets), portalKey, at: secretsPlace).flatMap {
             try? JSONDecoder().decode(Secrets.self, from: Data($0))
         }
     }
 
-    mutating func seal(_ secrets: Secrets, _ nodeKey: [UInt8]) throws {
+    mutating func seal(_ secrets: Secrets, _ portalKey: [UInt8]) throws {
         let facts: [String] = [kind, host] + secrets.answers.values.sorted()
-        login = Data(Digest.keyed(nodeKey, over: Array(facts.joined(separator: "\n").utf8)).bytes)
+        login = Data(Digest.keyed(portalKey, over: Array(facts.joined(separator: "\n").utf8)).bytes)
         sealedSecrets = Data(
-            Seal.encrypt(Array(try JSONEncoder().encode(secrets)), nodeKey, at: secretsPlace))
+            Seal.encrypt(Array(try JSONEncoder().encode(secrets)), portalKey, at: secretsPlace))
     }
 
     /// - Parameter cause: a notice with the same kind and cause is not repeated.
-    func notice(_ kind: NoticeKind, amount: Int = 0, cause: String) -> Notice {
+    func notice(_ kind: NoticeKind, amount: Int = 0, cause: String, at now: Timestamp) -> Notice {
         Notice(
             kind: kind, account: account, source: "connection \(id) \(cause)",
-            time: SystemClock.now, amount: UInt64(amount), name: Phrase(value: .user(name)),
+            time: now, amount: UInt64(amount), name: Phrase(value: .user(name)),
             page: path)
     }
 
     /// Puts the next run off.
-    mutating func fail(_ reason: Phrase, retryAfterSeconds: UInt64? = nil) -> [Notice] {
-        (failures, problem) = (failures + 1, reason)
-        let (now, isLasting): (UInt64, Bool) = (
-            SystemClock.seconds, failures >= Self.failuresToReport
-        )
+    mutating func fail(_ reason: Phrase, retryAfterSeconds: UInt64? = nil, at time: Timestamp)
+        -> [Notice]
+    {
+        failures += 1
+        problem = reason
+        let now: UInt64 = time.rawValue
+        let isLasting: Bool = failures >= Self.failuresToReport
         nextRun = now + Self.retrySeconds(after: failures)
         if let retryAfterSeconds {
             quotaUntil = now + 1 + retryAfterSeconds
             nextRun = max(quotaUntil, isLasting ? nextRun : 0)
         }
-        return isLasting ? [notice(.sourceFailed, cause: "\(lastSuccess ?? 0)")] : []
+        return isLasting ? [notice(.sourceFailed, cause: "\(lastSuccess ?? 0)", at: time)] : []
     }
 
     /// Ten minutes, doubling up to six hours.

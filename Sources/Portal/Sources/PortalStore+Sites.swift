@@ -86,7 +86,7 @@ extension PortalStore {
             SELECT count(*), max(reportedDay) FROM site
             WHERE connection = \(connection.id) AND \(condition) GROUP BY connection
             """
-        ) { connection.notice(kind, amount: $0[0], cause: "\($0[1] as Int)") }
+        ) { connection.notice(kind, amount: $0[0], cause: "\($0[1] as Int)", at: clock.now) }
     }
 
     /// The stored energy of sites, by day.

@@ -68,7 +68,7 @@ struct InboxPage: VisitorPage {
     private func start(_ old: Connection, _ kind: Inbox.Kind) async throws -> PortalAnswer {
         var connection: Connection = old
         let secret: String = connection.inbox?.replaceSecret() ?? ""
-        try await routes.authenticator.start(connection, by: ownSigner)
+        try await routes.connections.start(connection, by: ownSigner)
         return redirect(
             to: connection.path,
             saying: SenderSettings(kind: kind, address: routes.address, secret: secret).card)

@@ -12,9 +12,11 @@ struct InboxRequest: Sendable {
     let query: FormValues
     let connection: Connection
     let routes: InboxRoutes
-    let now: UInt64 = SystemClock.seconds
+    let now: UInt64
 
-    func code(of name: String) -> String { connection.code(of: name, routes.authenticator.nodeKey) }
+    func code(of name: String) -> String {
+        connection.code(of: name, routes.context.keys.portalKey)
+    }
 
     func readBody(upTo limit: Int, _ take: ([UInt8]) async throws -> Void) async throws {
         var count: Int = 0

@@ -14,15 +14,15 @@ final class InboxRoutes: Sendable {
     private static let requestLimit: Int = 256
     private static let requestLimitPerInbox: Int = 64
 
-    let authenticator: Authenticator
+    let context: PortalContext
     let writer: InboxWriter
     /// Large bodies are parsed one at a time, so that they occupy only one core.
     let parsing: AsyncLock = AsyncLock()
     private let admitted: Mutex<[Int64]> = Mutex([])
 
-    init(_ authenticator: Authenticator) {
-        self.authenticator = authenticator
-        writer = InboxWriter(authenticator.store)
+    init(_ context: PortalContext) {
+        self.context = context
+        writer = InboxWriter(context.store)
     }
 
     func add(to router: Router<some RequestContext>) {
@@ -61,7 +61,7 @@ final class InboxRoutes: Sendable {
         let query: FormValues = FormValues(encoded: http.uri.query ?? "")
         let secret: String =
             query.filled("p") ?? Self.secret(in: http.headers[.authorization] ?? "")
-        guard let connection = try await authenticator.store.inbox(withSecret: secret),
+        guard let connection = try await context.store.inbox(withSecret: secret),
             connection.inboxKind == kind, connection.state == .active,
             !connection.sealedSeed.isEmpty
         else { throw InboxResponse(.unauthorized, "authorization failed") }
@@ -80,7 +80,8 @@ final class InboxRoutes: Sendable {
             }
         }
         let request: InboxRequest = InboxRequest(
-            http: http, query: query, connection: connection, routes: self)
+            http: http, query: query, connection: connection, routes: self,
+            now: context.clock.seconds)
         do {
             let response: InboxResponse = try await handle(request)
             try await request.noteContact(response)

@@ -134,7 +134,7 @@ extension InboxRun {
             new.contains { $0.problem != nil && before[$0.id]?.problem == nil }
                 ? .sourceRefused : nil,
         ]
-        return kinds.compactMap { $0.map { connection.notice($0, cause: today) } }
+        return kinds.compactMap { $0.map { connection.notice($0, cause: today, at: now) } }
     }
 }
 

@@ -108,7 +108,8 @@ extension InboxRun {
                     try finding.insert(db, onConflict: .replace)
                 }
                 if !overstated.isEmpty {
-                    try PortalStore.add(connection.notice(.sourceDiffers, cause: today), db)
+                    try PortalStore.add(
+                        connection.notice(.sourceDiffers, cause: today, at: now), db)
                 }
             }
         }

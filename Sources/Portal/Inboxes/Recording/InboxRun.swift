@@ -10,11 +10,11 @@ struct InboxRun: Sendable {
     private static let pauseSeconds: UInt64 = 3_600
 
     let recorder: WindowRecorder
-    let now: Timestamp = SystemClock.now
+    let now: Timestamp
 
     var connection: Connection { recorder.connection }
-    var store: PortalStore { recorder.authenticator.store }
-    var client: NodeClient { recorder.authenticator.client }
+    var store: PortalStore { recorder.context.store }
+    var client: NodeClient { recorder.context.client }
     var own: SQL { "connection = \(connection.id)" }
     /// As the cause of a notice, it allows one a day.
     var today: String { "\(now.rawValue / Timestamp.secondsPerDay)" }
@@ -35,7 +35,7 @@ struct InboxRun: Sendable {
             """
             UPDATE connection SET nextRun = iif(
                 EXISTS (SELECT 1 FROM site WHERE \(own) AND due = 0),
-                \(SystemClock.seconds + 1), \(now.rawValue + Self.pauseSeconds))
+                \(store.clock.seconds + 1), \(now.rawValue + Self.pauseSeconds))
             WHERE id = \(connection.id)
             """)
     }
@@ -90,7 +90,8 @@ struct InboxRun: Sendable {
                     WHERE \(own) AND stage = 'unlinked' AND firstListing = 0 AND due IS NULL
                     """)
             guard db.changesCount > 0, isSetUp || kind == .sourceUnknownDevices else { return }
-            try PortalStore.add(connection.notice(kind, amount: db.changesCount, cause: today), db)
+            try PortalStore.add(
+                connection.notice(kind, amount: db.changesCount, cause: today, at: now), db)
         }
     }
 }

@@ -24,7 +24,7 @@ struct SiteLinker: Sendable {
 
     let connection: Connection
     let matcher: DeviceMatcher
-    let nodeKey: [UInt8]
+    let portalKey: [UInt8]
     /// The unit of an inbox's series.
     var scale: CounterScale?
     private var store: PortalStore { matcher.store }
@@ -124,7 +124,7 @@ struct SiteLinker: Sendable {
         let ends: [DeviceID: Timestamp] =
             first == nil ? try await matcher.client.recordedUntil(Array(devices.keys)) : [:]
         let history: Int = scale == nil ? Self.historyDays : Int(CounterSample.keptDays)
-        let oldest: Int = LocalDay(SystemClock.now, in: .utc).number - history
+        let oldest: Int = LocalDay(store.clock.now, in: .utc).number - history
         return zip(sites, try await earliestDays(of: sites)).map { site, earliest in
             guard let device = site.device.flatMap({ devices[$0.id] }) else { return site }
             // A date without a zone was stored as midnight in UTC.
@@ -173,7 +173,7 @@ struct SiteLinker: Sendable {
     /// The same for a site in every connection to its vendor.
     private func fingerprint(_ site: Site) -> Data {
         let text: String = "site \(connection.kind) \(connection.host) \(site.code)"
-        return Data(Digest.keyed(nodeKey, over: Array(text.utf8)).bytes)
+        return Data(Digest.keyed(portalKey, over: Array(text.utf8)).bytes)
     }
 
     /// The devices that this vendor's sites feed in other connections. Two accounts may link a site

@@ -6,7 +6,9 @@ extension Attention {
     static func items(of connection: Connection, _ counts: SiteCounts) -> [Attention] {
         func item(_ kind: NoticeKind, _ tone: Tone, _ detail: Phrase) -> Attention {
             Attention(
-                .plug, tone, connection.notice(kind, amount: counts.silent, cause: "").title,
+                .plug, tone,
+                kind.sentence(
+                    amount: UInt64(counts.silent), name: Phrase(value: .user(connection.name))),
                 detail,
                 Phrase("View source"), to: connection.path)
         }

@@ -24,7 +24,7 @@ struct ConnectionPage: VisitorPage {
                 names: try await names(
                     of: listing.sites.compactMap(\.device) + changes.map(\.window.device)),
                 backlog: try await backlog(of: connection, counts, stages: [.linked]),
-                mayChange: mayChangeSources, form: form, now: SystemClock.seconds)
+                mayChange: mayChangeSources, form: form, now: routes.context.clock.seconds)
             guard let kind = connection.inboxKind else { return .page(view.page) }
             return try await InboxPage(routes, visitor).page(view, kind)
         }
@@ -53,7 +53,7 @@ struct ConnectionPage: VisitorPage {
             switch values["do"] {
             case "credentials": return try await replaceCredentials(of: connection, values)
             case "delete":
-                try await routes.authenticator.delete(connection, by: ownSigner)
+                try await routes.connections.delete(connection, by: ownSigner)
                 return redirect(to: SourcesPage.path, saying: .done(tr("The source is deleted.")))
             case "fetch":
                 try await store.write(
@@ -63,7 +63,7 @@ struct ConnectionPage: VisitorPage {
                     """,
                     """
                     UPDATE site SET due = 0 WHERE \(own) AND stage = 'linked' AND due > \
-                    \(SystemClock.seconds)
+                    \(routes.context.clock.seconds)
                     """,
                     "UPDATE finding SET due = 0 WHERE \(own) AND NOT isFinal")
             case "unlink":
@@ -103,7 +103,7 @@ struct ConnectionPage: VisitorPage {
         var connection: Connection = old
         var credentials: CredentialsForm = CredentialsForm(
             connector: connector, form: FormState(values: values))
-        try credentials.read(into: &connection, routes.authenticator.nodeKey)
+        try credentials.read(into: &connection, routes.context.keys.portalKey)
         let counts: SiteCounts = try await routes.store.siteCounts(of: old.id)
         // The same ids are other plants there.
         if connection.host != old.host, counts.total > 0,
@@ -118,7 +118,7 @@ struct ConnectionPage: VisitorPage {
         (connection.listing, connection.listingPage, connection.listingDue) = (
             old.listing + 1, 1, 0
         )
-        try await routes.authenticator.start(connection, by: ownSigner)
+        try await routes.connections.start(connection, by: ownSigner)
         return .redirect(counts.linked > 0 ? old.path : old.path + "/link")
     }
 

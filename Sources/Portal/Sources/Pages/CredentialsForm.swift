@@ -60,7 +60,7 @@ struct CredentialsForm {
     }
 
     /// Seals the answers, or notes their problems.
-    mutating func read(into connection: inout Connection, _ nodeKey: [UInt8]) throws {
+    mutating func read(into connection: inout Connection, _ portalKey: [UInt8]) throws {
         let (values, missing): (FormValues, Phrase) = (form.values, Phrase("Fill in this field."))
         var answers: [String: String] = [:]
         for field in connector.fields {
@@ -80,7 +80,7 @@ struct CredentialsForm {
             return
         }
         connection.host = region.host
-        try connection.seal(Connection.Secrets(answers: answers), nodeKey)
+        try connection.seal(Connection.Secrets(answers: answers), portalKey)
     }
 
     /// ``KeptForm`` does not carry a field through the login if its name starts with "password".

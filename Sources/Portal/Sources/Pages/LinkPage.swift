@@ -33,7 +33,7 @@ struct LinkPage: VisitorPage {
             let listing: SiteListing = try await SiteListing(
                 .unlinked, of: connection, at: connection.path + "/link", form.values, routes.store)
             if !connection.isListed, connection.state == .active,
-                connection.nextRun <= SystemClock.seconds
+                connection.nextRun <= routes.context.clock.seconds
             {
                 return .page(LinkView.waiting(connection, found: listing.total))
             }

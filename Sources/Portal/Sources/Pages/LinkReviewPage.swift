@@ -19,7 +19,7 @@ struct LinkReviewPage: VisitorPage {
             let listing: SiteListing = try await SiteListing(
                 .proposed, of: connection, at: connection.path + "/review", form.values, store)
             let devices: [DeviceWindow.Device] = listing.sites.compactMap(\.device)
-            let today: LocalDay = LocalDay(SystemClock.now, in: .utc)
+            let today: LocalDay = LocalDay(routes.context.clock.now, in: .utc)
             let shared: [UInt64] = try await store.read(
                 """
                 SELECT deviceNumber FROM site WHERE deviceNumber IN \(list: devices.map(\.number))
@@ -37,7 +37,7 @@ struct LinkReviewPage: VisitorPage {
                     backlog: try await ConnectionPage(routes, visitor)
                         .backlog(of: connection, counts, stages: [.proposed, .linked]),
                     isFetching: connection.state == .active
-                        && connection.nextRun <= SystemClock.seconds,
+                        && connection.nextRun <= routes.context.clock.seconds,
                     form: form
                 ).page)
         }

@@ -9,7 +9,7 @@ import Primitives
 
 extension PortalRoutes {
     func addSources(to router: Router<some RequestContext>) {
-        InboxRoutes(authenticator).add(to: router)
+        InboxRoutes(context).add(to: router)
         get("/my/sources", router) { try await SourcesPage($0).list($0.form) }
         post("/my/sources", router) { try await SourcesPage($0).add($0.values) }
         get("/my/sources/{id}", router) { try await ConnectionPage($0).page($0.id, $0.form) }
@@ -66,9 +66,7 @@ extension VisitorPage {
         guard mayChangeSources else { return sourcesRefusal }
         return try await withConnection(id) { connection in
             try await routes.connections.change(connection.id) {
-                try await routes.store.write(
-                    "UPDATE connection SET nextRun = 0 WHERE id = \(connection.id)")
-                return try await withConnection(id, make)
+                try await withConnection(id, make)
             }
         }
     }
@@ -77,7 +75,7 @@ extension VisitorPage {
         SiteLinker(
             connection: connection,
             matcher: try await DeviceMatcher(visitor.own, routes.store, routes.client),
-            nodeKey: routes.authenticator.nodeKey)
+            portalKey: routes.context.keys.portalKey)
     }
 
     func names(of devices: [DeviceWindow.Device]) async throws -> LinkedNames {

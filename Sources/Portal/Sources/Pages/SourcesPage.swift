@@ -42,9 +42,9 @@ struct SourcesPage: VisitorPage {
         var credentials: CredentialsForm = CredentialsForm(
             connector: connector, form: FormState(values: values))
         var connection: Connection = try await new(connector.name, &credentials.form)
-        try credentials.read(into: &connection, routes.authenticator.nodeKey)
+        try credentials.read(into: &connection, routes.context.keys.portalKey)
         guard !credentials.form.hasProblems else { return .page(credentials.page) }
-        try await routes.authenticator.start(connection, by: ownSigner)
+        try await routes.connections.start(connection, by: ownSigner)
         return .redirect(connection.path + "/link")
     }
 

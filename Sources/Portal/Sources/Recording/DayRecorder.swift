@@ -32,7 +32,7 @@ struct DayRecorder {
     private static let leastDaysToPause: Int = 20
 
     let recorder: WindowRecorder
-    private var store: PortalStore { recorder.authenticator.store }
+    private var store: PortalStore { recorder.context.store }
     private var connection: Connection { recorder.connection }
 
     func recordNewDays() async throws {

@@ -49,7 +49,8 @@ extension PortalStore {
     func save(_ outcomes: [DeviceWindow: WindowRecorder.Outcome], of connection: Connection)
         async throws
     {
-        let (now, day): (UInt64, UInt64) = (SystemClock.seconds, Timestamp.secondsPerDay)
+        let now: UInt64 = clock.seconds
+        let day: UInt64 = Timestamp.secondsPerDay
         try await queue.write { db in
             let remove: Statement = try db.cachedStatement(
                 sql: """
@@ -75,7 +76,9 @@ extension PortalStore {
                     kinds.insert(recorded == nil ? .sourceRefused : .sourceDiffers)
                 }
             }
-            for kind in kinds { try Self.add(connection.notice(kind, cause: "\(now / day)"), db) }
+            for kind in kinds {
+                try Self.add(connection.notice(kind, cause: "\(now / day)", at: Timestamp(now)), db)
+            }
         }
     }
 }

@@ -55,7 +55,7 @@ extension PortalStore {
             SELECT count(*) FROM (
                 SELECT DISTINCT deviceNumber, day
                 FROM \(Self.linkedSites(of: devices, in: connection)) JOIN site_day ON site = id
-                WHERE handled > 0 AND (day >= \(Self.firstRecheckedDay) OR handled != wattHours))
+                WHERE handled > 0 AND (day >= \(firstRecheckedDay) OR handled != wattHours))
             """) ?? 0
     }
 
@@ -80,7 +80,7 @@ extension PortalStore {
             try db.execute(
                 literal: """
                     UPDATE site SET \(change) WHERE id IN (SELECT id FROM \(sites));
-                    DELETE FROM site_day WHERE day < \(Self.firstRecheckedDay - 2)
+                    DELETE FROM site_day WHERE day < \(firstRecheckedDay - 2)
                         AND (handled > 0 OR wattHours = 0) AND site IN (
                         SELECT id FROM \(sites) WHERE deviceNumber NOT IN (
                             SELECT deviceNumber FROM \(sites)
@@ -89,7 +89,7 @@ extension PortalStore {
         }
     }
 
-    static var firstRecheckedDay: Int { LocalDay(SystemClock.now, in: .utc).number - Site.openDays }
+    var firstRecheckedDay: Int { LocalDay(clock.now, in: .utc).number - Site.openDays }
 
     static func linkedSites(of devices: [UInt64], in connection: Int64) -> SQL {
         """

@@ -22,10 +22,10 @@ struct WindowRecorder: Sendable {
 
     let connection: Connection
     let key: SigningKey
-    let authenticator: Authenticator
+    let context: PortalContext
 
-    init(_ connection: Connection, key: SigningKey, _ authenticator: Authenticator) {
-        (self.connection, self.key, self.authenticator) = (connection, key, authenticator)
+    init(_ connection: Connection, key: SigningKey, _ context: PortalContext) {
+        (self.connection, self.key, self.context) = (connection, key, context)
     }
 
     /// A replacement can cost 2 kWh, so a smaller gain is not worth one. Overstated energy matters
@@ -52,7 +52,7 @@ struct WindowRecorder: Sendable {
 
     /// A suspension may have ended, or a buyer may have returned the D-RECs.
     func retryFindings() async throws {
-        let (store, now): (PortalStore, UInt64) = (authenticator.store, SystemClock.seconds)
+        let (store, now): (PortalStore, UInt64) = (context.store, context.clock.seconds)
         while case let due = try await store.findings(
             of: connection.id, where: "due <= \(now) LIMIT \(Self.batchSize)"), !due.isEmpty
         {
@@ -64,7 +64,7 @@ struct WindowRecorder: Sendable {
         _ windows: [DeviceWindow], of owner: AccountID, doubts: [DeviceWindow: Phrase],
         _ outcomes: inout [DeviceWindow: Outcome]
     ) async throws {
-        let client: NodeClient = authenticator.client
+        let client: NodeClient = context.client
         var (new, changed): ([DeviceWindow], [DeviceWindow]) = ([], [])
         var (old, ownEntries): ([DeviceWindow: UInt64], [LogIndex: Bool]) = ([:], [:])
         for (window, reads) in zip(windows, try await client.readings(overlapping: windows)) {
@@ -114,7 +114,7 @@ struct WindowRecorder: Sendable {
     private func isOwn(_ entry: LogIndex, _ cache: inout [LogIndex: Bool]) async throws -> Bool {
         if cache[entry] == nil {
             cache[entry] =
-                try await authenticator.client.find(.entry(entry))?.signers.contains {
+                try await context.client.find(.entry(entry))?.signers.contains {
                     connection.keys.contains($0.publicKey.hex)
                 } ?? false
         }
@@ -125,7 +125,7 @@ struct WindowRecorder: Sendable {
     private func submit(_ windows: [DeviceWindow], of owner: AccountID, replaces: Bool)
         async throws -> [DeviceWindow: ImportProblem]
     {
-        let client: NodeClient = authenticator.client
+        let client: NodeClient = context.client
         do {
             if replaces, try await client.rulesInForce() < 7 {
                 throw ClientFailure.refused(
@@ -134,8 +134,8 @@ struct WindowRecorder: Sendable {
             let result: WindowImport = try await WindowImport(
                 windows, replaces: replaces, isDerived: connection.inboxKind == .payments,
                 Signer(client: client, account: owner, keys: [key], path: ""))
-            try await authenticator.wait(
-                for: result.entriesUnderReview.sorted(), of: owner, with: key)
+            try await context.issueOnRelease(
+                result.entriesUnderReview.sorted(), of: owner, with: key)
             return result.refused
         } catch ClientFailure.refused(let reason) {
             return windows.reduce(into: [:]) { $0[$1] = ImportProblem(reason) }

@@ -17,7 +17,7 @@ struct Backlog: Equatable, Sendable {
 
     /// - Parameter stages: `proposed` sites count as if they were confirmed.
     init(_ quota: VendorQuota, _ connector: Connector, stages: [Site.Stage]) async throws {
-        let now: Timestamp = SystemClock.now
+        let now: Timestamp = quota.store.clock.now
         let groups: [(cursor: Int, sites: Int, behind: Int)] = try await quota.store.read(
             """
             SELECT cursor, count(*),

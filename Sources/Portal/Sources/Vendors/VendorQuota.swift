@@ -24,7 +24,7 @@ struct VendorQuota: Sendable {
     ///
     /// - Throws: ``Exhausted``.
     func wait() async throws {
-        let now: Int = Int(SystemClock.milliseconds())
+        let now: Int = Int(store.clock.milliseconds)
         if let callsPerDay, let oldest = try await call(callsPerDay),
             oldest + Self.dayMilliseconds > now
         {
@@ -38,7 +38,7 @@ struct VendorQuota: Sendable {
     func spend() async throws {
         guard callsPerDay != nil || secondsBetween > 0 else { return }
         try await wait()
-        let now: Int = Int(SystemClock.milliseconds())
+        let now: Int = Int(store.clock.milliseconds)
         let kept: Int = callsPerDay == nil ? 0 : Self.dayMilliseconds
         try await store.write(
             "DELETE FROM vendor_call WHERE login = \(login) AND time < \(now - kept)",
@@ -46,7 +46,7 @@ struct VendorQuota: Sendable {
     }
 
     func callsInLastDay() async throws -> Int {
-        let since: Int = Int(SystemClock.milliseconds()) - Self.dayMilliseconds
+        let since: Int = Int(store.clock.milliseconds) - Self.dayMilliseconds
         return try await store.count("vendor_call WHERE login = \(login) AND time > \(since)")
     }
 

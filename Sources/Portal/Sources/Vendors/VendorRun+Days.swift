@@ -36,7 +36,7 @@ extension VendorRun {
                 } catch let failure as VendorFailure {
                     var failed: [Site] = batch.sites
                     for index in failed.indices {
-                        failed[index].fail(failure.phrase, purpose, at: SystemClock.now)
+                        failed[index].fail(failure.phrase, purpose, at: store.clock.now)
                     }
                     try await store.save(failed)
                     if case .site = failure {} else { strikes += 1 }
@@ -51,7 +51,7 @@ extension VendorRun {
     /// Sites take turns, and those that keep failing come last. New days come before a recheck,
     /// unless that has waited for days: fetching several new days together then makes room for it.
     private func dueSites() async throws -> (Site.Purpose, [Site])? {
-        let (now, order): (UInt64, SQL) = (SystemClock.seconds, "zoneName, cursor, id")
+        let (now, order): (UInt64, SQL) = (store.clock.seconds, "zoneName, cursor, id")
         let delay: UInt64 =
             connection.recheckDue < now + Self.recheckSeconds ? Self.recheckSeconds : 0
         let healthy: SQL = "failures < \(Connection.failuresToReport)"
@@ -75,7 +75,7 @@ extension VendorRun {
     /// Sites share a request if they have the same zone and their windows end together.
     private func batches(of sites: [Site], for purpose: Site.Purpose) -> [Batch] {
         var (batches, latest): ([Batch], [String: Int]) = ([], [:])
-        let now: Timestamp = SystemClock.now
+        let now: Timestamp = store.clock.now
         for site in sites {
             let today: LocalDay = LocalDay(now, in: site.zone)
             let days: ClosedRange<LocalDay> = site.window(for: purpose, connector, today: today)
@@ -93,7 +93,7 @@ extension VendorRun {
     }
 
     private mutating func fetch(_ batch: Batch, for purpose: Site.Purpose) async throws {
-        let now: Timestamp = SystemClock.now
+        let now: Timestamp = store.clock.now
         let energy: [String: [LocalDay: UInt64]] = try await request {
             try await $0.energy(
                 of: batch.sites.map(\.code), in: batch.sites[0].zone, on: batch.days)

@@ -11,7 +11,7 @@ extension VendorRun {
 
     mutating func listSites() async throws {
         do {
-            while connection.listingDue <= SystemClock.seconds {
+            while connection.listingDue <= store.clock.seconds {
                 let number: Int = connection.listingPage
                 let page: (sites: [VendorSite], isLast: Bool) = try await request {
                     try await $0.sites(page: number)
@@ -25,7 +25,7 @@ extension VendorRun {
             if try await store.siteCounts(of: connection.id).linked == 0 {
                 throw Failure(reason: failure.phrase)
             }
-            connection.listingDue = SystemClock.seconds + Timestamp.secondsPerDay
+            connection.listingDue = store.clock.seconds + Timestamp.secondsPerDay
             connection.listingProblem = failure.phrase
         }
     }
@@ -72,10 +72,14 @@ extension VendorRun {
                 "site WHERE connection = \(connection.id) AND firstListing = \(connection.listing)")
         let notices: [Notice] =
             connection.isListed && new > 0
-            ? [connection.notice(.sourceNewSites, amount: new, cause: "\(connection.listing)")] : []
+            ? [
+                connection.notice(
+                    .sourceNewSites, amount: new, cause: "\(connection.listing)",
+                    at: store.clock.now)
+            ] : []
         (connection.listing, connection.listingPage) = (connection.listing + 1, 1)
         (connection.isListed, connection.listingDue) = (
-            true, SystemClock.seconds + Self.weekSeconds
+            true, store.clock.seconds + Self.weekSeconds
         )
         connection.listingProblem = nil
         try await save(notifying: notices)

@@ -26,18 +26,22 @@ struct VendorRun {
     private var secrets: Connection.Secrets
     private let region: Connector.Region
     private let days: DayRecorder
-    private let service: ConnectionService
+    private let routine: RunConnections
 
-    var store: PortalStore { service.authenticator.store }
+    var store: PortalStore { routine.context.store }
 
     /// Nil if the operator's descriptions lack the connection's vendor or region.
-    init?(_ connection: Connection, _ recorder: WindowRecorder, _ service: ConnectionService) {
-        guard let connector = service.connectors[connection.kind],
+    init?(_ connection: Connection, _ recorder: WindowRecorder, _ routine: RunConnections) {
+        guard let connector = routine.service.connectors[connection.kind],
             let region = connector.regions.first(where: { $0.host == connection.host }),
-            let secrets = connection.secrets(service.authenticator.nodeKey)
+            let secrets = connection.secrets(routine.context.keys.portalKey)
         else { return nil }
-        (self.connection, saved, self.secrets) = (connection, connection, secrets)
-        (self.connector, self.region, self.service) = (connector, region, service)
+        self.connection = connection
+        saved = connection
+        self.secrets = secrets
+        self.connector = connector
+        self.region = region
+        self.routine = routine
         days = DayRecorder(recorder: recorder)
     }
 
@@ -50,7 +54,7 @@ struct VendorRun {
         }
         var (notices, isOver): ([Notice], Bool) = ([], true)
         do {
-            guard connection.quotaUntil <= SystemClock.seconds else {
+            guard connection.quotaUntil <= store.clock.seconds else {
                 throw VendorQuota.Exhausted(until: connection.quotaUntil)
             }
             try await listSites()
@@ -60,7 +64,8 @@ struct VendorRun {
         } catch let quota as VendorQuota.Exhausted {
             (connection.quotaUntil, connection.nextRun) = (quota.until, quota.until)
         } catch let failure as Failure {
-            notices = connection.fail(failure.reason, retryAfterSeconds: failure.retryAfterSeconds)
+            notices = connection.fail(
+                failure.reason, retryAfterSeconds: failure.retryAfterSeconds, at: store.clock.now)
         }
         // The run stays due until its days are recorded, but the vendor's pause holds already.
         let next: UInt64 = connection.nextRun
@@ -88,11 +93,11 @@ struct VendorRun {
             connector, region: region, answers: secrets.answers, captured: secrets.captured,
             beforeRequest: { try await quota.spend() })
         do {
-            let value: Value = try await service.vendorTurns.run(connector.name) {
+            let value: Value = try await routine.vendorTurns.run(connector.name) {
                 try await send(&session)
             }
             (connection.failures, connection.problem) = (0, nil)
-            connection.lastSuccess = SystemClock.seconds
+            connection.lastSuccess = store.clock.seconds
             try await keepLogin(of: session)
             return value
         } catch {
@@ -114,20 +119,20 @@ struct VendorRun {
     private mutating func keepLogin(of session: VendorSession) async throws {
         guard session.captured != secrets.captured else { return }
         secrets.captured = session.captured
-        try connection.seal(secrets, service.authenticator.nodeKey)
+        try connection.seal(secrets, routine.context.keys.portalKey)
         try await save()
     }
 
     private mutating func startRecheck() async throws {
-        guard connection.recheckDue <= SystemClock.seconds else { return }
-        let first: Int = PortalStore.firstRecheckedDay
+        guard connection.recheckDue <= store.clock.seconds else { return }
+        let first: Int = store.firstRecheckedDay
         let start: SQL = "max(firstDay, min(\(first), coalesce(gapDay, \(first))))"
         try await store.write(
             """
             UPDATE site SET recheckDay = \(start), gapDay = NULL WHERE connection = \(connection.id)
                 AND stage = 'linked' AND recheckDay IS NULL AND \(start) < cursor
             """)
-        connection.recheckDue = SystemClock.seconds + Self.weekSeconds
+        connection.recheckDue = store.clock.seconds + Self.weekSeconds
         try await save()
     }
 

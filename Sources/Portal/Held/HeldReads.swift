@@ -1,0 +1,65 @@
+import Client
+import Foundation
+import GRDB
+import Ledger
+import Primitives
+
+/// Readings of an upload that await a review, with the key that will issue their certificates.
+struct HeldReads: Sendable {
+    let entry: LogIndex
+    let account: AccountID
+    /// Encrypted with `portal.key`.
+    let seed: [UInt8]
+
+    static func place(_ entry: LogIndex) -> Seal.Place {
+        Seal.Place(table: "held", id: "\(entry.rawValue)")
+    }
+}
+
+extension PortalContext {
+    /// An administrator's key is not stored for that long. Its owner issues on the review's page.
+    func issueOnRelease(_ entries: [LogIndex], of account: AccountID, with key: SigningKey)
+        async throws
+    {
+        guard !entries.isEmpty, let record = try await client.validKey(key.publicKey),
+            !record.roles.contains(.admin)
+        else { return }
+        for entry in entries {
+            let seed = keys.seal(key, at: HeldReads.place(entry))
+            try await store.add(HeldReads(entry: entry, account: account, seed: seed))
+        }
+    }
+}
+
+extension PortalStore {
+    static let heldTable = """
+        CREATE TABLE held_reads (
+            entry INTEGER PRIMARY KEY, account INTEGER NOT NULL, seed BLOB NOT NULL) STRICT
+        """
+
+    func add(_ held: HeldReads) async throws {
+        try await write(
+            """
+            INSERT OR REPLACE INTO held_reads
+            VALUES (\(held.entry.rawValue), \(held.account), \(Data(held.seed)))
+            """)
+    }
+
+    func heldReads() async throws -> [HeldReads] { try await heldReads(where: "TRUE") }
+
+    func heldReads(_ entry: LogIndex) async throws -> HeldReads? {
+        try await heldReads(where: "entry = \(entry.rawValue)").first
+    }
+
+    private func heldReads(where condition: SQL) async throws -> [HeldReads] {
+        try await read("SELECT * FROM held_reads WHERE \(condition) ORDER BY entry") { row in
+            HeldReads(
+                entry: LogIndex(row.unsigned("entry")), account: row.account("account"),
+                seed: row.bytes("seed"))
+        }
+    }
+
+    func forget(_ entry: LogIndex) async throws {
+        try await write("DELETE FROM held_reads WHERE entry = \(entry.rawValue)")
+    }
+}
