@@ -82,7 +82,7 @@ struct ActivityTests {
         var model = try model()
         model.filter = .trade
         model.links = PageLinks(
-            ActivityModel.path, FormValues(encoded: "action=trade&cursor=one"), keeping: ["action"],
+            .activity, FormValues(encoded: "action=trade&cursor=one"), keeping: ["action"],
             next: "two")
         let markup = ActivityView(model: model).page.markup
         for url in [

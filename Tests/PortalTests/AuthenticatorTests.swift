@@ -63,7 +63,7 @@ final class AuthenticatorTests {
     @Test func `former keys with English titles are migrated`() async throws {
         let keys = try [1, 2, 3, 4].map(Sample.key)
         let old = try DatabaseQueue(path: path)
-        try PortalStore.migrator.migrate(old, upTo: PortalStore.migrator.migrations[8])
+        try PortalSchema.migrator.migrate(old, upTo: PortalSchema.migrator.migrations[8])
         try await old.write { db in
             for (key, name) in zip(
                 keys, ["Eve", "Zoë (invited)", "太陽 (a program)", "A monthly order"])

@@ -61,7 +61,7 @@ final class DeviceSearchTests {
     @Test("Names stored before the index existed are found")
     func migration() async throws {
         let old = try DatabaseQueue(path: path)
-        try PortalStore.migrator.migrate(old, upTo: PortalStore.migrator.migrations[10])
+        try PortalSchema.migrator.migrate(old, upTo: PortalSchema.migrator.migrations[10])
         let hash = DeviceNaming.hash(of: try #require(ExternalID("a")), owner: owner)
         try await old.write {
             try $0.execute(sql: "INSERT INTO device_name VALUES (x'\(hash.hex)', 2, 'Old roof')")

@@ -103,9 +103,9 @@ struct FleetPageTests {
     @Test("Closing names each device and its owner, and reports a partial result")
     func closing() {
         let view = DeviceClosingView(devices: [(DeviceID(5), "Roof", "Lake Farm")], closed: 2)
-        let text = view.page(sendingTo: "/my").text
+        let text = view.page(sendingTo: .overview).text
         #expect(text.contains("Roof D5 Lake Farm") && text.contains("2 devices were closed."))
-        expectTranslated { view.page(sendingTo: "/my") }
+        expectTranslated { view.page(sendingTo: .overview) }
     }
 
     @Test("Search counts every kind of result")

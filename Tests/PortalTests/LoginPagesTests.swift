@@ -101,10 +101,10 @@ struct LoginPagesTests {
     @Test func `an interrupted form shows its input, except for passwords`() throws {
         let values = FormValues(encoded: "beneficiary=Lake&new=secret&number=1f")
         try expectPage(has: ["Beneficiary Lake"], lacks: ["1f", "secret"]) {
-            KeptForm(values, to: "/my/orders").page
+            KeptForm(values, to: .orders).page
         }
         try expectPage(has: ["not been submitted"], lacks: ["secret"]) {
-            KeptForm(values, to: "/my/you").page
+            KeptForm(values, to: .settings).page
         }
     }
 
@@ -115,7 +115,7 @@ struct LoginPagesTests {
             ownKind: .developer, key: try Sample.signingKey(1), roles: .all, sheet: nil,
             hasSecond: false, needsSecond: false, since: Sample.june(1))
         let other = FormOwner.Other(
-            account: Sample.other, isOwn: isOwn, values: FormValues(), target: .form("/my/people"))
+            account: Sample.other, isOwn: isOwn, values: FormValues(), target: .form(.people))
         try expectPage(has: ["This form was for Lake (A2)", "continue as Hill"], except: ["Lake"]) {
             other.page(for: visitor, name: "Lake")
         }

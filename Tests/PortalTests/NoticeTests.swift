@@ -41,7 +41,7 @@ final class NoticeTests {
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         key = try AccessSamples.signingKey(1).publicKey
         let old = try DatabaseQueue(path: folder + "/portal.sqlite")
-        try PortalStore.migrator.migrate(old, upTo: "8: attestors' own readings")
+        try PortalSchema.migrator.migrate(old, upTo: "8: attestors' own readings")
         try old.write { [key] in
             try $0.execute(
                 sql: """

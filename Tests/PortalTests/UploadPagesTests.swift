@@ -208,7 +208,9 @@ import Wire
         var choices = ReadChoices(timeZone: "+05:30", columns: ["A & B", "C"], only: ["Flow=PV"])
         (choices.roles, choices.servesClients) = ([2: .device], true)
         #expect(
-            ReadChoices(FormValues(encoded: choices.url("").dropFirst()), else: ReadChoices())
+            ReadChoices(
+                FormValues(encoded: choices.url(PortalURL(known: "")).text.dropFirst()),
+                else: ReadChoices())
                 == choices)
         #expect(ReadChoices(FormValues(encoded: "role=-1:device&role=x"), else: choices) == choices)
         #expect(

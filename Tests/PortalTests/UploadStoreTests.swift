@@ -22,7 +22,7 @@ import Testing
     @Test("Jobs and sources that were stored with sentences still open")
     func migration() async throws {
         let old = try DatabaseQueue(path: path)
-        try PortalStore.migrator.migrate(old, upTo: "8: attestors' own readings")
+        try PortalSchema.migrator.migrate(old, upTo: "8: attestors' own readings")
         try await old.write { [key] db in
             try db.execute(
                 sql: """

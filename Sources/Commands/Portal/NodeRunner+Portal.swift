@@ -38,9 +38,11 @@ extension NodeRunner {
             context, node: node, channels: channels, factors: portal.factors
         ) { try await PlatformUploadTask(job: $0, context.store) }
         await services.prepare()
-        PortalRoutes(services, sponsor: portal.sponsor, contact: portal.contact).add(to: router)
-        let platform: PlatformService = PlatformService(services, chain: chain)
-        platform.add(to: router)
+        let settings: PortalSettings = PortalSettings(
+            address: portal.link, sponsor: portal.sponsor, contact: portal.contact)
+        PortalRoutes.add(to: router, services, settings)
+        let platform: PlatformService = EndpointRoutes.add(
+            to: router, services, settings, chain: chain)
         var limits = limits
         // A file of a slow line may take its time.
         limits.requestSeconds = 1_800

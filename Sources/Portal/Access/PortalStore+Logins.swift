@@ -4,19 +4,6 @@ import Primitives
 
 /// Passwords and second factors that people change themselves.
 extension PortalStore {
-    static let secondFactorColumns = [
-        // The authenticator's secret, encrypted with the box key, and the last code's step.
-        "ALTER TABLE person ADD COLUMN second BLOB",
-        "ALTER TABLE person ADD COLUMN second_step INTEGER NOT NULL DEFAULT 0",
-        // 1 until the code is there.
-        "ALTER TABLE session ADD COLUMN waits INTEGER NOT NULL DEFAULT 0",
-        // The time of the user's last request before this session.
-        "ALTER TABLE session ADD COLUMN since INTEGER NOT NULL DEFAULT 0",
-    ]
-
-    /// The accounts whose users must all have a second factor.
-    static let codeRuleTable = "CREATE TABLE code_rule (account INTEGER PRIMARY KEY) STRICT"
-
     func requiresCodes(_ account: AccountID) async throws -> Bool {
         try await !read("SELECT 1 FROM code_rule WHERE account = \(account)") { _ in true }.isEmpty
     }

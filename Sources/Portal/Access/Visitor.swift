@@ -45,4 +45,11 @@ struct Visitor: Sendable {
     /// Whether the account may own devices, which clients are assumed to.
     var generates: Bool { isClient || ownKind.mayOwnDevices }
     var isInitiative: Bool { own == account && own == .initiative && roles.contains(.admin) }
+
+    /// Connections belong to the user's own account, which may link its clients' devices too.
+    var maySeeSources: Bool {
+        !isClient && generates && !roles.isDisjoint(with: [.admin, .devices, .metering])
+    }
+
+    var mayChangeSources: Bool { maySeeSources && roles.contains(.admin) }
 }

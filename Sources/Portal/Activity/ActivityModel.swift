@@ -14,7 +14,6 @@ struct ActivityModel {
         case recoverySheet
     }
 
-    static let path = "/my/activity"
     private static let pageSize = 50
     private static let recentShown: Int = 5
 
@@ -48,7 +47,8 @@ struct ActivityModel {
             limit: pageSize)
         var model = ActivityModel(
             account: account, entries: page.items, holders: try await store.keyHolders(in: account),
-            filter: filter, links: PageLinks(path, query, keeping: ["action"], next: page.next))
+            filter: filter, links: PageLinks(.activity, query, keeping: ["action"], next: page.next)
+        )
         let unknown = page.items.filter { model.actor(of: $0) == nil }.compactMap {
             $0.signers.first?.publicKey
         }

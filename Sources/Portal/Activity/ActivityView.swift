@@ -20,11 +20,11 @@ struct ActivityView {
             value: model.filter?.urlText ?? "")
         let list = ListResource.transactions(account: model.account, action: model.filter)
         return PortalPage(
-            Phrase("Activity"), menu: ActivityModel.path,
+            Phrase("Activity"), menu: .activity,
             subtitle: tr("Who did what for this account, newest first."),
             body: .card(
                 tr("Transactions"),
-                actions: .filterBar(ActivityModel.path, [filter], export: list.spreadsheet.path),
+                actions: .filterBar(.activity, [filter], export: list.spreadsheet.path),
                 (model.entries.isEmpty ? .note(tr("No transactions on this page.")) : feed)
                     + model.links.html))
     }
@@ -33,7 +33,7 @@ struct ActivityView {
     var card: HTML {
         guard !model.entries.isEmpty else { return .empty }
         return .card(
-            tr("Latest activity"), actions: .link(ActivityModel.path, tr("All activity")), feed)
+            tr("Latest activity"), actions: .link(.activity, tr("All activity")), feed)
     }
 
     private var feed: HTML {

@@ -18,7 +18,7 @@ struct ApplicationView {
                         "{name} reviews your application and approves it, or tells you why not.",
                         ["name": HTML(user: sponsorName)])),
                 .form(
-                    "/my/register", tr("Apply for an account"), files: true,
+                    .register, tr("Apply for an account"), files: true,
                     AccountForm.fields(values, problems) + CompanyPapers.html(values, problems)
                         + CredentialFields.html(values, problems)
                         + CompanyPapers.consents(values, problems)),
@@ -28,7 +28,7 @@ struct ApplicationView {
                         Your own name is not published. See <a>what is public and what is \
                         stored</a>.
                         """,
-                        link: "/my/help#privacy"))))
+                        link: .help.at("privacy")))))
     }
 
     static var closed: PortalPage {
@@ -36,7 +36,7 @@ struct ApplicationView {
             Phrase("Ask the member who runs this portal"),
             tr(
                 "This portal does not accept account applications. <a>Contact its operator</a>.",
-                link: "/my/help#contact"), .notFound)
+                link: .help.at("contact")), .notFound)
     }
 
     /// An applicant sees this instead of the portal.
@@ -52,13 +52,13 @@ struct ApplicationView {
                     "name": HTML(user: application.name),
                     "day": HTML.date(Timestamp(application.made)),
                 ]))
-        let logOut = HTML.button(tr("Log out"), "/my/leave")
+        let logOut = HTML.button(tr("Log out"), .logOut)
         if let reason = application.declined {
             return PortalPage(
                 Phrase("Your account was declined"),
                 body: .narrow(
                     lead, .notice(tr("Reason: {reason}", ["reason": HTML(user: reason)]), .bad),
-                    .button(tr("Apply again"), "/my/leave", ["again": "yes"], isMain: true), logOut)
+                    .button(tr("Apply again"), .logOut, ["again": "yes"], isMain: true), logOut)
             )
         }
         return PortalPage(
@@ -71,6 +71,6 @@ struct ApplicationView {
                         The member who runs this portal is reviewing it. Log in again later to see \
                         your next steps, or <a>get in touch</a>.
                         """,
-                        link: "/my/help#contact")), logOut))
+                        link: .help.at("contact"))), logOut))
     }
 }

@@ -1,8 +1,6 @@
 import Client
 import Foundation
 import GRDB
-import Localization
-import Markup
 import Primitives
 import Workflows
 
@@ -14,77 +12,11 @@ struct CompanyPapers: Sendable {
     var fields: [String: String] = [:]
     var files: [DocumentFile] = []
     var allowsRecovery: Bool = false
-
-    static func html(_ values: FormValues, _ problems: [String: String]) -> HTML {
-        var papers: HTML.FormField = .papers(
-            "files", tr("Certificate of registration, or proof of identity"))
-        if !problems.isEmpty {
-            papers.hint = .sentences([papers.hint, tr("Choose your files again.")])
-        }
-        let fields: [HTML.FormField] = [
-            .init(
-                "registration", tr("Registration number"),
-                hint: tr("From the company register. Leave it empty for a private person."),
-                isRequired: false),
-            .init("address", tr("Address"), .paragraphs(rows: 2), completion: "street-address"),
-            .init("contact", tr("Phone number"), .input("tel"), completion: "tel"), papers,
-        ]
-        return values.html(fields, problems)
-    }
-
-    static func consents(_ values: FormValues, _ problems: [String: String]) -> HTML {
-        let terms: HTML = tr(
-            """
-            My statements are true. I will not register or claim the same energy elsewhere. I \
-            understand that entries in the ledger are public and permanent.
-            """)
-        return values.html(
-            [
-                .init(
-                    "allowRecovery", tr("Recovery through your sponsor"), .check,
-                    hint: KeysView.recoveryHint, isRequired: false),
-                .init("terms", tr("I accept these terms"), .check, hint: terms),
-            ], problems)
-    }
-}
-
-extension CompanyPapers {
-    /// The released form had none of these fields, and still applies without papers.
-    init(_ form: FileForm, at now: Timestamp, _ problems: inout [String: String]) {
-        let values: FormValues = form.values
-        self.init(files: form.files, allowsRecovery: values["allowRecovery"] == "yes")
-        guard form.isMultipart else { return }
-        let lengths: [String: Int] = ["registration": 200, "address": 1_000, "contact": 200]
-        for name in lengths.keys {
-            fields[name] = values.exact(name)
-            if values[name].isEmpty, name != "registration" || !values["legalName"].isEmpty {
-                problems[name] = Phrase("Please fill this in.").localized
-            }
-        }
-        values.checkLengths(lengths, &problems)
-        fields["termsAccepted"] = now.description
-        if values["terms"] != "yes" {
-            problems["terms"] = Phrase("Accept the terms to apply.").localized
-        }
-        do { try DocumentFile.check(files) } catch {
-            problems["files"] = (error as? ClientFailure)?.reason.localized
-        }
-    }
 }
 
 extension PortalStore {
     /// The papers of all applications together.
     static let paperBytes: Int = 1_000_000_000
-
-    static let paperTables: [String] = [
-        "ALTER TABLE application ADD COLUMN request TEXT",
-        "ALTER TABLE application ADD COLUMN details BLOB",
-        """
-        CREATE TABLE application_file (
-            person INTEGER NOT NULL REFERENCES application ON DELETE CASCADE, name TEXT NOT NULL,
-            bytes BLOB NOT NULL) STRICT
-        """,
-    ]
 
     func papers(of person: Int64) async throws -> [DocumentFile] {
         try await read("SELECT * FROM application_file WHERE person = \(person) ORDER BY rowid") {

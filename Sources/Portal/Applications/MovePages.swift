@@ -6,10 +6,7 @@ import Workflows
 
 /// Brings an existing account to this portal, by a request file.
 struct MovePages: Sendable {
-    static let path: String = "/my/move"
-    static let filePath: String = "/my/request.json"
-
-    let routes: PortalRoutes
+    let pages: PageContext
 
     func page(_ values: FormValues = FormValues(), problems: [String: String] = [:]) -> PortalAnswer
     {
@@ -25,7 +22,7 @@ struct MovePages: Sendable {
                             """
                         )),
                     .form(
-                        Self.path, tr("Make the request file"),
+                        .move, tr("Make the request file"),
                         values.html([.account()], problems)
                             + CredentialFields.html(values, problems)))))
     }
@@ -33,32 +30,33 @@ struct MovePages: Sendable {
     func request(_ values: FormValues) async throws -> PortalAnswer {
         let form: CredentialFields = CredentialFields(values)
         var problems: [String: String] = form.problems
-        guard let id = try await values.account("account", routes.client, &problems),
+        guard let id = try await values.account("account", pages.context.client, &problems),
             problems.isEmpty
         else {
             return page(values, problems: problems)
         }
         do {
-            let cookie: String = try await routes.authenticator.requestAccess(
-                to: routes.client.get(.account(id)), as: form.credentials)
+            let cookie: String = try await pages.authenticator.requestAccess(
+                to: pages.context.client.get(.account(id)), as: form.credentials)
             return .redirect(
-                "/my", cookie: cookie, seen: routes.authenticator.mark(of: form.credentials.login))
+                .overview, cookie: cookie,
+                seen: pages.authenticator.mark(of: form.credentials.login))
         } catch let refusal as Authenticator.Refusal {
             return page(values, problems: CredentialFields.problem(refusal))
         }
     }
 
     /// The user sees this instead of the portal until the key is added.
-    static func status(_ file: RequestFile, at path: String) -> PortalAnswer {
-        guard path != filePath else {
+    static func status(_ file: RequestFile, at path: PortalURL) -> PortalAnswer {
+        guard path != .moveRequest else {
             return .file(Array(file.text.utf8), name: "\(file.account).request.json")
         }
         let steps: [HTML] = [
-            tr("<a>Download the request file</a>. It holds no secret.", link: filePath),
+            tr("<a>Download the request file</a>. It holds no secret.", link: .moveRequest),
             tr("At your present portal, add it under People, Keys and recovery."),
             tr(
                 "<a>Continue here</a>. Then end the old access, and replace the recovery sheet.",
-                link: "/my"),
+                link: .overview),
         ]
         return .page(
             PortalPage(
@@ -66,6 +64,6 @@ struct MovePages: Sendable {
                 body: .narrow(
                     "<ol>\(steps.map { "<li>\($0)</li>" as HTML })</ol>",
                     .facts([(tr("Fingerprint"), .code(file.fingerprint))]),
-                    .button(tr("Log out"), "/my/leave"))))
+                    .button(tr("Log out"), .logOut))))
     }
 }

@@ -49,7 +49,7 @@ struct AttestationListModel {
         let selection = isAttestor ? Selection(rawValue: query["show"]) ?? .pending : .own
         let owner = try await OwnerFilter.load(query, client)
         let location = ListLocation(
-            path: AttestationsPage.place, values: query, filters: ["show", OwnerFilter.name],
+            path: .attestations, values: query, filters: ["show", OwnerFilter.name],
             pageSize: pageSize, sortingRequests: 2)
         let source = selection.list(for: account, owner: owner.account)
         let isIncluded = { selection.includes($0, for: account) }
@@ -90,7 +90,7 @@ struct AttestationListModel {
                 ("cursor", matches.count > pageSize ? cursor : page.next),
                 ("before", list.items.last?.entry.urlText),
             ]
-            list.links.next = PageURL.make(location.path, sorting.filters + position)
+            list.links.next = location.path.with(sorting.filters + position).text
         }
         return list
     }

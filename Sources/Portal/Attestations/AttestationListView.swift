@@ -26,11 +26,11 @@ struct AttestationListView {
             Some certificates are frozen until their readings are attested again. <a>Show these \
             readings</a>.
             """,
-            link: AttestationsPage.place + "?show=frozen")
+            link: .attestations.with("show", "frozen"))
         let notices =
             notice + model.owner.notice + (model.hasFrozen ? HTML.notice(frozen, .waiting) : .empty)
         return PortalPage(
-            Phrase("Attestations"), menu: AttestationsPage.place,
+            Phrase("Attestations"), menu: .attestations,
             subtitle: tr(
                 """
                 These readings become certificates when an auditor and a metering operator have \
@@ -52,7 +52,7 @@ struct AttestationListView {
             else { return .empty }
             return .card(
                 tr("Ready to issue"),
-                .form(AttestationsPage.place, tr("Issue all attested readings"), .empty))
+                .form(.attestations, tr("Issue all attested readings"), .empty))
         }
         guard problem != nil || model.selection != .attested && !model.submissions.isEmpty else {
             return .empty
@@ -67,7 +67,7 @@ struct AttestationListView {
             tr("Compare all at once"),
             .paragraph(help)
                 + .form(
-                    "/my/upload", tr("Compare readings"), files: true,
+                    .upload, tr("Compare readings"), files: true,
                     .hidden("kind", Upload.comparisonKind)
                         + .hidden(OwnerFilter.name, model.owner.text) + .field(file)))
     }
@@ -79,7 +79,7 @@ struct AttestationListView {
         let show = HTML.FormField(
             "show", tr("Status"), .choice(choices), value: model.selection.rawValue)
         return model.list.filterBar(
-            AttestationsPage.place, model.selection == .own ? [] : [model.owner.field, show])
+            .attestations, model.selection == .own ? [] : [model.owner.field, show])
     }
 
     private func name(_ selection: AttestationListModel.Selection) -> Phrase {

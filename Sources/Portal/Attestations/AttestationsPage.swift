@@ -10,24 +10,22 @@ import Workflows
 
 /// Handles the readings of attested projects, and the revocation of attestations.
 struct AttestationsPage: VisitorPage {
-    static let place = "/my/attestations"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
+    let summaries: ReadSummaries
 
     func list(_ query: FormValues, problem: String? = nil, notice: HTML = .empty) async throws
         -> PortalAnswer
     {
         let model = try await AttestationListModel.load(
-            query, for: visitor.account, isAttestor: visitor.isAttestor, routes.client,
-            routes.summaries)
+            query, for: visitor.account, isAttestor: visitor.isAttestor, client,
+            summaries)
         return .page(AttestationListView(model: model, problem: problem, notice: notice).page)
     }
 
     /// Issues all of the account's readings that have their attestations.
     func issueAll() async throws -> PortalAnswer {
         var tally = BulkTally()
-        let entries = try await routes.client.evidenceToIssue(of: visitor.account).attested
+        let entries = try await client.evidenceToIssue(of: visitor.account).attested
         try await signer.issue(entries, channel: .web) { tally.add($0, $1) }
         return try await list(FormValues(), notice: tally.issued)
     }
@@ -36,12 +34,12 @@ struct AttestationsPage: VisitorPage {
         -> PortalAnswer
     {
         guard let entry = UInt64(decimal: id),
-            let record = try await routes.client.find(.verification(LogIndex(entry))),
-            let model = try await Submission.load([record], routes.client, routes.summaries).first
+            let record = try await client.find(.verification(LogIndex(entry))),
+            let model = try await Submission.load([record], client, summaries).first
         else {
             return .problem(
                 Phrase("No such readings"),
-                tr("Choose from <a>the list</a>.", link: AttestationsPage.place), .notFound)
+                tr("Choose from <a>the list</a>.", link: .attestations), .notFound)
         }
         return .page(
             SubmissionView(model: model, role: role(in: record), problem: problem, notice: notice)
@@ -59,11 +57,11 @@ struct AttestationsPage: VisitorPage {
     func revoke(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id),
             let reason = ProtoRevocationReason(word: values["reason"])
-        else { return .redirect(AttestationsPage.place) }
+        else { return .redirect(.attestations) }
         let request = Administration.revokeAttestation(
             LogIndex(entry), attestor: visitor.account, reason)
         do {
-            let notice = try await routes.once(values) {
+            let notice = try await once(values) {
                 try await signed(request.action).events.first(V1.EnergyFrozen.self) == nil
                     ? .done(tr("You revoked your attestation."))
                     : .done(

@@ -8,25 +8,19 @@ import Primitives
 import Wire
 
 /// Handles a file that is compared with submitted readings. Only readings that agree are attested.
-struct ComparisonPage: Sendable {
-    private let routes: PortalRoutes
-    private let visitor: Visitor
-    private let job: Job
-    private let evidence: LogIndex
+struct ComparisonPage: VisitorPage {
+    let visit: Visit
+    let jobs: JobService
+    let summaries: ReadSummaries
+    let job: Job
+    let evidence: LogIndex
 
-    init(_ routes: PortalRoutes, _ visitor: Visitor, _ job: Job, of evidence: LogIndex) {
-        self.routes = routes
-        self.visitor = visitor
-        self.job = job
-        self.evidence = evidence
-    }
-
-    private var back: String { Submission.path(evidence) }
+    private var back: PortalURL { Submission.path(evidence) }
 
     func page(_ values: FormValues) async throws -> PortalAnswer {
         guard job.state == .preview else { return .redirect(back) }
         let choices = ReadChoices(values, else: job.choices)
-        let owner = try await routes.client.get(.verification(evidence)).account
+        let owner = try await client.get(.verification(evidence)).account
         let view = ComparisonView(
             job: job, evidence: evidence, choices: choices, isOwner: owner == visitor.account,
             query: values)
@@ -42,8 +36,8 @@ struct ComparisonPage: Sendable {
     private func compare(_ choices: ReadChoices, _ owner: AccountID) async throws
         -> ComparisonFindings
     {
-        try await routes.jobs.reader.comparison(
-            at: routes.jobs.files.file(job.id), with: evidence, of: owner, choices,
+        try await jobs.reader.comparison(
+            at: jobs.files.file(job.id), with: evidence, of: owner, choices,
             for: visitor.account)
     }
 
@@ -53,25 +47,25 @@ struct ComparisonPage: Sendable {
         let notice: HTML
         do {
             let choices = ReadChoices(values, else: job.choices)
-            let reads = try await VerifiedReads(evidence, routes.client)
+            let reads = try await VerifiedReads(evidence, client)
             let compared = try await compare(choices, reads.owner)
             if reads.owner == visitor.account {
                 guard compared.corrects else {
                     throw ClientFailure.refused(
                         Phrase("Your file makes no corrections to these readings."))
                 }
-                try await routes.jobs.start(job.id, visitor.key, choices, replaces: false)
-                return .redirect("/my/jobs/\(job.id)")
+                try await jobs.start(job.id, visitor.key, choices, replaces: false)
+                return .redirect(.job(job.id))
             }
-            notice = try await routes.once(values) {
+            notice = try await once(values) {
                 guard compared.differences.isEmpty else {
                     throw ClientFailure.refused(
                         Phrase("The readings differ, so nothing was signed."))
                 }
                 _ = try await reads.attest(
-                    routes.context.signer(visitor.account, visitor.key), channel: .web)
-                try? FileManager.default.removeItem(atPath: routes.jobs.files.file(job.id))
-                try await routes.store.end(job.id, .done, at: routes.context.clock.seconds)
+                    context.signer(visitor.account, visitor.key), channel: .web)
+                try? FileManager.default.removeItem(atPath: jobs.files.file(job.id))
+                try await store.end(job.id, .done, at: context.clock.seconds)
                 return .done(tr("You have attested these readings."))
             }
         } catch ClientFailure.refused(let reason) {
@@ -79,7 +73,7 @@ struct ComparisonPage: Sendable {
         } catch let problem as ImportProblem {
             notice = .notice(HTML(problem.phrase), .bad)
         }
-        return try await AttestationsPage(routes, visitor)
+        return try await AttestationsPage(visit: visit, summaries: summaries)
             .page(of: "\(evidence.rawValue)", notice: notice)
     }
 }

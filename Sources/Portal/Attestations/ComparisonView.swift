@@ -29,12 +29,12 @@ struct ComparisonView {
 
     private func page(_ body: HTML) -> PortalPage {
         PortalPage(
-            Phrase("Comparison of readings"), menu: AttestationsPage.place,
+            Phrase("Comparison of readings"), menu: .attestations,
             subtitle: HTML(user: job.name), body: body)
     }
 
     private func submit(_ label: HTML) -> HTML {
-        .form(job.url, label, PortalRoutes.number + choices.hidden)
+        .form(job.url, label, HTML.formNumber + choices.hidden)
     }
 
     private func names(_ found: ComparisonFindings) -> HTML {
@@ -121,7 +121,7 @@ struct ComparisonView {
     }
 
     private func url(_ name: String, _ value: String) -> String {
-        Resource<Void>(choices.url(job.url), [name: value]).path
+        Resource<Void>(choices.url(job.url).text, [name: value]).path
     }
 
     /// - Parameter parameter: the name of the table's offset in the query.

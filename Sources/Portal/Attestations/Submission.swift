@@ -13,7 +13,7 @@ struct Submission {
     let names: AccountNames
     let summary: V1.ReadSummary?
 
-    static func path(_ entry: LogIndex) -> String { "\(AttestationsPage.place)/\(entry.rawValue)" }
+    static func path(_ entry: LogIndex) -> PortalURL { .attestation(entry) }
 
     static func load(_ records: [V1.Verification], _ client: NodeClient, _ cache: ReadSummaries)
         async throws -> [Submission]

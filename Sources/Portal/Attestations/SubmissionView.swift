@@ -31,7 +31,7 @@ struct SubmissionView {
         ])
         return PortalPage(
             Phrase("Readings of {name}", ["name": PhraseValue.user(model.facility)]),
-            menu: AttestationsPage.place, hasProblems: problem != nil,
+            menu: .attestations, hasProblems: problem != nil,
             body: notice + .columns(.card(tr("Submission"), actions: model.badge, facts), nextStep))
     }
 
@@ -76,7 +76,7 @@ struct SubmissionView {
 
     private func upload(_ label: HTML, button: HTML) -> HTML {
         .form(
-            "/my/upload", button, files: true,
+            .upload, button, files: true,
             .hidden("evidence", record.entry.urlText)
                 + .field(.init("file", label, .input("file"), problem: problem)))
     }
@@ -96,6 +96,6 @@ struct SubmissionView {
                 ))
                 + .form(
                     Submission.path(record.entry), tr("Revoke attestation"), isGrave: true,
-                    PortalRoutes.number + .field(reason)))
+                    HTML.formNumber + .field(reason)))
     }
 }

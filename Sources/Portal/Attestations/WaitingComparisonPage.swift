@@ -7,17 +7,18 @@ import Primitives
 import Wire
 
 /// Handles a file that is compared with all readings that wait for the user's attestation.
-struct WaitingComparisonPage: Sendable {
+struct WaitingComparisonPage: VisitorPage {
     /// The field by which a confirmation names the entries that it is about.
     static let fingerprintName = "entries"
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
+    let jobs: JobService
+    let summaries: ReadSummaries
     let job: Job
 
     func page(_ values: FormValues, notice: HTML = .empty) async throws -> PortalAnswer {
-        guard job.state == .preview else { return .redirect(AttestationsPage.place) }
-        let owner = try await OwnerFilter.load(values, routes.client)
+        guard job.state == .preview else { return .redirect(.attestations) }
+        let owner = try await OwnerFilter.load(values, client)
         let view = WaitingComparisonView(
             job: job, choices: ReadChoices(values, else: job.choices), owner: owner, notice: notice)
         do {
@@ -31,8 +32,8 @@ struct WaitingComparisonPage: Sendable {
 
     /// Compares again before signing, since the request need not come from the page.
     func attest(_ values: FormValues) async throws -> PortalAnswer {
-        guard job.state == .preview else { return .redirect(AttestationsPage.place) }
-        let owner = try await OwnerFilter.load(values, routes.client)
+        guard job.state == .preview else { return .redirect(.attestations) }
+        let owner = try await OwnerFilter.load(values, client)
         var tally = BulkTally()
         do {
             let found = try await compare(ReadChoices(values, else: job.choices), owner)
@@ -42,9 +43,9 @@ struct WaitingComparisonPage: Sendable {
             }
             let agreeing = Set(found.agreeing)
             let entries = try await WaitingEvidence(
-                for: visitor.account, owner: owner.account, routes.client
+                for: visitor.account, owner: owner.account, client
             ).entries.filter { agreeing.contains($0.entry.rawValue) }
-            try await routes.context.signer(visitor.account, visitor.key)
+            try await context.signer(visitor.account, visitor.key)
                 .attest(entries, channel: .web) { tally.add($0.entry, $1) }
             let notice = tally.notice(
                 tr(
@@ -54,9 +55,10 @@ struct WaitingComparisonPage: Sendable {
             // The file may serve other owners, or the entries that are corrected next.
             guard owner.account == nil, found.disputedCount == 0, tally.done == found.agreeingCount
             else { return try await page(values, notice: notice) }
-            try? FileManager.default.removeItem(atPath: routes.jobs.files.file(job.id))
-            try await routes.store.end(job.id, .done, at: routes.context.clock.seconds)
-            return try await AttestationsPage(routes, visitor).list(FormValues(), notice: notice)
+            try? FileManager.default.removeItem(atPath: jobs.files.file(job.id))
+            try await store.end(job.id, .done, at: context.clock.seconds)
+            return try await AttestationsPage(visit: visit, summaries: summaries).list(
+                FormValues(), notice: notice)
         } catch is ImportProblem {
             return try await page(values)
         } catch ClientFailure.refused(let reason) {
@@ -67,8 +69,8 @@ struct WaitingComparisonPage: Sendable {
     private func compare(_ choices: ReadChoices, _ owner: OwnerFilter) async throws
         -> WaitingFindings
     {
-        let path = routes.jobs.files.file(job.id)
-        return try await routes.jobs.reader.waiting(
+        let path = jobs.files.file(job.id)
+        return try await jobs.reader.waiting(
             UploadedFile(path: path, account: visitor.account, choices: choices), of: owner.account)
     }
 }

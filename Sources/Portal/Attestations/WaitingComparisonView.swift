@@ -26,12 +26,12 @@ struct WaitingComparisonView {
     func page(unread problem: ImportProblem) -> PortalPage {
         let form =
             problem.remedy == nil ? HTML.card(tr("How should it be read?"), options.form) : .empty
-        return page(options.unread(problem, back: AttestationsPage.place) + form)
+        return page(options.unread(problem, back: .attestations) + form)
     }
 
     private func page(_ body: HTML) -> PortalPage {
         PortalPage(
-            Phrase("Comparison of readings"), menu: AttestationsPage.place,
+            Phrase("Comparison of readings"), menu: .attestations,
             subtitle: HTML(user: job.name), body: notice + owner.notice + body)
     }
 

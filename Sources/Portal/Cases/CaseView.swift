@@ -20,7 +20,7 @@ struct CaseView {
     var warnings: [Phrase] = []
 
     private var header: V1.DocumentHeader { thread.first.header }
-    private var path: String { header.kind.portalPath(thread.number) }
+    private var path: PortalURL { .document(header.kind, thread.number) }
     private var names: AccountNames { AccountNames(accounts.compactMapValues(\.legalName)) }
 
     var page: PortalPage {
@@ -36,7 +36,7 @@ struct CaseView {
             OversightForms(visitor: visitor, path: path, form: form, subject: $0).card
         }
         return PortalPage(
-            thread.subject, menu: header.kind.portalPath,
+            thread.subject, menu: .documents(header.kind),
             subtitle: .enumeration(thread.parties.map { .account($0, names) }),
             body: form.notice + messages + (deal.map(dispute) ?? measures ?? review))
     }
@@ -94,7 +94,7 @@ struct CaseView {
                         hint: tr("Your reason, which both parties can read."))))
         }
         var decisions: HTML = .linkButton(
-            ProtoDocumentKind.request.portalPath(deal.thread.number), tr("Back to the sale"))
+            .sale(deal.thread.number), tr("Back to the sale"))
         if visitor.isInitiative, let sale = deal.sale {
             decisions =
                 sale.status.isOpen

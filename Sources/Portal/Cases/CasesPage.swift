@@ -11,12 +11,11 @@ import Workflows
 struct CasesPage: VisitorPage {
     private static let pageSize: Int = 25
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     /// Reports go to the account that runs the portal, or else to the members who log in here.
     var handlesReports: Bool {
-        routes.sponsor.map { visitor.maySponsor && $0 == visitor.own }
+        pages.settings.sponsor.map { visitor.maySponsor && $0 == visitor.own }
             ?? (visitor.isMember || visitor.isInitiative)
     }
 
@@ -24,22 +23,22 @@ struct CasesPage: VisitorPage {
         try require(kind.roles)
         let page = try await business.threads(
             of: kind, after: form.values.filled("cursor"), limit: Self.pageSize)
-        let accounts: [AccountID: V1.Account] = try await routes.client.accounts(
+        let accounts: [AccountID: V1.Account] = try await client.accounts(
             page.threads.flatMap(\.parties) + [visitor.account, .initiative])
         var view: CasesView = CasesView(
             kind: kind, threads: page.threads,
-            links: PageLinks(kind.portalPath, form.values, next: page.next),
+            links: PageLinks(.documents(kind), form.values, next: page.next),
             names: AccountNames(accounts.compactMapValues(\.legalName)), visitor: visitor,
             form: form)
-        if kind == .case, handlesReports { view.reports = try await routes.store.reports() }
+        if kind == .case, handlesReports { view.reports = try await store.reports() }
         if kind == .evidence, visitor.generates, let own = accounts[visitor.account] {
             var candidates: [V1.Account] = [accounts[.initiative]].compactMap(\.self)
             for kind in [ProtoAccountKind.meteringOperator, .auditor] {
-                candidates = try await routes.client.all(.accounts(kind: kind)) + candidates
+                candidates = try await client.all(.accounts(kind: kind)) + candidates
             }
             view.reviewers = candidates.filter { $0.mayReview(own) }
             if let number = LogIndex(argument: form.values["page"]) {
-                view.project = try await routes.node.ledger.page(number)
+                view.project = try await pages.node.ledger.page(number)
             }
         }
         return .page(view.page)
@@ -50,7 +49,8 @@ struct CasesPage: VisitorPage {
             return try await handle(report: id, forwards: form.values["do"] == "forward")
         }
         return try await perform(
-            form, at: kind.portalPath, next: { $0 == .send ? $1.map(kind.portalPath) : nil },
+            form, at: .documents(kind),
+            next: { $0 == .send ? $1.map { .document(kind, $0) } : nil },
             again: { try await list(kind, $0) })
     }
 
@@ -58,20 +58,20 @@ struct CasesPage: VisitorPage {
         let business: Business = business
         let thread: DocumentThread = try await business.thread(number)
         let kind: ProtoDocumentKind = thread.first.header.kind
-        guard kind == .case || kind == .evidence else { return .redirect(kind.portalPath(number)) }
+        guard kind == .case || kind == .evidence else { return .redirect(.document(kind, number)) }
         try require(kind.roles)
         let deal: Deal? = try await business.enclosedDeal(in: thread.first)
         var view: CaseView = CaseView(
             thread: thread, deal: deal,
-            accounts: try await routes.client.accounts(
+            accounts: try await client.accounts(
                 thread.parties + (deal?.thread.parties ?? [])),
-            visitor: visitor, form: form, now: routes.context.clock.now)
+            visitor: visitor, form: form, now: context.clock.now)
         if let deal, visitor.isInitiative {
             view.warnings = try await business.warnings(
                 about: deal, seller: nil, business.deliveries(of: deal))
         }
         if let devices = DeviceRanges(thread.first.fields["devices"] ?? "") {
-            let found: [DeviceID: V1.Device] = try await routes.client.devices(devices.devices)
+            let found: [DeviceID: V1.Device] = try await client.devices(devices.devices)
             view.devices = (
                 found.values.count { $0.review?.document == thread.number }, found.count
             )
@@ -82,18 +82,18 @@ struct CasesPage: VisitorPage {
     func change(_ kind: ProtoDocumentKind, _ number: LogIndex, _ form: FileForm) async throws
         -> PortalAnswer
     {
-        try await perform(form, at: kind.portalPath(number), again: { try await page(number, $0) })
+        try await perform(form, at: .document(kind, number), again: { try await page(number, $0) })
     }
 
     /// The member signs the case, and leaves out the reporter's contact.
     private func handle(report id: Int64, forwards: Bool) async throws -> PortalAnswer {
         guard handlesReports else { throw UnreadableDocument(.forbidden) }
-        var path: String = ProtoDocumentKind.case.portalPath
-        guard let report = try await routes.store.reports().first(where: { $0.id == id }) else {
+        var path: PortalURL = .cases
+        guard let report = try await store.reports().first(where: { $0.id == id }) else {
             return .redirect(path)
         }
         if forwards {
-            let sponsor: AccountID? = try await ReportSubject(report.about)?.owner(routes.client)?
+            let sponsor: AccountID? = try await ReportSubject(report.about)?.owner(client)?
                 .sponsor
             let readers: [AccountID] = [sponsor, .initiative].compactMap(\.self).filter {
                 $0 != visitor.account
@@ -109,12 +109,12 @@ struct CasesPage: VisitorPage {
                 "subject": Phrase("Report about {subject}", ["subject": report.about]).localized,
                 "about": report.about, "note": report.text,
             ]
-            path = ProtoDocumentKind.case.portalPath(
+            path = .caseThread(
                 try await once("report \(id) \(report.time)") {
                     try await business.openCase(fields, to: readers)
                 })
         }
-        try await routes.store.deleteReport(id)
+        try await store.deleteReport(id)
         return .redirect(path)
     }
 }

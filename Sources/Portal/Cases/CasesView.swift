@@ -20,7 +20,7 @@ struct CasesView {
     /// The project whose devices are to be reviewed.
     var project: MarketListing?
 
-    private var path: String { kind.portalPath }
+    private var path: PortalURL { .documents(kind) }
 
     var page: PortalPage {
         let title: Phrase = kind == .case ? Phrase("Cases") : kind.phrase
@@ -41,7 +41,7 @@ struct CasesView {
     private func row(_ thread: DocumentThread) -> [HTML] {
         let last: V1.DocumentHeader = (thread.documents.last ?? thread.first).header
         return [
-            .link(kind.portalPath(thread.number), HTML(thread.subject)),
+            .link(.document(kind, thread.number), HTML(thread.subject)),
             .enumeration(
                 thread.parties.filter { $0 != visitor.account }.map { HTML(user: names[$0]) }),
             .cell(.date(last.time), detail: HTML(user: names[last.author])),
@@ -54,7 +54,9 @@ struct CasesView {
             let buttons: HTML =
                 .button(tr("Forward as a case"), path, ["report": id, "do": "forward"])
                 + .button(tr("Delete the report"), path, ["report": id], isGrave: true)
-            let facts: HTML = ThreadView.facts(["about": report.about, "contact": report.contact])
+            let facts: HTML = HTML.documentFields([
+                "about": report.about, "contact": report.contact,
+            ])
             return "<li>\(HTML.minute(report.time))\(facts)\(HTML.prose(report.text))"
                 + .row(buttons) + "</li>"
         }

@@ -7,7 +7,7 @@ import Primitives
 /// The measures that a sponsor or the initiative can take.
 struct OversightForms {
     let visitor: Visitor
-    let path: String
+    let path: PortalURL
     let form: FormState
     var subject: ReportSubject?
 
@@ -38,6 +38,6 @@ struct OversightForms {
             problem: withdraw.state.problems["document"])
         if case .page(let number) = subject { page.value = number.urlText }
         return withdraw.folded(tr("Erase a project page"), tr("Erase"), .field(page))
-            + .paragraph(.link(NetworkModel.path, tr("Suspend or reactivate an account")))
+            + .paragraph(.link(.network, tr("Suspend or reactivate an account")))
     }
 }

@@ -8,15 +8,14 @@ import Synchronization
 
 /// The form for abuse reports, which needs no login.
 final class ReportPage: Sendable {
-    static let path: String = "/my/report"
     private static let perHour: Int = 5
     private static let lengths: [String: Int] = ["about": 200, "text": 5_000, "contact": 200]
 
-    private let routes: PortalRoutes
+    private let pages: PageContext
     /// The last hour's reports. Addresses stay in memory, so that no file identifies a reporter.
     private let recent: Mutex<[(address: String, time: UInt64)]> = Mutex([])
 
-    init(routes: PortalRoutes) { self.routes = routes }
+    init(pages: PageContext) { self.pages = pages }
 
     func page(_ form: FormState) -> PortalAnswer {
         let fields: [HTML.FormField] = [
@@ -31,12 +30,12 @@ final class ReportPage: Sendable {
         return .page(
             PortalPage(
                 Phrase("Report a problem"), hasProblems: form.hasProblems,
-                body: .narrow(.form(Self.path, tr("Send the report"), form.html(fields)))))
+                body: .narrow(.form(.abuseReport, tr("Send the report"), form.html(fields)))))
     }
 
     func receive(_ values: FormValues, _ request: Request) async throws -> PortalAnswer {
         var form: FormState = FormState(values: values)
-        if try await ReportSubject(values["about"])?.owner(routes.client) == nil {
+        if try await ReportSubject(values["about"])?.owner(pages.context.client) == nil {
             form.problems["about"] = Phrase("This was not found on the ledger.").localized
         }
         if values["text"].isEmpty {
@@ -46,14 +45,15 @@ final class ReportPage: Sendable {
         guard !form.hasProblems else { return page(form) }
         let report: AbuseReport = AbuseReport(
             about: values["about"], text: values.exact("text"), contact: values["contact"],
-            time: routes.context.clock.now)
-        let members: Set<AccountID> = try await routes.node.ledger.members().union([
+            time: pages.context.clock.now)
+        let members: Set<AccountID> = try await pages.node.ledger.members().union([
             .initiative
         ])
         // The port sets this header, and overwrites a client's own.
         let address: String = HTTPField.Name("Drec-Client").flatMap { request.headers[$0] } ?? ""
         guard admits(address),
-            try await routes.store.add(report, notifying: routes.sponsor.map { [$0] } ?? members)
+            try await pages.context.store.add(
+                report, notifying: pages.settings.sponsor.map { [$0] } ?? members)
         else {
             return .problem(
                 Phrase("Too many reports"), tr("Try again in an hour."), .tooManyRequests)
@@ -66,7 +66,7 @@ final class ReportPage: Sendable {
     }
 
     private func admits(_ address: String) -> Bool {
-        let now: UInt64 = routes.context.clock.seconds
+        let now: UInt64 = pages.context.clock.seconds
         return recent.withLock { recent in
             recent.removeAll { $0.time + 3_600 <= now }
             guard recent.count < 1_000,

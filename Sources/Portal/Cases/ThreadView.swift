@@ -13,15 +13,15 @@ struct ThreadView {
     let names: AccountNames
     /// The viewer, who may withdraw its own documents; nil for an enclosed thread.
     var author: AccountID?
-    var path: String = ""
+    var path: PortalURL = .cases
 
     var html: HTML { "<ol class=\"thread\">\(thread.documents.map(item))</ol>\n" }
 
     static func files(of document: OpenedDocument) -> HTML {
-        let base: String = "/my/attachments/\(document.header.number.rawValue)"
+        let base: PortalURL = .attachment(document.header.number)
         return .lines(
             document.files.map { file in
-                .link("\(base)?file=\(file.hash.hex)", HTML(user: file.name))
+                .link(base.with("file", file.hash.hex), HTML(user: file.name))
                     + .small(FileSlot(rawValue: file.slot).map { HTML($0.phrase) } ?? .empty)
             })
     }
@@ -55,12 +55,12 @@ struct ThreadView {
             .paragraph(
                 tr(
                     "The initiative was asked to decide. Administrators can <a>read the case</a>.",
-                    link: ProtoDocumentKind.case.portalPath($0)))
+                    link: .caseThread($0)))
         }
         let parts: [HTML] = [
             dispute ?? .empty,
             problem.map { .notice(HTML($0), .waiting) } ?? .empty, terms ?? .empty,
-            hidesFacts ? .empty : Self.facts(fields), .prose(fields["note"]),
+            hidesFacts ? .empty : .documentFields(fields), .prose(fields["note"]),
             author == nil ? .empty : "<div>\(Self.files(of: document))</div>", withdrawal(document),
         ]
         return """
@@ -68,23 +68,6 @@ struct ThreadView {
             \(HTML.minute(header.time))</small></div>\(parts)</li>
 
             """
-    }
-
-    /// The fields of company papers, device papers, reports and invoices.
-    static func facts(_ fields: [String: String]) -> HTML {
-        let labels: KeyValuePairs<String, HTML> = [
-            "registration": tr("Registration number"), "address": tr("Address"),
-            "contact": tr("Contact"),
-            "devices": tr("Devices"),
-            "bank": tr("Bank details"),
-        ]
-        let about: HTML = fields["about"].flatMap(ReportSubject.init).map(\.link) ?? .empty
-        let accepted: Timestamp? = fields["termsAccepted"].flatMap { Timestamp(jsonText: $0) }
-        let rows: [(HTML, HTML)] =
-            [(tr("About"), about)] + labels.map { ($1, .prose(fields[$0])) } + [
-                (tr("Terms accepted"), accepted.map { .minute($0) } ?? .empty)
-            ]
-        return rows.allSatisfy(\.1.isEmpty) ? .empty : .facts(rows)
     }
 
     private func withdrawal(_ document: OpenedDocument) -> HTML {

@@ -92,8 +92,8 @@ enum CertificateForm: String {
             }
         let origin = asksOrigin ? CertificateForm.origin(state, of: rawValue) : .empty
         return .form(
-            "/my/certificates/review", button, isQuestion: true, isPrimary: self == .redeem,
-            PortalRoutes.number + .hidden("deed", rawValue) + state.html(fields, of: rawValue)
+            .certificateReview, button, isQuestion: true, isPrimary: self == .redeem,
+            HTML.formNumber + .hidden("deed", rawValue) + state.html(fields, of: rawValue)
                 + origin)
     }
 

@@ -37,16 +37,16 @@ struct CertificateReviewView {
     var answer: PortalAnswer {
         let names = ["deed"] + CertificateForm.names.all
         let ranges = model.certificates.ranges.map(\.description).joined(separator: " ")
-        let form =
-            LogIndex(argument: values["sale"]).map { "\(SalesPage.path)/\($0.rawValue)" }
+        let form: PortalURL =
+            LogIndex(argument: values["sale"]).map { .sale($0) }
             ?? (values.filled("drecs") == nil
-                ? CertificatesPage.path : RegistryCertificatesPage.path)
+                ? .certificates : .registryCertificates)
         return ConfirmationPage.review(
             """
             <p class="lead">\(wording.summary)</p>\(facts)\(warning)
             <p>\(tr("This is permanent and cannot be undone."))</p>
             """, values, sending: names.map { .hidden($0, $0 == "drecs" ? ranges : values[$0]) },
-            to: "/my/certificates/sign", wording.button, place: CertificatesPage.path,
+            to: .signCertificates, wording.button, place: .certificates,
             back: values.address(form, names))
     }
 

@@ -14,7 +14,7 @@ struct CertificatesModel: Sendable {
     init(_ trading: Trading, _ values: FormValues) async throws {
         let (client, account) = (trading.client, trading.account)
         let location = ListLocation(
-            path: CertificatesPage.path, values: values, filters: ["vintage", "kind", "offTaker"])
+            path: .certificates, values: values, filters: ["vintage", "kind", "offTaker"])
         holder = try await client.get(.account(account))
         totals = try await client.totals(TotalsQuery(account))
         lots = try await location.page(

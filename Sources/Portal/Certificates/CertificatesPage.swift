@@ -7,10 +7,7 @@ import Workflows
 
 /// Handles the three steps of moving certificates: the form, its review and the signature.
 struct CertificatesPage: VisitorPage {
-    static let path = "/my/certificates"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState = FormState()) async throws -> PortalAnswer {
         let model = try await CertificatesModel(trading, form.values)
@@ -28,7 +25,7 @@ struct CertificatesPage: VisitorPage {
             // Only the forms for registry certificates name ranges.
             return values.filled("drecs") == nil
                 ? try await page(form)
-                : try await RegistryCertificatesPage(routes, visitor).page(form)
+                : try await RegistryCertificatesPage(visit: visit).page(form)
         }
     }
 
@@ -44,14 +41,14 @@ struct CertificatesPage: VisitorPage {
             return ReceiptResult(entry: try await signed(review.action).index)
         }
         do {
-            switch try await routes.context.outbox.once(
+            switch try await context.outbox.once(
                 Outbox.Operation(number: number, request: request),
                 recovered: { ReceiptResult(entry: $0) }, work: submit)
             {
             case .done(let receipt), .doneBefore(let receipt, isSameInput: true):
-                return .redirect("/my/receipts/\(receipt.entry.rawValue)")
+                return .redirect(.receipt(receipt.entry))
             case .doneBefore(let receipt, isSameInput: false):
-                return .redirect("/my/receipts/\(receipt.entry.rawValue)?before=yes")
+                return .redirect(.receipt(receipt.entry).with("before", "yes"))
             case .running: return .page(ReceiptView.inProgress.page)
             }
         } catch let invalid as InvalidRequest {

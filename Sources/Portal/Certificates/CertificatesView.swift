@@ -14,11 +14,11 @@ struct CertificatesView {
 
     var page: PortalPage {
         PortalPage(
-            Phrase("Certificates"), menu: CertificatesPage.path,
+            Phrase("Certificates"), menu: .certificates,
             subtitle: tr("Each certificate is 1 kWh of solar energy."),
-            actions: .linkButton("/my/sell", tr("Sell certificates"), icon: .tag)
-                + .linkButton(OrdersPage.path, tr("Monthly orders"), icon: .clock)
-                + .linkButton(RegistryCertificatesPage.path, tr("Registry certificates")),
+            actions: .linkButton(.sell, tr("Sell certificates"), icon: .tag)
+                + .linkButton(.orders, tr("Monthly orders"), icon: .clock)
+                + .linkButton(.registryCertificates, tr("Registry certificates")),
             hasProblems: form.hasProblems,
             body: "\(form.notice)\(form.alert("drecs"))\(figures)\(faults)\(forms)\(lots)")
     }
@@ -29,9 +29,9 @@ struct CertificatesView {
         }
         return .stats([
             stat(tr("Available"), .available),
-            stat(.link(MarketPage.path, tr("For sale or in escrow")), .offered),
-            stat(.link(RegistryCertificatesPage.path, tr("At a registry")), .atRegistry),
-            stat(.link(StatementsPage.path, tr("Redeemed")), .redeemed),
+            stat(.link(.market, tr("For sale or in escrow")), .offered),
+            stat(.link(.registryCertificates, tr("At a registry")), .atRegistry),
+            stat(.link(.statements, tr("Redeemed")), .redeemed),
         ])
     }
 
@@ -82,16 +82,16 @@ struct CertificatesView {
         let issue = HTML.task(
             .sun, .sun, tr("Generate them"),
             tr("Certificates are issued for the readings of your devices."),
-            action: .linkButton("/my/readings", tr("Upload readings")))
+            action: .linkButton(.readings, tr("Upload readings")))
         let others: [HTML] = [
             .task(
                 .inbox, .good, tr("Reserve future energy"),
                 tr("Ask owners for the energy of their devices."),
-                action: .linkButton(ReservationsPage.path, tr("Make a reservation"))),
+                action: .linkButton(.reservations, tr("Make a reservation"))),
             .task(
                 .tag, .good, tr("Buy attested certificates"),
                 tr("Sellers offer them on the market."),
-                action: .linkButton(MarketPage.path, tr("See offers"))),
+                action: .linkButton(.market, tr("See offers"))),
             .task(
                 .transfer, .good, tr("Receive a transfer"),
                 tr(
@@ -126,7 +126,7 @@ struct CertificatesView {
         let list = HTML.card(
             tr("Your lots"),
             actions: model.lots.filterBar(
-                CertificatesPage.path + "#lots", form.values.filling(filters, [:])),
+                .certificates.at("lots"), form.values.filling(filters, [:])),
             id: "lots",
             model.lots.table(
                 tr("Your lots"), columns,
@@ -143,9 +143,9 @@ struct CertificatesView {
         var links = [HTML.link("/drecs/\(name)", HTML(name)) + .faults(lot.parts)]
         if mayTrade, project?.kind == .attested, lot.parts.faults.isEmpty {
             links += [
-                .link("\(MarketPage.path)?range=\(name)#sell", tr("Sell")),
+                .link(.sellOffer(range: name), tr("Sell")),
                 .link(
-                    "\(RegistryCertificatesPage.path)?due=\(series)",
+                    .registryCertificates.with("due", "\(series)"),
                     tr("Request registry certificates")),
             ]
         }

@@ -108,10 +108,10 @@ struct ClaimForm {
                     start: days[0], end: Timestamp(days[1].rawValue + Timestamp.secondsPerDay)),
                 policy: ClaimPolicy.builtIn[0], at: now)
         } catch {
-            throw Invalid(
-                problems: FieldNames([.beneficiary: "beneficiary", .period: field]).state(
-                    values, error
-                ).problems)
+            var problems: [String: String] = [:]
+            problems["beneficiary"] = error.problems[.beneficiary]?.localized
+            problems[field] = error.problems[.period]?.localized
+            throw Invalid(problems: problems)
         }
     }
 
@@ -146,5 +146,16 @@ struct ClaimForm {
 extension ClaimForm.Invalid {
     fileprivate init(_ field: String, _ problem: Phrase) {
         self.init(problems: [field: problem.localized])
+    }
+}
+
+extension StoredClaim {
+    func download(_ file: String) throws -> Download {
+        guard ClaimOperation.files.contains(file),
+            let handle = FileHandle(forReadingAtPath: folder.prefix + file)
+        else { throw UnreadableDocument(.unknown) }
+        return Download(
+            handle,
+            name: "\(CivilDay((record.request.period.upperBound - 1).timestamp).year)-\(file)")
     }
 }

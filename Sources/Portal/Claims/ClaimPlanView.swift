@@ -22,9 +22,10 @@ struct ClaimPlanView {
             ? progress : stage == .planned ? plan.map(coverage) ?? stopped : stopped
         let earlier: HTML =
             claim.hasReport
-            ? .paragraph(.link(claim.path + "?show=report", tr("Show the latest report"))) : .empty
+            ? .paragraph(.link(claim.path.with("show", "report"), tr("Show the latest report")))
+            : .empty
         var page: PortalPage = PortalPage(
-            Phrase("Coverage and gap"), menu: ClaimsPage.path, subtitle: claim.subtitle,
+            Phrase("Coverage and gap"), menu: .reports, subtitle: claim.subtitle,
             actions: .steps(
                 [tr("Consumption"), tr("Coverage"), tr("Redeem and report")], current: current),
             hasProblems: forms.form.hasProblems, body: forms.form.notice + earlier + body)
@@ -123,7 +124,7 @@ struct ClaimPlanView {
                 """,
                 shares)
         let search: HTML = .linkButton(
-            MarketSearch.url(MarketPage.path, plan.search(for: market)),
+            MarketSearch.url(PortalURL.market.text, plan.search(for: market)),
             tr("Find matching projects"), icon: .tag)
         return .card(
             result.title,

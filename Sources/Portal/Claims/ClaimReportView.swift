@@ -17,7 +17,8 @@ struct ClaimReportView {
     var page: PortalPage {
         let figures: ClaimFigures = ClaimFigures(report: report)
         func download(_ file: String, _ label: HTML) -> HTML {
-            .linkButton("\(forms.claim.path)?file=\(file)", label, icon: .download)
+            .linkButton(
+                PortalURL(known: "\(forms.claim.path)?file=\(file)"), label, icon: .download)
         }
         let actions: [HTML] = [
             download(ReportFiles.cdp, tr("CDP table")),
@@ -40,7 +41,7 @@ struct ClaimReportView {
             figures.gaps, footer,
         ]
         return PortalPage(
-            Phrase("Renewable electricity report"), menu: ClaimsPage.path,
+            Phrase("Renewable electricity report"), menu: .reports,
             subtitle: forms.claim.subtitle, actions: "<div class=\"row screen\">\(actions)</div>",
             hasProblems: forms.form.hasProblems,
             body: "\(forms.form.notice)<div class=\"report\">\(parts)</div>"

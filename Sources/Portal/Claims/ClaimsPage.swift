@@ -1,7 +1,6 @@
 import Catalogue
 import Claims
 import Client
-import Hummingbird
 import Intake
 import Ledger
 import Localization
@@ -11,26 +10,22 @@ import Workflows
 
 /// Handles claims, from the upload of consumption to the report.
 struct ClaimsPage: VisitorPage {
-    static let path: String = "/my/reports"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
-
-    private var service: ClaimService { routes.claims }
+    let visit: Visit
+    let service: ClaimService
 
     func list(_ form: FormState) throws -> PortalAnswer {
         try require(.trading)
         return .page(
             ClaimsView(
                 claims: try service.all(of: visitor.account), name: visitor.accountName,
-                hasFactors: service.hasFactors, form: form, now: routes.context.clock.now
+                hasFactors: service.hasFactors, form: form, now: context.clock.now
             ).page)
     }
 
     func page(_ id: String, _ form: FormState) throws -> PortalAnswer {
         try require(.trading)
         let (claim, stage) = try service.find(id, of: visitor.account)
-        if let file = form.values.filled("file") { return try claim.download(file) }
+        if let file = form.values.filled("file") { return .download(try claim.download(file)) }
         let forms: ClaimForms = ClaimForms(claim: claim, form: form)
         if stage == .reported || form.values["show"] == "report",
             let report: ClaimReport = try claim.folder.load(ReportFiles.report)
@@ -53,7 +48,7 @@ struct ClaimsPage: VisitorPage {
                     try service.delete(
                         service.find(sent.values["claim"], of: visitor.account).claim)
                 }
-                return .redirect(Self.path)
+                return .redirect(.reports)
             }
             let form: ClaimForm = try ClaimForm(step, sent, of: visitor.account, service)
             try await service.start(form, key: visitor.key, isFromToken: false)
@@ -89,15 +84,6 @@ struct ClaimsPage: VisitorPage {
         return ConfirmationPage.page(
             deletes ? loss : HTML(try claim.folder.plan().question), values, to: claim.path,
             deletes ? tr("Delete this report") : tr("Yes, redeem"),
-            place: Self.path, back: claim.path, isGrave: deletes)
-    }
-}
-
-extension PortalRoutes {
-    func addClaims(to router: Router<some RequestContext>) {
-        get("/my/reports", router) { try ClaimsPage($0).list($0.form) }
-        postFiles("/my/reports", router) { try await ClaimsPage($0).change($1) }
-        get("/my/reports/{id}", router) { try ClaimsPage($0).page($0.id, $0.form) }
-        postFiles("/my/reports/{id}", router) { try await ClaimsPage($0).change($1) }
+            place: .reports, back: claim.path, isGrave: deletes)
     }
 }

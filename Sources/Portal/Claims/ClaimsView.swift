@@ -23,7 +23,7 @@ struct ClaimsView {
             tr("Reports"), [.text(tr("Period")), .text(tr("Beneficiary")), .text(tr("Status"))],
             rows, showsCaption: false)
         return PortalPage(
-            Phrase("Reports"), menu: ClaimsPage.path,
+            Phrase("Reports"), menu: .reports,
             subtitle: tr(
                 """
                 Match your consumption with certificates, and get a report that an auditor can \
@@ -70,7 +70,7 @@ struct ClaimsView {
                 Nothing is redeemed until you confirm. Your consumption never goes on the ledger.
                 """),
             .form(
-                ClaimsPage.path, tr("See the coverage"), files: true,
+                .reports, tr("See the coverage"), files: true,
                 .hidden("do", ClaimOperation.plan.rawValue)
                     + (claims.isEmpty
                         ? .empty

@@ -29,7 +29,7 @@ struct StoredClaim: Codable, Sendable {
 
     private var name: String { "claim-\(account)-\(id)." }
     var folder: ClaimFolder { ClaimFolder(prefix: "\(directory)/\(name)") }
-    var path: String { "\(ClaimsPage.path)/\(id)" }
+    var path: PortalURL { .report(id) }
     var hasReport: Bool {
         FileManager.default.fileExists(atPath: folder.prefix + ReportFiles.report)
     }
@@ -76,13 +76,4 @@ struct StoredClaim: Codable, Sendable {
 
     /// Nil while the latest upload has none.
     func plan() throws -> ClaimPlan? { try folder.load(ClaimPlan.fileName) }
-
-    func download(_ file: String) throws -> PortalAnswer {
-        guard ClaimOperation.files.contains(file),
-            let handle = FileHandle(forReadingAtPath: folder.prefix + file)
-        else { throw UnreadableDocument(.unknown) }
-        return .stream(
-            handle,
-            name: "\(CivilDay((record.request.period.upperBound - 1).timestamp).year)-\(file)")
-    }
 }

@@ -21,7 +21,7 @@ struct ClientTable {
         isExcerpt = excerpt != nil
         all = clients
         listing = SortedListing(
-            "/my/clients", query, filters: ["q", "in", "status", "year"], pageSize: excerpt ?? 25,
+            .clients, query, filters: ["q", "in", "status", "year"], pageSize: excerpt ?? 25,
             order: (.issued, true))
     }
 
@@ -97,10 +97,10 @@ struct ClientTable {
     private func row(_ client: FleetAccount) -> [HTML] {
         var cells = figures([client.totals])
         if client.roles != nil, client.totals.devices.active > 0 {
-            cells[0] = .link("/my/devices?client=\(client.id)", cells[0])
+            cells[0] = .link(.devices.with("client", "\(client.id)"), cells[0])
         }
         let invitation = client.invitation.map {
-            HTML.button(tr("Create a new invitation link"), "/my/clients", ["link": $0.hex])
+            HTML.button(tr("Create a new invitation link"), .clients, ["link": $0.hex])
         }
         let status =
             ClientStatus.badge(of: client) + (invitation.map { "<div>\($0)</div>" } ?? .empty)

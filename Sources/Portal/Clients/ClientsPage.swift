@@ -27,10 +27,9 @@ struct ClientsModel: Sendable {
 
 /// Lists and registers clients, and answers applications.
 struct ClientsPage: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
-    var decidesApplications: Bool { visitor.maySponsor && visitor.own == routes.sponsor }
+    var decidesApplications: Bool { visitor.maySponsor && visitor.own == pages.settings.sponsor }
 
     /// - Parameter values: the list's filters, or a form that is shown again.
     func page(
@@ -40,8 +39,8 @@ struct ClientsPage: VisitorPage {
         var model = ClientsModel(
             own: visitor.own, maySponsor: visitor.maySponsor, clients: try await clients(values))
         if decidesApplications {
-            let papers: [Int64: [String]] = try await routes.store.paperNames()
-            model.applicants = try await routes.store.applications().map {
+            let papers: [Int64: [String]] = try await store.paperNames()
+            model.applicants = try await store.applications().map {
                 .init(
                     id: $0.id, company: $0.name, person: $0.applicant, kind: $0.kind,
                     country: $0.country, applied: Timestamp($0.made), details: $0.details,
@@ -57,9 +56,9 @@ struct ClientsPage: VisitorPage {
     }
 
     private func clients(_ query: FormValues) async throws -> [FleetAccount] {
-        let loader = FleetLoader(routes, visitor)
+        let loader = FleetLoader(visit: visit)
         return try await loader.withUploads(
-            loader.clients(year: query.totalsYear), at: routes.context.clock.now)
+            loader.clients(year: query.totalsYear), at: context.clock.now)
     }
 
     // MARK: Changes
@@ -72,7 +71,7 @@ struct ClientsPage: VisitorPage {
         }
         if let id = Int64(values["application"]) { return try await answer(id, values) }
         guard let key = PublicKey(hex: values["link"]) else { return try await register(values) }
-        guard let (name, code) = try await routes.authenticator.newLink(key, for: visitor.own)
+        guard let (name, code) = try await pages.authenticator.newLink(key, for: visitor.own)
         else {
             return try await page(notice: .notice(tr("That person has already joined."), .neutral))
         }
@@ -90,8 +89,8 @@ struct ClientsPage: VisitorPage {
         let roles = ClientMandate(rawValue: values["lent"])?.roles ?? []
         let name = String(values["person"].prefix(100))
         do {
-            let notice = try await routes.once(values) {
-                let (account, code) = try await routes.authenticator.register(
+            let notice = try await once(values) {
+                let (account, code) = try await pages.authenticator.register(
                     request, for: name, lending: roles, by: ownSigner)
                 return .done(tr("{name} is registered.", ["name": account.description]))
                     + invitation(name, code)
@@ -103,7 +102,7 @@ struct ClientsPage: VisitorPage {
     }
 
     private func invitation(_ name: String, _ code: String) -> HTML {
-        InvitationView(name: name, code: code, address: routes.address).notice
+        InvitationView(name: name, code: code, address: pages.settings.address).notice
     }
 
     /// Asks before admitting a second company of the same name.
@@ -111,28 +110,28 @@ struct ClientsPage: VisitorPage {
         -> PortalAnswer?
     {
         guard !ConfirmationPage.isConfirmed(values) else { return nil }
-        let namesakes: [Phrase] = try await application.namesakes(routes.store, routes.client)
+        let namesakes: [Phrase] = try await application.namesakes(store, client)
         guard !namesakes.isEmpty else { return nil }
         let advice: Phrase = Phrase(
             "Admit {name} only if you have checked that the applicant may use this name.",
             ["name": PhraseValue.user(application.name)])
         return ConfirmationPage.page(
-            HTML(Phrase(sentences: namesakes + [advice])), values, to: "/my/clients",
-            tr("Admit anyway"), place: "/my/clients", title: Phrase("This name is already in use"),
+            HTML(Phrase(sentences: namesakes + [advice])), values, to: .clients,
+            tr("Admit anyway"), place: .clients, title: Phrase("This name is already in use"),
             isGrave: true)
     }
 
     private func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
-        guard decidesApplications, let application = try await routes.store.application(of: id),
+        guard decidesApplications, let application = try await store.application(of: id),
             application.declined == nil, !application.isMove
         else {
             return .problem(
                 Phrase("This application is already answered"),
-                "<p>\(HTML.link("/my/clients", tr("Review applications")))</p>", .conflict)
+                "<p>\(HTML.link(.clients, tr("Review applications")))</p>", .conflict)
         }
         if values["answer"] == "accept" {
             if let warning = try await warning(about: application, values) { return warning }
-            let account = try await Admission(routes, visitor).admit(
+            let account = try await Admission(visit: visit).admit(
                 application, verifies: values["verified"] == "yes")
             let text = tr(
                 "{name} can now start working, as {account}.",
@@ -143,7 +142,7 @@ struct ClientsPage: VisitorPage {
             return try await page(
                 notice: .notice(tr("Give a reason: the applicant will see it."), .bad))
         }
-        try await routes.store.decline(id, because: String(reason.prefix(500)))
+        try await store.decline(id, because: String(reason.prefix(500)))
         return try await page(notice: .done(tr("The application is declined.")))
     }
 }

@@ -14,11 +14,11 @@ struct ClientsView {
         let forms = model.maySponsor ? .split(registration, aside: switching) : switching
         let add = HTML.linkButton("#register", tr("Add client"), icon: .plus)
         return PortalPage(
-            Phrase("Clients"), menu: "/my/clients",
+            Phrase("Clients"), menu: .clients,
             subtitle: model.clients.contains { $0.roles != nil }
                 ? tr("Select a client’s name to act for it.") : .empty,
             actions: model.maySponsor
-                ? .linkButton(KeysPage.path, tr("Request files and recovery"))
+                ? .linkButton(.keys, tr("Request files and recovery"))
                     + (model.clients.isEmpty ? .empty : add) : .empty,
             hasProblems: !problems.isEmpty,
             body: notice + applications + ClientTable(model.clients, values).card + forms)
@@ -35,8 +35,8 @@ struct ClientsView {
         return .card(
             tr("Register a client"), id: "register",
             .form(
-                "/my/clients", tr("Register client"),
-                PortalRoutes.number + AccountForm.fields(values, problems, isOwn: false)
+                .clients, tr("Register client"),
+                HTML.formNumber + AccountForm.fields(values, problems, isOwn: false)
                     + values.html(fields, problems)))
     }
 
@@ -47,7 +47,8 @@ struct ClientsView {
                 "The account must have authorised {account} to act for it.",
                 ["account": model.own.description]),
             .form(
-                "/my/act", tr("Act for it"), isPrimary: false, values.html([.account()], problems)))
+                .switchAccount, tr("Act for it"), isPrimary: false,
+                values.html([.account()], problems)))
     }
 
     private var applications: HTML {
@@ -61,7 +62,7 @@ struct ClientsView {
         func form(_ answer: String, _ label: HTML, _ fields: HTML = .empty) -> HTML {
             let id = HTML.hidden("application", "\(applicant.id)")
             return .form(
-                "/my/clients", label, isPrimary: false, id + .hidden("answer", answer) + fields)
+                .clients, label, isPrimary: false, id + .hidden("answer", answer) + fields)
         }
         let facts: [HTML] = [
             HTML(user: applicant.person), HTML(applicant.kind.phrase),
@@ -71,14 +72,14 @@ struct ClientsView {
             [.init("reason", tr("Reason, for the applicant"))], of: "a\(applicant.id)")
         let decline = form("decline", tr("Decline"), reason)
         let papers: [HTML] = applicant.papers.enumerated().map {
-            .link("/my/applications/\(applicant.id)?file=\($0)", HTML(user: $1))
+            .link(.application(applicant.id).with("file", "\($0)"), HTML(user: $1))
         }
         let check: HTML = .check(
             "verified", "yes",
             tr("I have checked these papers: show the account as verified by us"), isOn: false)
         return """
             <li><b>\(user: applicant.company)</b>\(HTML.small(facts.joined(by: " · ")))
-            \(ThreadView.facts(applicant.details))\
+            \(HTML.documentFields(applicant.details))\
             \(HTML.paragraph(papers.isEmpty ? tr("No papers.") : papers.joined(by: ", ")))\
             \(form("accept", tr("Admit"), papers.isEmpty ? .empty : check))\
             \(HTML.folded(tr("Decline"), decline))</li>

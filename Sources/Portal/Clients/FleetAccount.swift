@@ -38,8 +38,8 @@ extension FleetAccount {
     }
 
     /// A button that switches to this account and opens one of its pages.
-    func switchButton(_ label: HTML, to path: String = "/my") -> HTML {
-        .button(label, "/my/act", ["account": id.description, "to": path])
+    func switchButton(_ label: HTML, to path: PortalURL = .overview) -> HTML {
+        .button(label, .switchAccount, ["account": id.description, "to": path.text])
     }
 }
 
@@ -48,17 +48,16 @@ struct FleetLoader: VisitorPage {
     /// Older problems with a file no longer ask for attention.
     private static let recentSeconds = 30 * Timestamp.secondsPerDay
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     /// A user who acts for a client does not see that client's own clients.
     var scope: TotalsQuery { TotalsQuery(visitor.account, withClients: !visitor.isClient) }
 
     /// The accounts that the user's own account has registered or may act for.
     func clients(year: UInt32? = nil) async throws -> [FleetAccount] {
-        let invited = try await routes.store.firstPersonKeys(sponsoredBy: visitor.own)
+        let invited = try await store.firstPersonKeys(sponsoredBy: visitor.own)
         var clients: [FleetAccount] = []
-        for record in try await routes.client.clients(TotalsQuery(visitor.own, year: year)) {
+        for record in try await client.clients(TotalsQuery(visitor.own, year: year)) {
             let roles = record.roles.isEmpty ? nil : record.roles.intersection(visitor.roles)
             var client = FleetAccount(record.account, roles: roles, totals: record.totals)
             if visitor.maySponsor {
@@ -66,7 +65,7 @@ struct FleetLoader: VisitorPage {
             }
             if record.account.legalName == nil {
                 // The ledger has no names of individuals.
-                let people = try await routes.store.keyHolders(in: client.id)
+                let people = try await store.keyHolders(in: client.id)
                 client.name =
                     record.account.keys.compactMap { people[$0]?.name }.first ?? client.name
             }
@@ -83,12 +82,12 @@ struct FleetLoader: VisitorPage {
     /// Adds the latest file and the failing connections of the accounts that the user may act for.
     func withUploads(_ accounts: [FleetAccount], at now: Timestamp) async throws -> [FleetAccount] {
         let (roles, start) = (accounts.rolesByAccount, now.rawValue - Self.recentSeconds)
-        let files = try await routes.store.latestFiles(of: roles, since: start)
+        let files = try await store.latestFiles(of: roles, since: start)
         // The list of clients does not include the account that sent their shared files.
-        let shared = try await routes.store.sharedFiles(
+        let shared = try await store.sharedFiles(
             of: [visitor.account: visitor.roles], since: start)
         // An unreadable file is in the operator's log, and no reason to fail a page.
-        let sources = (try? PartnerSourceFile(folder: routes.context.folder).load()) ?? []
+        let sources = (try? PartnerSourceFile(folder: context.folder).load()) ?? []
         var accounts = accounts
         for (index, account) in accounts.enumerated() where account.roles != nil {
             accounts[index].latestFile = files[account.id]
@@ -96,7 +95,7 @@ struct FleetLoader: VisitorPage {
             accounts[index].refusedRows =
                 [own, shared[account.id]].compactMap(\.self).max { $0.job < $1.job }?.refused ?? 0
             for source in sources where source.account == account.id {
-                let state = try await routes.store.state(ofSource: source.name)
+                let state = try await store.state(ofSource: source.name)
                 accounts[index].sources.append(
                     .init(
                         name: source.name, hasFailed: state.hasFailed,
@@ -109,4 +108,11 @@ struct FleetLoader: VisitorPage {
 
 extension [FleetAccount] {
     var rolesByAccount: [AccountID: KeyRoles] { reduce(into: [:]) { $0[$1.id] = $1.roles } }
+}
+
+extension FormValues {
+    /// The year that a URL selects; nil for the latest year with readings.
+    var totalsYear: UInt32? {
+        UInt32(self["year"]).flatMap { (1_970...9_999).contains($0) ? $0 : nil }
+    }
 }

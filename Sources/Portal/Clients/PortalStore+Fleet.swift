@@ -12,7 +12,7 @@ struct FileSummary: Sendable {
     let refused: Int
     let uploaded: Timestamp
 
-    var path: String { "/my/jobs/\(id)" }
+    var path: PortalURL { .job(id) }
 }
 
 /// Queries across an account and its clients.

@@ -34,17 +34,6 @@ struct Delivery: Sendable {
 }
 
 extension PortalStore {
-    static let deliveryTables: [String] = [
-        """
-        CREATE TABLE delivery (
-            id INTEGER PRIMARY KEY AUTOINCREMENT, address TEXT,
-            webhook INTEGER REFERENCES webhook ON DELETE CASCADE, message TEXT NOT NULL,
-            content BLOB NOT NULL, made INTEGER NOT NULL, failures INTEGER NOT NULL DEFAULT 0,
-            next INTEGER NOT NULL DEFAULT 0, failure TEXT) STRICT
-        """,
-        "CREATE INDEX delivery_by_recipient ON delivery (webhook, address)",
-    ]
-
     static func add(_ delivery: Delivery, _ db: Database) throws {
         let (address, webhook) = delivery.recipient.columns
         // The webhook may have been removed since it was read.

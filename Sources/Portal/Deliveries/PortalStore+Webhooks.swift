@@ -3,13 +3,6 @@ import GRDB
 import Primitives
 
 extension PortalStore {
-    static let webhookTable: String = """
-        CREATE TABLE webhook (
-            id INTEGER PRIMARY KEY AUTOINCREMENT, account INTEGER NOT NULL, url TEXT NOT NULL,
-            secret BLOB NOT NULL, maker BLOB NOT NULL, success INTEGER, stopped TEXT,
-            UNIQUE (account, url)) STRICT
-        """
-
     /// - Returns: false if the account has this URL already, or no room for another.
     func add(_ webhook: AccountWebhook, at now: UInt64) async throws -> Bool {
         try await queue.write { db in

@@ -7,13 +7,11 @@ import Primitives
 
 /// Lets an account's administrators add, test and remove its webhooks.
 struct WebhooksPage: VisitorPage {
-    static let path: String = "/my/webhooks"
+    let visit: Visit
+    /// Nil if the operator has turned webhooks off.
+    let transport: (any WebhookTransport)?
 
-    let routes: PortalRoutes
-    let visitor: Visitor
-
-    private var isAdministrator: Bool { !visitor.isClient && visitor.roles.contains(.admin) }
-    var isAvailable: Bool { isAdministrator && routes.channels.webhooks != nil }
+    var isAvailable: Bool { visitor.managesWebhooks && transport != nil }
 
     func page(_ values: FormValues = FormValues(), problem: Phrase? = nil, notice: HTML = .empty)
         async throws -> PortalAnswer
@@ -21,13 +19,13 @@ struct WebhooksPage: VisitorPage {
         guard isAvailable else {
             return .problem(
                 Phrase("Webhooks"),
-                isAdministrator
+                visitor.managesWebhooks
                     ? tr("This portal’s operator has not turned webhooks on.")
                     : tr("Only the account’s own administrators can manage its webhooks."),
                 .forbidden)
         }
-        let webhooks: [AccountWebhook] = try await routes.store.webhooks(of: visitor.own)
-        let makers: [PublicKey: V1.Key] = try await routes.client.keys(webhooks.map(\.maker))
+        let webhooks: [AccountWebhook] = try await store.webhooks(of: visitor.own)
+        let makers: [PublicKey: V1.Key] = try await client.keys(webhooks.map(\.maker))
         return .page(
             WebhooksView(
                 webhooks: webhooks.map { ($0, $0.isActive(makers[$0.maker])) }, url: values["url"],
@@ -38,24 +36,24 @@ struct WebhooksPage: VisitorPage {
     func change(_ values: FormValues) async throws -> PortalAnswer {
         guard isAvailable else { return try await page() }
         if values["do"] == "add" { return try await add(values) }
-        let own: [AccountWebhook] = try await routes.store.webhooks(of: visitor.own)
+        let own: [AccountWebhook] = try await store.webhooks(of: visitor.own)
         guard let webhook = own.first(where: { String($0.id) == values["webhook"] }) else {
-            return .redirect(Self.path)
+            return .redirect(.webhooks)
         }
         if values["do"] == "remove" {
-            try await routes.store.remove(webhook)
+            try await store.remove(webhook)
         } else {
-            let now: Timestamp = routes.context.clock.now
+            let now: Timestamp = context.clock.now
             let test: Delivery = webhook.message(
                 id: "test_" + Seal.random(16).hex, type: "test", time: now,
                 ["account": .string("\(visitor.own)")], at: now.rawValue)
-            try await routes.store.restart(webhook, by: visitor.key.publicKey, test: test)
+            try await store.restart(webhook, by: visitor.key.publicKey, test: test)
         }
-        return .redirect(Self.path)
+        return .redirect(.webhooks)
     }
 
     private func add(_ values: FormValues) async throws -> PortalAnswer {
-        guard let url = await routes.channels.webhooks?.permittedURL(values["url"]) else {
+        guard let url = await transport?.permittedURL(values["url"]) else {
             return try await page(
                 values,
                 problem: Phrase(
@@ -66,9 +64,9 @@ struct WebhooksPage: VisitorPage {
         let webhook: AccountWebhook = AccountWebhook(
             id: 0, account: visitor.own, url: url,
             encryptedSecret: Seal.encrypt(
-                secret, routes.context.keys.portalKey, at: AccountWebhook.place(url)),
+                secret, context.keys.portalKey, at: AccountWebhook.place(url)),
             maker: visitor.key.publicKey)
-        guard try await routes.store.add(webhook, at: routes.context.clock.seconds) else {
+        guard try await store.add(webhook, at: context.clock.seconds) else {
             return try await page(
                 values,
                 problem: Phrase(
@@ -77,4 +75,8 @@ struct WebhooksPage: VisitorPage {
         }
         return try await page(notice: WebhooksView.notice(secret: secret))
     }
+}
+
+extension Visitor {
+    var managesWebhooks: Bool { !isClient && roles.contains(.admin) }
 }

@@ -22,9 +22,9 @@ struct WebhooksView {
             hint: tr("Each notification is posted to it as signed JSON."),
             problem: problem?.localized)
         let form: HTML = .form(
-            WebhooksPage.path, tr("Add webhook"), .hidden("do", "add") + .field(field))
+            .webhooks, tr("Add webhook"), .hidden("do", "add") + .field(field))
         return PortalPage(
-            Phrase("Webhooks"), menu: NotificationsPage.path,
+            Phrase("Webhooks"), menu: .notifications,
             subtitle: tr("Send this account’s notifications to your own software."),
             hasProblems: problem != nil, body: notice + list + .card(tr("New webhook"), form))
     }
@@ -32,7 +32,8 @@ struct WebhooksView {
     private var list: HTML {
         guard !webhooks.isEmpty else { return .empty }
         let rows: [[HTML]] = webhooks.map { webhook, isActive in
-            let (path, id) = (WebhooksPage.path, String(webhook.id))
+            let path: PortalURL = .webhooks
+            let id: String = String(webhook.id)
             let test: HTML = isActive ? tr("Send a test") : tr("Restart")
             return [
                 .code(webhook.url), status(webhook, isActive),

@@ -9,17 +9,17 @@ import Workflows
 
 /// Closes the devices that were selected in the list, which may belong to several clients.
 struct DeviceClosing: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func close(_ values: FormValues) async throws -> PortalAnswer {
-        let (list, path) = (DevicesPage(routes, visitor), "/my/devices/close")
+        let list: DevicesPage = DevicesPage(visit: visit)
+        let path: PortalURL = .closeDevices
         let ids = Set(values.all("device").compactMap { DeviceID(argument: $0) })
         guard (1...V1.pageLimit).contains(ids.count) else {
             let text = tr("Select from 1 to {limit} devices first.", ["limit": V1.pageLimit])
             return try await list.page(notice: .notice(text, .bad))
         }
-        var roles = try await FleetLoader(routes, visitor).managedClients().rolesByAccount
+        var roles = try await FleetLoader(visit: visit).managedClients().rolesByAccount
         roles[visitor.account] = visitor.roles
         let devices = try await active(ids)
         guard devices.allSatisfy({ roles[$0.owner]?.contains(.devices) == true }) else {
@@ -30,11 +30,11 @@ struct DeviceClosing: VisitorPage {
         }
         let problem: Phrase
         do {
-            let end = try DeviceFields.start("end", values, now: routes.context.clock.now)
+            let end = try DeviceFields.start("end", values, now: context.clock.now)
             for (owner, own) in Dictionary(grouping: devices, by: \.owner).sorted(by: {
                 $0.key < $1.key
             }) {
-                try await DevicePage(routes, visitor).editor(for: owner).close(
+                try await editor(for: owner).close(
                     own.map(\.id), from: end)
             }
             let text = tr(
@@ -52,15 +52,15 @@ struct DeviceClosing: VisitorPage {
     }
 
     func question(_ devices: [V1.Device], _ values: FormValues) async throws -> DeviceClosingView {
-        let names = try await routes.store.names(of: devices)
-        let owners = try await routes.client.names(of: devices.map(\.owner))
+        let names = try await store.names(of: devices)
+        let owners = try await client.names(of: devices.map(\.owner))
         return DeviceClosingView(
             devices: devices.map { ($0.id, names[$0.id], owners[$0.owner]) }, end: values["end"])
     }
 
     /// Leaves out closed devices, so that a form that is sent again does no harm.
     private func active(_ ids: Set<DeviceID>) async throws -> [V1.Device] {
-        try await routes.client.devices(ids).values.filter { $0.status == .active }.sorted {
+        try await client.devices(ids).values.filter { $0.status == .active }.sorted {
             $0.id < $1.id
         }
     }
@@ -74,7 +74,7 @@ struct DeviceClosingView {
     /// The number of devices that were closed before the problem.
     var closed = 0
 
-    func page(sendingTo path: String) -> PortalPage {
+    func page(sendingTo path: PortalURL) -> PortalPage {
         let warning = tr(
             "{count} device will be permanently closed, and later readings refused.",
             plural: "{count} devices will be permanently closed, and later readings refused.",
@@ -95,12 +95,18 @@ struct DeviceClosingView {
         let done = tr(
             "{count} device was closed.", plural: "{count} devices were closed.", count: closed)
         return PortalPage(
-            Phrase("Check and confirm"), menu: "/my/devices", hasProblems: problem != nil,
+            Phrase("Check and confirm"), menu: .devices, hasProblems: problem != nil,
             body: """
                 \(closed > 0 ? HTML.done(done) : .empty)<section><p class="lead">\(warning)</p>
                 \(table)\(HTML.form(path, button, isGrave: true, "\(fields)"))
-                <p>\(HTML.link("/my/devices", tr("No, back")))</p></section>
+                <p>\(HTML.link(.devices, tr("No, back")))</p></section>
 
                 """)
+    }
+}
+
+extension VisitorPage {
+    func editor(for owner: AccountID) -> DeviceEditor {
+        DeviceEditor(context.signer(owner, visitor.key), channel: .web)
     }
 }

@@ -71,7 +71,7 @@ struct DeviceForms {
 
     private func form(_ form: Form, _ button: HTML, _ fields: [HTML.FormField]) -> HTML {
         .form(
-            "/my/devices/\(model.device.id)", button, isPrimary: form == .change,
+            .device(model.device.id), button, isPrimary: form == .change,
             .hidden("do", form.rawValue) + values.html(fields, problems))
     }
 }

@@ -33,7 +33,7 @@ struct DeviceList: Sendable {
 
     static func listing(_ query: FormValues, pageSize: Int = 50) -> Listing {
         Listing(
-            "/my/devices", query, filters: ["q", "client", "kind", "status"], pageSize: pageSize,
+            .devices, query, filters: ["q", "client", "kind", "status"], pageSize: pageSize,
             order: (.id, false))
     }
 
@@ -42,7 +42,8 @@ struct DeviceList: Sendable {
 
 /// Finds devices. Their names are private and only in the portal; all else is in the node.
 struct DeviceFinder {
-    private let routes: PortalRoutes
+    private let store: PortalStore
+    private let client: NodeClient
     private let list: DeviceList
     private var query: FleetQuery
     /// The devices that the search text selects by name, if the query cannot hold them.
@@ -57,7 +58,8 @@ struct DeviceFinder {
             DeviceList.Owner(id: $0.id, name: $0.name, roles: $0.roles ?? [])
         }
         .sorted { $0.name.localizedStandardCompare($1.name) == .orderedAscending }
-        routes = loader.routes
+        store = loader.store
+        client = loader.client
         list = DeviceList(listing: listing, owners: [own] + others)
         let chosen = list.owners.map(\.id).first { $0.description == listing["client"] }
         query = FleetQuery(chosen.map { TotalsQuery($0) } ?? loader.scope)
@@ -75,16 +77,16 @@ struct DeviceFinder {
 
     /// The text is a device's number or a part of its name; failing that, a country or a type.
     private mutating func search(_ text: String, among owners: [AccountID]) async throws {
-        var hashes = try await routes.store.devices(named: text, of: owners)
+        var hashes = try await store.devices(named: text, of: owners)
         // The portal has not seen the names of devices that were registered elsewhere.
         if hashes.isEmpty, let name = ExternalID(text) {
-            for owner in try await DeviceNaming.owners(of: name, among: owners, routes.client) {
-                try await routes.store.remember([(name, name.text)], of: owner)
+            for owner in try await DeviceNaming.owners(of: name, among: owners, client) {
+                try await store.remember([(name, name.text)], of: owner)
                 hashes.append(DeviceNaming.hash(of: name, owner: owner))
             }
         }
         if let id = DeviceID(argument: text),
-            let device = try await routes.client.find(.device(id)),
+            let device = try await client.find(.device(id)),
             owners.contains(device.owner), let hash = device.externalIdHash
         {
             hashes = [hash] + hashes.filter { $0 != hash }
@@ -146,9 +148,9 @@ struct DeviceFinder {
             query = FleetQuery(query.scope)
             (query.externalIDHashes, query.count, list.isByNameOnly) = (hashes, count, true)
         }
-        let fleet = try await routes.client.get(.fleet(query))
+        let fleet = try await client.get(.fleet(query))
         let inOrder = hashes?.compactMap { hash in fleet.items.first { $0.externalIdHash == hash } }
-        let names = try await routes.store.deviceNames(
+        let names = try await store.deviceNames(
             Dictionary(fleet.items.map { ($0.externalIdHash, $0.owner) }) { $1 })
         list.rows = (inOrder ?? fleet.items).map {
             .init(device: $0, name: names[$0.externalIdHash])

@@ -29,8 +29,8 @@ struct DeviceModel: Sendable {
 struct DevicePage: VisitorPage {
     private static let recentMonths = 13
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
+    let jobs: JobService
 
     static var unknown: PortalAnswer {
         .problem(
@@ -43,22 +43,19 @@ struct DevicePage: VisitorPage {
     private func roles(for owner: AccountID) async throws -> KeyRoles? {
         if owner == visitor.account { return visitor.roles }
         guard !visitor.isClient else { return nil }
-        return try await routes.authenticator.roles(visitor.own, for: owner)?.intersection(
+        return try await pages.authenticator.roles(visitor.own, for: owner)?.intersection(
             visitor.roles)
-    }
-
-    func editor(for owner: AccountID) -> DeviceEditor {
-        DeviceEditor(routes.context.signer(owner, visitor.key), channel: .web)
     }
 
     private func find(_ text: String) async throws -> DeviceModel? {
         guard let id = DeviceID(argument: text),
-            let device = try await routes.client.find(.device(id)),
+            let device = try await client.find(.device(id)),
             let roles = try await roles(for: device.owner)
         else { return nil }
-        var model = DeviceModel(now: routes.context.clock.now, device: device, roles: roles)
-        model.name = try await routes.store.names(of: [device])[id]
-        model.mayErase = device.owner == visitor.account && DeviceErasure(routes, visitor).isAllowed
+        var model = DeviceModel(now: context.clock.now, device: device, roles: roles)
+        model.name = try await store.names(of: [device])[id]
+        model.mayErase =
+            device.owner == visitor.account && DeviceErasure(visit: visit, jobs: jobs).isAllowed
         return model
     }
 
@@ -67,7 +64,7 @@ struct DevicePage: VisitorPage {
         notice: HTML = .empty
     ) async throws -> PortalAnswer {
         guard var model = try await find(text) else { return Self.unknown }
-        let (client, id) = (routes.client, model.device.id)
+        let (client, id) = (client, model.device.id)
         if let latest = try await client.first(.revisions(of: id)), latest.effective > model.now {
             model.scheduled = latest
         }
@@ -118,9 +115,9 @@ struct DevicePage: VisitorPage {
         case .close:
             let end = try DeviceFields.start(form.mainField, values, now: model.now)
             guard ConfirmationPage.isConfirmed(values) else {
-                let question = try await DeviceClosing(routes, visitor).question(
+                let question = try await DeviceClosing(visit: visit).question(
                     [model.device], values)
-                return .page(question.page(sendingTo: "/my/devices/\(id)"))
+                return .page(question.page(sendingTo: .device(id)))
             }
             try await editor.close([id], from: end)
         }
@@ -133,17 +130,8 @@ struct DevicePage: VisitorPage {
                 Phrase("Only the owner can erase it"),
                 "<p>\(tr("Ask an administrator of the account."))</p>", .forbidden)
         }
-        let (erasure, id) = (DeviceErasure(routes, visitor), model.device.id)
+        let (erasure, id) = (DeviceErasure(visit: visit, jobs: jobs), model.device.id)
         guard ConfirmationPage.isConfirmed(values) else { return erasure.question(id, values) }
         return try await page("\(id)", notice: try await erasure.erase(model.device))
-    }
-}
-
-extension PortalStore {
-    func names(of devices: [V1.Device]) async throws -> [DeviceID: String] {
-        let owners = devices.compactMap { device in device.externalIdHash.map { ($0, device.owner) }
-        }
-        let names = try await deviceNames(Dictionary(owners) { $1 })
-        return devices.reduce(into: [:]) { $0[$1.id] = $1.externalIdHash.flatMap { names[$0] } }
     }
 }

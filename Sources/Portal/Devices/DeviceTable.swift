@@ -18,7 +18,7 @@ struct DeviceTable {
         var body = table(isSelectable: list.rows.contains(where: mayClose))
         if list.rows.contains(where: mayClose) {
             body = """
-                <form class="whole" action="/my/devices/close" method="post">\(HTML.everyForm)\
+                <form class="whole" action="\(PortalURL.closeDevices)" method="post">\(HTML.everyForm)\
                 \(body)<p><button class="button">\(tr("Close selected devices…"))</button></p>
                 </form>
 
@@ -75,7 +75,7 @@ struct DeviceTable {
         let (device, number) = (row.device, row.device.id.description)
         let facts = [device.kind.label, Language.current.country("\(device.country)"), number]
         let title =
-            HTML.link("/my/devices/\(number)", HTML(user: row.name ?? number))
+            HTML.link(.device(device.id), HTML(user: row.name ?? number))
             + .small(HTML(facts.dropLast(row.name == nil ? 1 : 0).joined(separator: " · ")))
         let owner = HTML(user: list.owner(of: row)?.name ?? "\(device.owner)")
         let figures: [HTML] = [

@@ -29,7 +29,7 @@ struct DeviceView {
             model.mayErase ? DeviceErasureView(device: device.id).section : .empty,
         ]
         return PortalPage(
-            Phrase(value: .user(model.name ?? number)), menu: "/my/devices",
+            Phrase(value: .user(model.name ?? number)), menu: .devices,
             subtitle: "\(user: model.accounts[device.owner]) · \(number)",
             actions: .linkButton("/devices/\(number)", tr("Public page and readings")),
             hasProblems: !problems.isEmpty, body: "\(sections)")
@@ -44,7 +44,7 @@ struct DeviceView {
                 administrator can appeal under Cases.
                 """,
                 ["day": CivilDay(suspension.time), "reason": suspension.reason.phrase]), .bad)
-            + (model.roles.contains(.admin) ? .paragraph(.link("/my/cases", tr("Cases"))) : .empty)
+            + (model.roles.contains(.admin) ? .paragraph(.link(.cases, tr("Cases"))) : .empty)
     }
 
     private var facts: HTML {
@@ -107,7 +107,7 @@ struct DeviceView {
                 "start": CivilDay(promise.start), "end": CivilDay(last),
                 "buyer": HTML(user: model.accounts[promise.buyer]),
             ],
-            link: "/my/reservations/\(promise.reservation.rawValue)")
+            link: .reservation(promise.reservation))
         return .notice(text, .neutral)
     }
 

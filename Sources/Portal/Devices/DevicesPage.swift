@@ -11,8 +11,7 @@ import Wire
 struct DevicesPage: VisitorPage {
     private static let recentFiles = 5
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     /// - Parameter values: the list's filters, or a form that is shown again.
     func page(
@@ -21,7 +20,7 @@ struct DevicesPage: VisitorPage {
     ) async throws -> PortalAnswer {
         let files = try await JobListModel(
             JobQuery(account: visitor.account, roles: visitor.roles, kind: .devices),
-            limit: Self.recentFiles, routes.store)
+            limit: Self.recentFiles, store)
         let view = DevicesView(
             list: try await finder(values).page(), files: files, values: values,
             problems: problems, notice: notice)
@@ -33,7 +32,7 @@ struct DevicesPage: VisitorPage {
     }
 
     private func finder(_ query: FormValues) async throws -> DeviceFinder {
-        let loader = FleetLoader(routes, visitor)
+        let loader = FleetLoader(visit: visit)
         return try await DeviceFinder(
             DeviceList.listing(query), loader, clients: loader.managedClients())
     }
@@ -100,6 +99,6 @@ struct DevicesPage: VisitorPage {
     }
 
     private func rememberName(of row: DeviceRow) async throws {
-        try await routes.store.remember([(row.externalID, row.writtenName)], of: visitor.account)
+        try await store.remember([(row.externalID, row.writtenName)], of: visitor.account)
     }
 }

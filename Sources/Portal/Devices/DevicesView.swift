@@ -21,7 +21,7 @@ struct DevicesView {
         }
         let add = HTML.linkButton("#more", tr("Add devices"), icon: .plus)
         return PortalPage(
-            Phrase("Devices"), menu: "/my/devices",
+            Phrase("Devices"), menu: .devices,
             actions: mayAdd && !table.isEmpty ? add : .empty,
             hasProblems: !problems.isEmpty,
             body: notice + table + (mayAdd ? .split(registration, aside: upload) : .empty)
@@ -31,7 +31,8 @@ struct DevicesView {
     /// The result of registering one device.
     static func notice(_ outcome: DeviceOutcome, name: String, typed: String) -> HTML {
         let number = outcome.device?.description ?? ""
-        let link = HTML.link("/my/devices/\(number)", "\(user: name) (\(number))")
+        let label: HTML = "\(user: name) (\(number))"
+        let link: HTML = outcome.device.map { .link(.device($0), label) } ?? label
         let result =
             switch outcome.status {
             case .known: tr("{name} was already registered.", ["name": link])
@@ -55,10 +56,10 @@ struct DevicesView {
         }
         let owner = tr(
             "It will belong to {name}. For a client’s device, <a>act for that client</a> first.",
-            ["name": HTML(user: list.owners.first?.name ?? "")], link: "/my/clients")
+            ["name": HTML(user: list.owners.first?.name ?? "")], link: .clients)
         return .card(
             tr("Register a device"), note: list.owners.count > 1 ? owner : .empty, id: "more",
-            .form("/my/devices", tr("Register device"), fields))
+            .form(.devices, tr("Register device"), fields))
     }
 
     private var upload: HTML {
@@ -66,12 +67,12 @@ struct DevicesView {
             """
             Fill in <a>this table</a> with one row per device, replacing its example row. Upload \
             it as a spreadsheet or as CSV.
-            """, link: "/my/devices/template.xlsx")
+            """, link: .deviceTemplate)
         let fields =
             HTML.hidden("kind", "devices") + .field(.init("file", tr("File"), .input("file")))
         return .card(
             tr("Register many devices"),
             "<p>\(help)</p>\n"
-                + .form("/my/upload", tr("Upload"), files: true, isPrimary: false, fields))
+                + .form(.upload, tr("Upload"), files: true, isPrimary: false, fields))
     }
 }

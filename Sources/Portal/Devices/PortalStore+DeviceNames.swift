@@ -6,32 +6,6 @@ import Primitives
 
 /// The owners' names for their devices. The ledger has only their hashes.
 extension PortalStore {
-    static let deviceNameIndexes: [String] = [
-        // The search index refers to rows by a number, which VACUUM must not change.
-        """
-        CREATE TABLE numbered_name (
-            id INTEGER PRIMARY KEY, hash BLOB NOT NULL UNIQUE, account INTEGER NOT NULL,
-            name TEXT NOT NULL
-        ) STRICT
-        """,
-        """
-        INSERT INTO numbered_name (hash, account, name)
-        SELECT hash, account, name FROM device_name ORDER BY account, name
-        """,
-        "DROP TABLE device_name",
-        "ALTER TABLE numbered_name RENAME TO device_name",
-        "CREATE INDEX device_by_name ON device_name (account, name)",
-        """
-        CREATE VIRTUAL TABLE device_search USING fts5(
-            name, content = device_name, content_rowid = id, tokenize = trigram, columnsize = 0)
-        """,
-        rebuildDeviceSearch,
-    ]
-
-    /// The index keeps pieces of an erased name until it is rebuilt.
-    static let rebuildDeviceSearch: String =
-        "INSERT INTO device_search (device_search) VALUES ('rebuild')"
-
     /// The index covers all accounts. For a text that this many names contain, reading the
     /// searcher's own names is quicker.
     static let commonTextMatches: Int = 5_000
@@ -113,5 +87,23 @@ extension PortalStore {
             WHERE matches < \(commonTextMatches)
             """
         return try request.fetchOne(db)
+    }
+}
+
+extension PortalStore {
+    func names(of devices: [V1.Device]) async throws -> [DeviceID: String] {
+        let owners = devices.compactMap { device in device.externalIdHash.map { ($0, device.owner) }
+        }
+        let names = try await deviceNames(Dictionary(owners) { $1 })
+        return devices.reduce(into: [:]) { $0[$1.id] = $1.externalIdHash.flatMap { names[$0] } }
+    }
+}
+
+extension PortalContext {
+    /// The private names of an account's devices.
+    func names(of devices: [DeviceID], ownedBy account: AccountID) async throws -> [DeviceID:
+        String]
+    {
+        try await store.names(of: client.devices(devices).values.filter { $0.owner == account })
     }
 }

@@ -19,6 +19,8 @@ final class FileReader: Sendable {
     private static let concurrentPreviews = 2
     private static let queueTimeout = Duration.seconds(300)
     private static let cacheLimit = 200
+    /// No larger than any form that the node parses, so it needs no child process.
+    private static let smallJSONBytes: Int = 64 * 1_024
 
     private let children: ChildRunner
     private let client: NodeClient
@@ -80,8 +82,7 @@ final class FileReader: Sendable {
     ///
     /// - Returns: the hash of the table.
     func convertJSON(at path: String, size: Int, for account: AccountID) async throws -> [UInt8] {
-        // No larger than any form that the node parses.
-        if size <= FormValues.byteLimit { return try JSONTable.convert(path) }
+        if size <= Self.smallJSONBytes { return try JSONTable.convert(path) }
         let outcome = try await inTurn(of: account) { try await attempt(.convertJSON(path: path)) }
         guard case .converted(let hash) = try outcome.get().findings else {
             throw FileReader.otherAnswer

@@ -8,6 +8,8 @@ struct UploadFiles: Sendable {
     /// The prefixes of files that only a running request needs.
     private static let temporaryPrefixes = ["upload-", "source-", "template-"]
     private static let jobPrefix = "job-"
+    /// The largest file that a user, a token or a partner's database can send.
+    static let byteLimit: Int = 100 * 1_024 * 1_024
 
     let folder: String
 

@@ -12,8 +12,8 @@ enum ConfirmationPage {
     ///   - back: where the form is as it was filled in.
     ///   - isGrave: whether it takes something away.
     static func page(
-        _ sentence: HTML, _ values: FormValues, to path: String, _ yes: HTML, place: String,
-        back: String? = nil, title: Phrase = ConfirmationPage.title, isGrave: Bool = false
+        _ sentence: HTML, _ values: FormValues, to path: PortalURL, _ yes: HTML, place: PortalURL,
+        back: PortalURL? = nil, title: Phrase = ConfirmationPage.title, isGrave: Bool = false
     ) -> PortalAnswer {
         // Every form adds its own `for`.
         let fields = values.filled.filter { !["for", "sure"].contains($0.name) }
@@ -37,8 +37,8 @@ enum ConfirmationPage {
     ///   - text: paragraphs that say what will happen.
     ///   - fields: the hidden fields of the confirmation.
     static func review(
-        _ text: HTML, _ values: FormValues, sending fields: [HTML], to path: String, _ yes: HTML,
-        place: String, back: String
+        _ text: HTML, _ values: FormValues, sending fields: [HTML], to path: PortalURL, _ yes: HTML,
+        place: PortalURL, back: PortalURL
     ) -> PortalAnswer {
         .page(
             PortalPage(
@@ -46,7 +46,7 @@ enum ConfirmationPage {
                 body: """
                     <section class="narrow">\(FormOwner.warning(values))\(text)
                     \(HTML.form(
-                        path, yes, PortalRoutes.number(in: values) + fields.joined(by: .empty)))
+                        path, yes, HTML.formNumber(in: values) + fields.joined(by: .empty)))
                     <p><a href="\(back)">\(tr("No, change it"))</a></p></section>
 
                     """))

@@ -100,7 +100,7 @@ extension Authenticator.Proof {
 extension VisitorPage {
     /// Checks the password that a form asks for again; nil if it is right.
     func passwordProblem(_ values: FormValues) async throws -> Phrase? {
-        try await routes.authenticator.check(values.exact("password"), of: visitor.login)
+        try await pages.authenticator.check(values.exact("password"), of: visitor.login)
             .problem(ifWrong: CredentialFields.wrongPassword)
     }
 }

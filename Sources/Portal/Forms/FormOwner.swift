@@ -50,7 +50,7 @@ enum FormOwner {
     enum Target {
         /// The URL of a GET form, with its query.
         case question(String)
-        case form(String)
+        case form(PortalURL)
         /// A form with a file, which cannot be kept.
         case file
     }
@@ -95,11 +95,11 @@ enum FormOwner {
             }
             if isOwn {
                 body += .form(
-                    "/my/act", tr("Act for {name} again", ["name": name]),
+                    .switchAccount, tr("Act for {name} again", ["name": name]),
                     .hidden("account", id) + kept)
             }
             body += .paragraph(
-                .link("/my", tr("Discard the form and continue as {name}", ["name": current])))
+                .link(.overview, tr("Discard the form and continue as {name}", ["name": current])))
             var page = PortalPage(
                 Phrase("This form was for {name} ({id})", ["name": name, "id": id]),
                 body: .narrow(body))

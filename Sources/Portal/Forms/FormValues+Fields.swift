@@ -1,7 +1,5 @@
-import Catalogue
 import Client
 import Localization
-import Markup
 import Primitives
 
 extension FormValues {
@@ -18,28 +16,6 @@ extension FormValues {
             problems[name] = error.phrase.localized
             return nil
         }
-    }
-
-    /// Fields with what was typed into them before, and what is wrong with it.
-    func filling(_ fields: [HTML.FormField], _ problems: [String: String]) -> [HTML.FormField] {
-        fields.map { field in
-            var field = field
-            if let value = filled(field.name) { field.value = value }
-            if case .paragraphs = field.control, let text = all(field.name).first {
-                field.value = text
-            }
-            field.problem = problems[field.name]
-            return field
-        }
-    }
-
-    /// The same, written out.
-    ///
-    /// - Parameter form: its name, where a page has several.
-    func html(
-        _ fields: [HTML.FormField], _ problems: [String: String], of form: String? = nil
-    ) -> HTML {
-        HTML.fields(filling(fields, problems), of: form)
     }
 
     /// The account that a field names; nil, and a problem, where that is not clear.
@@ -70,17 +46,5 @@ extension FormValues {
         for (name, limit) in limits where exact(name).unicodeScalars.count > limit {
             problems[name] = Phrase("Enter at most {limit} characters.", ["limit": limit]).localized
         }
-    }
-
-    /// Where a form is that has these values already.
-    func address(_ path: String, _ names: [String]) -> String {
-        PageURL.make(path, names.map { ($0, filled($0)) })
-    }
-}
-
-extension HTML.FormField.Control {
-    /// One of an enumeration's cases, or none of them in particular.
-    static func choice<Value: Labelled>(of type: Value.Type, or all: String) -> Self {
-        .choice(Value.options(or: all))
     }
 }

@@ -23,7 +23,7 @@ extension KeptForm {
 
     /// The user's input, without passwords and the fields that only identify the form.
     private var shown: [(name: HTML, value: HTML)] {
-        guard path != SettingsModel.path else { return [] }
+        guard path != .settings else { return [] }
         return values.filter { !["number", "for", "do"].contains($0.name) }.map { field in
             (
                 KeptForm.labels[field.name].map { HTML($0) } ?? .code(field.name),
@@ -44,6 +44,6 @@ extension KeptForm {
             Phrase("Continue where you left off"),
             body: .narrow(
                 .paragraph(tr("Your input is still here. It has not been submitted yet.")),
-                .facts(shown), form, .paragraph(.link("/my", tr("No, discard it")))))
+                .facts(shown), form, .paragraph(.link(.overview, tr("No, discard it")))))
     }
 }

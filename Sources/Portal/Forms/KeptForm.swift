@@ -4,10 +4,10 @@ import Markup
 /// A form that was submitted after its session ended. It is carried through the login.
 struct KeptForm {
     private static let prefix = "kept."
-    let path: String
+    let path: PortalURL
     let values: [(name: String, value: String)]
 
-    init(_ values: FormValues, to path: String) {
+    init(_ values: FormValues, to path: PortalURL) {
         self.path = path
         // A password must not come back in a page. Its form asks for it again.
         self.values = values.filled.filter {
@@ -17,19 +17,15 @@ struct KeptForm {
 
     /// The form that another form carries; nil if there is none.
     init?(in values: FormValues) {
-        let path = values["again"]
-        guard KeptForm.isOwn(path) else { return nil }
+        guard let path = PortalURL(untrusted: values["again"]) else { return nil }
         self.path = path
         self.values = values.filled.filter { $0.name.hasPrefix(KeptForm.prefix) }
             .map { (String($0.name.dropFirst(KeptForm.prefix.count)), $0.value) }
     }
 
-    /// Whether an untrusted URL stays within the portal.
-    static func isOwn(_ path: String) -> Bool { path.hasPrefix("/my") && !path.contains("//") }
-
     /// The fields with which another form carries this one.
     var fields: [(name: String, value: String)] {
-        [("again", path)] + values.map { (KeptForm.prefix + $0.name, $0.value) }
+        [("again", path.text)] + values.map { (KeptForm.prefix + $0.name, $0.value) }
     }
 
     var hidden: HTML { fields.map { HTML.hidden($0.name, $0.value) }.joined(by: .empty) }

@@ -6,14 +6,14 @@ import Workflows
 /// The form of a procedure. It shows typed values and problems if it is the one that was sent.
 struct ProcedureForm {
     let procedure: Procedure
-    let path: String
+    let path: PortalURL
     let state: FormState
     /// The fields that the page decides.
     let fixed: [RequestField: String]
     var defaults: [RequestField: String] = [:]
 
     init(
-        _ procedure: Procedure, at path: String, _ state: FormState,
+        _ procedure: Procedure, at path: PortalURL, _ state: FormState,
         fixed: [RequestField: String] = [:]
     ) {
         (self.procedure, self.path, self.fixed) = (procedure, path, fixed)
@@ -68,7 +68,7 @@ struct ProcedureForm {
         }
         return .form(
             path, button, files: procedure.takesFiles, isGrave: isGrave, isPrimary: isPrimary,
-            "\(PortalRoutes.number)\(HTML.hidden("do", procedure.rawValue))\(hidden)\(parts)")
+            "\(HTML.formNumber)\(HTML.hidden("do", procedure.rawValue))\(hidden)\(parts)")
     }
 
     /// The form under a line that opens it.

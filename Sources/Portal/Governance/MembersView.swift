@@ -98,7 +98,7 @@ struct MembersView {
         else { return .empty }
         let problem: String? = failed?.change == change.change ? failed?.problem : nil
         return .form(
-            NetworkModel.path, tr("Approve the proposal"),
+            .network, tr("Approve the proposal"),
             HTML.hidden("do", "vote") + HTML.hidden("change", "\(change.change)")
                 + .fields([.password(problem: problem)], of: "p\(change.change)"))
     }

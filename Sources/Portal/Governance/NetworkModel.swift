@@ -4,7 +4,6 @@ import Wire
 
 /// The initiative's view: accounts that need its approval, and the countries' yields.
 struct NetworkModel {
-    static let path = "/my/network"
     private static let pageSize = 25
 
     /// The status of the listed accounts: pending or suspended.
@@ -19,7 +18,7 @@ struct NetworkModel {
         let status: ProtoAccountStatus =
             query["status"] == ProtoAccountStatus.suspended.urlText ? .suspended : .pending
         let location = ListLocation(
-            path: path, values: query, filters: ["status", "in"], pageSize: pageSize)
+            path: .network, values: query, filters: ["status", "in"], pageSize: pageSize)
         let accounts = try await location.page(of: .accounts(status: status), client)
         return NetworkModel(
             status: status, accounts: accounts,

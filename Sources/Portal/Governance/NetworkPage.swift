@@ -9,8 +9,7 @@ import Workflows
 
 /// Handles members' votes, and the initiative's decisions about accounts and yields.
 struct NetworkPage: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
@@ -22,7 +21,7 @@ struct NetworkPage: VisitorPage {
                 .forbidden)
         }
         let members: HTML = MembersView(
-            model: try await .load(for: visitor.own, routes.client),
+            model: try await .load(for: visitor.own, client),
             failed: problems["password"].map { (UInt64(values["change"]) ?? 0, $0) }
         ).html
         guard visitor.isInitiative else {
@@ -30,7 +29,7 @@ struct NetworkPage: VisitorPage {
         }
         var problems = problems
         let country = values.filled("in") == nil ? nil : values.country("in", &problems)
-        let model = try await NetworkModel.load(values, country: country?.code, routes.client)
+        let model = try await NetworkModel.load(values, country: country?.code, client)
         return .page(
             NetworkView(
                 model: model, values: values, problems: problems, notice: notice, members: members
@@ -52,20 +51,20 @@ struct NetworkPage: VisitorPage {
 
     /// Asks for the password: a browser that was left open must not hand out a seat.
     private func vote(_ values: FormValues) async throws -> PortalAnswer {
-        guard let change = UInt64(values["change"]) else { return .redirect(NetworkModel.path) }
+        guard let change = UInt64(values["change"]) else { return .redirect(.network) }
         if let problem = try await passwordProblem(values) {
             return try await page(values, problems: ["password": problem.localized])
         }
-        try await signed(AuthorityApproval(of: change, routes.client).action)
+        try await signed(AuthorityApproval(of: change, client).action)
         return try await page(notice: .done(tr("Your approval is recorded.")))
     }
 
     private func setStatus(_ values: FormValues) async throws -> PortalAnswer {
         var problems: [String: String] = [:]
-        guard let id = try await values.account("account", routes.client, &problems) else {
+        guard let id = try await values.account("account", client, &problems) else {
             return try await page(values, problems: problems)
         }
-        let account = try await routes.client.get(.account(id))
+        let account = try await client.get(.account(id))
         let name = HTML(user: account.name)
         if values["do"] == "approve" {
             try await signed(Administration.approve(id).action)
@@ -74,7 +73,7 @@ struct NetworkPage: VisitorPage {
         guard ConfirmationPage.isConfirmed(values) else {
             return NetworkView.confirmSuspension(of: account, values)
         }
-        let hasRules8: Bool = try await routes.client.hasRules8()
+        let hasRules8: Bool = try await client.hasRules8()
         let reason: ProtoSuspensionReason? = hasRules8 ? .init(typed: values["reason"]) : nil
         try await signed(Administration.suspend(id, reason ?? .unspecified).action)
         if hasRules8, let note = values.filled("note") {
@@ -89,7 +88,7 @@ struct NetworkPage: VisitorPage {
         guard let request = YieldForm.request(values, &problems) else {
             return try await page(values, problems: problems)
         }
-        let (current, action) = try await request.preview(routes.client)
+        let (current, action) = try await request.preview(client)
         guard ConfirmationPage.isConfirmed(values) else {
             return NetworkView.confirm(request, replacing: current, values)
         }
@@ -100,7 +99,7 @@ struct NetworkPage: VisitorPage {
     private func cancel(_ values: FormValues) async throws -> PortalAnswer {
         guard let country = CountryCode(values["country"]),
             let effective = Moment(argument: values["effective"])
-        else { return .redirect(NetworkModel.path) }
+        else { return .redirect(.network) }
         try await signed(Administration.cancelYield(country, effective: effective.timestamp).action)
         return try await yields(of: country, tr("The change is cancelled."))
     }

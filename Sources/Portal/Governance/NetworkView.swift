@@ -23,7 +23,7 @@ struct NetworkView {
 
     static func page(_ body: HTML, subtitle: HTML = .empty, hasProblems: Bool) -> PortalPage {
         PortalPage(
-            Phrase("Network"), menu: NetworkModel.path, subtitle: subtitle,
+            Phrase("Network"), menu: .network, subtitle: subtitle,
             actions: .linkButton("/network", tr("Members and limits")), hasProblems: hasProblems,
             body: body)
     }
@@ -38,7 +38,7 @@ struct NetworkView {
                 HTML(account.kind.phrase), HTML(value: account.country.phraseValue),
                 account.sponsor.map { .account($0, model.sponsors) } ?? .empty,
                 .button(
-                    isPending ? tr("Approve") : tr("Reactivate"), NetworkModel.path,
+                    isPending ? tr("Approve") : tr("Reactivate"), .network,
                     ["do": "approve", "account": account.id.description]),
             ]
         }
@@ -53,7 +53,7 @@ struct NetworkView {
             + [tr("Type of account"), tr("Country"), tr("Sponsor"), tr("Action")].map { .text($0) }
         return .card(
             title, note: tr("They can do nothing until you approve them."),
-            actions: model.accounts.filterBar(NetworkModel.path, [filter]),
+            actions: model.accounts.filterBar(.network, [filter]),
             model.accounts.table(title, columns, rows, empty: nil))
     }
 
@@ -82,7 +82,7 @@ struct NetworkView {
         let problem = problems["in"].map { HTML.notice(HTML($0), .bad) } ?? .empty
         return .card(
             tr("Yields"),
-            actions: list.filterBar(NetworkModel.path, [filter]), problem + table)
+            actions: list.filterBar(.network, [filter]), problem + table)
     }
 
     private func status(_ item: V1.Yield) -> HTML {
@@ -93,7 +93,7 @@ struct NetworkView {
             .row(
                 .status(tr("Pending"), .waiting)
                     + .button(
-                        tr("Cancel"), NetworkModel.path,
+                        tr("Cancel"), .network,
                         [
                             "do": "cancel", "country": item.country.description,
                             "effective": item.effective.description,
@@ -105,7 +105,7 @@ struct NetworkView {
         .card(
             tr("Set a country’s yield"),
             .form(
-                NetworkModel.path, tr("Preview the yield"),
+                .network, tr("Preview the yield"),
                 .hidden("do", "yield") + values.html(YieldForm.fields, problems)))
     }
 
@@ -116,14 +116,14 @@ struct NetworkView {
                 ("suspend", Phrase("Suspend").localized),
                 ("approve", Phrase("Reactivate").localized),
             ]))
-        let form: ProcedureForm = ProcedureForm(.suspend, at: NetworkModel.path, FormState())
+        let form: ProcedureForm = ProcedureForm(.suspend, at: .network, FormState())
         let note: HTML.FormField = .init(
             "note", tr("Message"), hint: tr("A private explanation, which the owner can answer."),
             isRequired: false)
         return .card(
             tr("Suspend or reactivate an account"),
             .form(
-                NetworkModel.path, tr("Change status"), isPrimary: false,
+                .network, tr("Change status"), isPrimary: false,
                 values.html([.account(), action, form.field(.reason), note], problems)))
     }
 
@@ -132,7 +132,7 @@ struct NetworkView {
             tr(
                 "{name} ({id}) can do nothing until you reactivate the account.",
                 ["name": HTML(user: account.name), "id": account.id.description]),
-            values, to: NetworkModel.path, tr("Yes, suspend the account"), place: NetworkModel.path,
+            values, to: .network, tr("Yes, suspend the account"), place: .network,
             isGrave: true)
     }
 
@@ -154,7 +154,7 @@ struct NetworkView {
                 ?? tr("The change takes effect as soon as the network permits."),
         ]
         return ConfirmationPage.page(
-            sentences.joined(by: " "), values, to: NetworkModel.path, tr("Yes, set the yield"),
-            place: NetworkModel.path)
+            sentences.joined(by: " "), values, to: .network, tr("Yes, set the yield"),
+            place: .network)
     }
 }

@@ -32,11 +32,6 @@ extension PortalContext {
 }
 
 extension PortalStore {
-    static let heldTable = """
-        CREATE TABLE held_reads (
-            entry INTEGER PRIMARY KEY, account INTEGER NOT NULL, seed BLOB NOT NULL) STRICT
-        """
-
     func add(_ held: HeldReads) async throws {
         try await write(
             """

@@ -4,8 +4,6 @@ import Markup
 
 /// Short help for each role, the operator's contact, and the privacy information.
 struct HelpView {
-    static let path = "/my/help"
-
     /// The setting `portal.contact`.
     let contact: String?
 
@@ -21,31 +19,31 @@ struct HelpView {
             .columns(owners, buyers), .columns(aggregators, auditors),
             .columns(administrators, contactCard), PrivacyView.card,
         ]
-        return PortalPage(Phrase("Help"), menu: HelpView.path, body: "\(parts)")
+        return PortalPage(Phrase("Help"), menu: .help, body: "\(parts)")
     }
 
     private var owners: HTML {
         topic(
             tr("If you own solar devices"),
-            tr("<a>Register your devices</a>, one by one or from a table.", link: "/my/devices"),
+            tr("<a>Register your devices</a>, one by one or from a table.", link: .devices),
             tr(
                 """
                 <a>Upload readings</a> as your logger exports them. You see a preview before \
                 anything is recorded.
                 """,
-                link: "/my/readings"),
+                link: .readings),
             tr(
                 """
                 Certificates are then issued. Unusually high readings first wait for a \
                 <a>review</a>.
                 """,
-                link: "/my/reviews"),
+                link: .reviews),
             tr(
                 "To sell, <a>publish a project page</a>. Buyers’ requests arrive under Sales.",
-                link: ProjectsPage.path),
+                link: .projects),
             tr(
                 "<a>Transfer the certificates</a> to a buyer, or redeem them yourself.",
-                link: "/my/certificates"))
+                link: .certificates))
     }
 
     private var buyers: HTML {
@@ -53,20 +51,20 @@ struct HelpView {
             tr("If you buy certificates"),
             tr(
                 "Give the seller your account number, or buy on the <a>market</a>.",
-                link: "/my/market"),
+                link: .market),
             tr(
                 "<a>Reserve</a> the future energy of devices that you choose.",
-                link: "/my/reservations"),
+                link: .reservations),
             tr(
                 """
                 <a>Redeem certificates</a> for a beneficiary and a period. That is public and \
                 cannot be undone.
                 """,
-                link: "/my/certificates"),
+                link: .certificates),
             tr(
                 "For your annual report, <a>match your consumption</a> with certificates.",
-                link: ClaimsPage.path),
-            tr("Give your auditor the <a>redemption statement</a>.", link: "/my/statements"))
+                link: .reports),
+            tr("Give your auditor the <a>redemption statement</a>.", link: .statements))
     }
 
     private var aggregators: HTML {
@@ -77,11 +75,11 @@ struct HelpView {
                 <a>Register a client</a>, or ask an existing account to give you access under \
                 People.
                 """,
-                link: "/my/clients"),
+                link: .clients),
             tr("Act for a client to work with its devices and readings."),
             tr(
                 "<a>Create an API token</a> to send readings from your own system.",
-                link: PeopleModel.path))
+                link: .people))
     }
 
     private var auditors: HTML {
@@ -89,16 +87,16 @@ struct HelpView {
             tr("If you audit readings or run a registry"),
             tr(
                 "Under <a>Reviews</a>, release or reject unusually high readings.",
-                link: "/my/reviews"),
+                link: .reviews),
             tr(
                 """
                 Under <a>Attestations</a>, compare readings with your own file, and attest them if \
                 they agree.
                 """,
-                link: "/my/attestations"),
+                link: .attestations),
             tr(
                 "Under <a>Device papers</a>, approve devices that you have checked.",
-                link: "/my/papers"),
+                link: .papers),
             // No link, since the page refuses all other accounts.
             tr("Under Registry, a registry answers requests for its certificates."))
     }
@@ -108,13 +106,13 @@ struct HelpView {
             tr("If you are an administrator"),
             tr(
                 "<a>Invite colleagues</a>, and end their access when they leave.",
-                link: PeopleModel.path),
+                link: .people),
             tr(
                 """
                 Passwords cannot be reset. Invite the user again, or <a>use the recovery \
                 sheet</a>.
                 """,
-                link: "/my/recover"),
+                link: .recover),
             tr("The initiative approves and suspends accounts under Network."))
     }
 

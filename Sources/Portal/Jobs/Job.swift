@@ -66,8 +66,8 @@ struct Job: Sendable {
     /// The readings that an attestor compares with the file.
     let evidence: LogIndex?
 
-    var url: String { "/my/jobs/\(id)" }
-    var menu: String { kind == .devices ? "/my/devices" : "/my/readings" }
+    var url: PortalURL { .job(id) }
+    var menu: PortalURL { kind == .devices ? .devices : .readings }
 
     /// Uploads hold private data, so only users who could have sent one may see or discard it.
     func isOpen(to roles: KeyRoles) -> Bool { !roles.isDisjoint(with: kind.roles) }

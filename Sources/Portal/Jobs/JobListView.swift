@@ -5,8 +5,6 @@ import Primitives
 
 /// The list of an account's files.
 struct JobListView {
-    static let path = "/my/jobs"
-
     let model: JobListModel
 
     var page: PortalPage {
@@ -21,7 +19,7 @@ struct JobListView {
             previous: model.offset > 0 ? url(query, offset: model.offset - size) : nil,
             next: end < model.total ? url(query, offset: end) : nil)
         return PortalPage(
-            Phrase("Files"), menu: query.kind == .devices ? "/my/devices" : "/my/readings",
+            Phrase("Files"), menu: query.kind == .devices ? .devices : .readings,
             body: .card(
                 tr("{count} file", plural: "{count} files", count: model.total), actions: filters,
                 Self.table(model.jobs, time: time) + pager))
@@ -73,7 +71,7 @@ struct JobListView {
             [("", Phrase("Any status").localized)]
             + Job.State.allCases.map { ("\($0)", $0.label.localized) }
         return .filterBar(
-            Self.path,
+            .jobs,
             [
                 .init("q", tr("File name"), .input("search"), value: query.text),
                 .init(
@@ -81,18 +79,16 @@ struct JobListView {
                     value: name(query.kind) ?? ""),
                 .init("state", tr("Status"), .choice(states), value: name(query.state) ?? ""),
             ], kept: query.isOldestFirst ? .hidden("order", "oldest") : .empty,
-            export: url(query, at: Self.path + ".csv"))
+            export: url(query, at: .jobs.csv))
     }
 
     private func name(_ value: (some CaseIterable)?) -> String? { value.map { "\($0)" } }
 
-    private func url(_ query: JobQuery, at path: String = path, offset: Int = 0) -> String {
-        PageURL.make(
-            path,
-            [
-                ("q", query.text.isEmpty ? nil : query.text), ("kind", name(query.kind)),
-                ("state", name(query.state)), ("order", query.isOldestFirst ? "oldest" : nil),
-                ("offset", offset > 0 ? String(offset) : nil),
-            ])
+    private func url(_ query: JobQuery, at path: PortalURL = .jobs, offset: Int = 0) -> String {
+        path.with([
+            ("q", query.text.isEmpty ? nil : query.text), ("kind", name(query.kind)),
+            ("state", name(query.state)), ("order", query.isOldestFirst ? "oldest" : nil),
+            ("offset", offset > 0 ? String(offset) : nil),
+        ]).text
     }
 }

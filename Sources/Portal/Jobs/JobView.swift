@@ -70,7 +70,7 @@ struct JobView {
         let counts = job.counts
         guard job.kind != .devices else {
             return counts.recorded == 0
-                ? [] : [tr("Next, <a>upload their readings</a>.", link: "/my/readings")]
+                ? [] : [tr("Next, <a>upload their readings</a>.", link: .readings)]
         }
         var lines: [HTML] = []
         if counts.held > 0 {
@@ -85,7 +85,7 @@ struct JobView {
                         {count} readings were held for a <a>review</a>, because they are above \
                         the expected generation.
                         """,
-                    count: counts.held, link: "/my/reviews"))
+                    count: counts.held, link: .reviews))
         }
         if counts.stillHeld > 0 {
             lines.append(
@@ -99,7 +99,7 @@ struct JobView {
                         {count} readings of an earlier upload were still held for a \
                         <a>review</a>. Sending them again does not release them.
                         """,
-                    count: counts.stillHeld, link: "/my/reviews"))
+                    count: counts.stillHeld, link: .reviews))
         }
         if counts.unattested > 0 {
             lines.append(
@@ -108,7 +108,7 @@ struct JobView {
                     Readings of attested projects are issued once an auditor and a metering \
                     operator have attested them: see <a>their progress</a>.
                     """,
-                    link: "/my/attestations"))
+                    link: .attestations))
         }
         if counts.recorded > counts.held + counts.unattested {
             lines.append(
@@ -118,10 +118,10 @@ struct JobView {
                         Each accepted kWh becomes a certificate of the device's owner: see \
                         <a>your clients</a>.
                         """,
-                        link: "/my/clients")
+                        link: .clients)
                     : tr(
                         "Each accepted kWh becomes a certificate: see <a>what you hold</a>.",
-                        link: "/my/certificates"))
+                        link: .certificates))
         }
         return lines
     }
@@ -138,7 +138,8 @@ struct JobView {
                 """
             ),
             actions: .linkButton(
-                job.url + "/refused.csv", tr("Download these rows"), icon: .download),
+                .jobRows(ReviewExport.List.refused.rawValue)(job.id), tr("Download these rows"),
+                icon: .download),
             .tasks(view.tasks) + view.examples)
     }
 }

@@ -8,25 +8,6 @@ import Primitives
 import Wire
 
 extension PortalStore {
-    static let uploadTables = [
-        // JSON; `reason` has the same in English, and is all that older jobs have.
-        "ALTER TABLE job ADD COLUMN problem TEXT", "ALTER TABLE job ADD COLUMN channel INTEGER",
-        "ALTER TABLE job ADD COLUMN held INTEGER NOT NULL DEFAULT 0",
-        "ALTER TABLE job ADD COLUMN unattested INTEGER NOT NULL DEFAULT 0",
-        "ALTER TABLE job ADD COLUMN still_held INTEGER NOT NULL DEFAULT 0",
-        // The clients whose private data an aggregator's file contains.
-        """
-        CREATE TABLE job_client (
-            job INTEGER NOT NULL REFERENCES job ON DELETE CASCADE, account INTEGER NOT NULL,
-            refused INTEGER NOT NULL, PRIMARY KEY (job, account)) STRICT, WITHOUT ROWID
-        """,
-        """
-        CREATE TABLE column_mapping (
-            account INTEGER NOT NULL, signature TEXT NOT NULL, choices TEXT NOT NULL,
-            UNIQUE (account, signature)) STRICT
-        """,
-    ]
-
     /// The most column mappings that are remembered for an account.
     private static let mappingLimit = 100
 

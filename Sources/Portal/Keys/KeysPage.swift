@@ -9,15 +9,12 @@ import Workflows
 
 /// Handles request files, and the replacement of recovery sheets.
 struct KeysPage: VisitorPage {
-    static let path: String = "/my/keys"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         try require(visitor.isClient ? [] : .admin)
-        let account: V1.Account = try await routes.client.get(.account(visitor.own))
-        let names: AccountNames = try await routes.client.names(
+        let account: V1.Account = try await client.get(.account(visitor.own))
+        let names: AccountNames = try await client.names(
             of: [account.recovery?.proposer].compactMap(\.self))
         return .page(KeysView(account: account, names: names, form: form).page)
     }
@@ -25,18 +22,18 @@ struct KeysPage: VisitorPage {
     func change(_ form: FileForm) async throws -> PortalAnswer {
         try require(visitor.isClient ? [] : .admin)
         guard form.values["do"] == "admit" else {
-            return try await perform(form, at: Self.path, again: page)
+            return try await perform(form, at: .keys, again: page)
         }
         do {
             let file: RequestFile = try RequestFile(
                 parsing: form.files.first?.bytes ?? Array(form.values.exact("request").utf8))
             try await file.check(for: signer)
             guard ConfirmationPage.isConfirmed(form.values) else {
-                let namesakes: [Phrase] = try await routes.client.namesakes(
+                let namesakes: [Phrase] = try await client.namesakes(
                     of: file.registration?.legalName ?? "")
                 return .page(KeysView.confirmation(of: file, namesakes: namesakes))
             }
-            let notice: HTML = try await routes.once(form.values) {
+            let notice: HTML = try await once(form.values) {
                 let new: AccountID? = try await signed(file.action).events.first(
                     V1.AccountRegistered.self)?.account
                 return .done(
@@ -46,9 +43,9 @@ struct KeysPage: VisitorPage {
                             The key is added. To finish a move, remove the previous <a>people, \
                             tokens and orders</a>.
                             """,
-                            link: PeopleModel.path))
+                            link: .people))
             }
-            return redirect(to: Self.path, saying: notice)
+            return redirect(to: .keys, saying: notice)
         } catch ClientFailure.refused(let reason) {
             return try await page(FormState(problems: ["file": reason.localized]))
         }

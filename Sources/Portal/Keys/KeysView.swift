@@ -15,7 +15,7 @@ struct KeysView {
 
     var page: PortalPage {
         PortalPage(
-            Phrase("Keys and recovery"), menu: PeopleModel.path, hasProblems: form.hasProblems,
+            Phrase("Keys and recovery"), menu: .people, hasProblems: form.hasProblems,
             body: form.notice + .columns(sheet, requestFile)
                 + (account.kind.maySponsor ? clientRecovery : .empty))
     }
@@ -23,7 +23,7 @@ struct KeysView {
     private func form(_ procedure: Procedure, _ fixed: [RequestField: String] = [:])
         -> ProcedureForm
     {
-        ProcedureForm(procedure, at: KeysPage.path, form, fixed: fixed)
+        ProcedureForm(procedure, at: .keys, form, fixed: fixed)
     }
 
     private var sheet: HTML {
@@ -38,7 +38,7 @@ struct KeysView {
         var body: HTML =
             .paragraph(
                 tr("Is it lost, or has somebody seen it? A new sheet applies after 14 days."))
-            + .linkButton(NewSheetView.path, tr("Make a new sheet"))
+            + .linkButton(.newSheet, tr("Make a new sheet"))
         if account.kind.mayBeIndividual {
             let isAllowed: Bool = account.recovery?.allowed == true
             body +=
@@ -65,7 +65,7 @@ struct KeysView {
                 account.kind.maySponsor
                     ? tr("It can also ask you to register a new account.") : .empty)
                 + .form(
-                    KeysPage.path, tr("Show its contents"), files: true, isPrimary: false,
+                    .keys, tr("Show its contents"), files: true, isPrimary: false,
                     .hidden("do", "admit")
                         + form.html([.init("file", tr("Request file"), .input("file"))])))
     }
@@ -76,7 +76,7 @@ struct KeysView {
             tr("Recover a client’s account"),
             note: tr(
                 "First check the person against the company’s papers, under <a>Cases</a>.",
-                link: "/my/cases"),
+                link: .cases),
             recover.html(tr("Propose this sheet"), recover.required(.owner, .takeoverKey))
                 + veto.folded(
                     tr("Withdraw a proposal"), tr("Cancel this change"), veto.required(.owner)))
@@ -84,7 +84,7 @@ struct KeysView {
 
     static func confirmation(of file: RequestFile, namesakes: [Phrase]) -> PortalPage {
         let fields: [HTML] = [
-            PortalRoutes.number, .hidden("do", "admit"), .hidden("request", file.text.singleLine),
+            HTML.formNumber, .hidden("do", "admit"), .hidden("request", file.text.singleLine),
             .field(
                 .init(
                     "sure", tr("I have confirmed the fingerprint with the sender by phone"), .check)
@@ -94,10 +94,10 @@ struct KeysView {
             file.registration == nil
             ? tr("Add the key") : namesakes.isEmpty ? tr("Admit") : tr("Admit anyway")
         return PortalPage(
-            ConfirmationPage.title, menu: PeopleModel.path,
+            ConfirmationPage.title, menu: .people,
             body: .narrow(
                 namesakes.isEmpty ? .empty : .notice(HTML(Phrase(sentences: namesakes)), .bad),
                 .facts(file.facts.map { (HTML($0), HTML(user: $1)) }),
-                .form(KeysPage.path, button, "\(fields)")))
+                .form(.keys, button, "\(fields)")))
     }
 }

@@ -4,36 +4,6 @@ import Ledger
 import Primitives
 
 extension PortalStore {
-    static let keyTables = [
-        // A second key of a user with only the roles that uploads need, encrypted with the first.
-        """
-        CREATE TABLE upload_key (
-            owner BLOB PRIMARY KEY, public_key BLOB NOT NULL UNIQUE, seed BLOB NOT NULL
-        ) STRICT, WITHOUT ROWID
-        """,
-        // The names of removed keys, so that Activity can still say who did what.
-        """
-        CREATE TABLE former_key (
-            public_key BLOB PRIMARY KEY, account INTEGER NOT NULL, name TEXT NOT NULL
-        ) STRICT, WITHOUT ROWID
-        """,
-    ]
-
-    /// The kind used to be an English suffix of the name, which cannot be translated.
-    static let formerKeyColumns = [
-        "ALTER TABLE former_key ADD COLUMN kind INTEGER NOT NULL DEFAULT 0",
-        "ALTER TABLE former_key ADD COLUMN uploads INTEGER NOT NULL DEFAULT 0",
-        "UPDATE former_key SET kind = 3, name = '' WHERE name = 'A monthly order'",
-        """
-        UPDATE former_key SET kind = 1, name = substr(name, 1, length(name) - 10)
-        WHERE name GLOB '* (invited)'
-        """,
-        """
-        UPDATE former_key SET kind = 2, name = substr(name, 1, length(name) - 12)
-        WHERE kind = 0 AND name GLOB '* (a program)'
-        """,
-    ]
-
     private static let holders: SQL = """
         SELECT public_key, account, 0 AS kind, name, NULL AS ends
             FROM person_key JOIN person ON person.id = person

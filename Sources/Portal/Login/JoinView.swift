@@ -19,7 +19,7 @@ struct JoinView {
             hasProblems: !problems.isEmpty,
             body: .narrow(
                 .paragraph(tr("Choose how you log in. After that, this link stops working.")),
-                .form("/my/join", tr("Save and begin"), fields)))
+                .form(.join, tr("Save and begin"), fields)))
     }
 
     static var unknown: PortalPage {
@@ -30,7 +30,7 @@ struct JoinView {
                 Have you already joined? Then <a>log in</a>. Otherwise the link is incomplete, \
                 withdrawn or more than a week old: ask the sender for a new one.
                 """,
-                link: "/my/login"), .notFound)
+                link: .login), .notFound)
     }
 
     static var unconfirmed: PortalPage {

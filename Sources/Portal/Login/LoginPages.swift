@@ -3,13 +3,32 @@ import Localization
 import Primitives
 
 /// Handles logins and invitations.
-struct LoginPages: Sendable {
-    let authenticator: Authenticator
-    /// Whether visitors may apply for an account.
-    let takesApplications: Bool
+struct LoginPages: EntrancePages {
+    let pages: PageContext
+
+    private var authenticator: Authenticator { pages.authenticator }
 
     func login(_ values: FormValues, problem: Phrase? = nil) -> PortalPage {
-        LoginView(values: values, problem: problem).password(takesApplications: takesApplications)
+        LoginView(values: values, problem: problem).password(
+            takesApplications: pages.settings.sponsor != nil)
+    }
+
+    func status(of application: Application, _ cookie: String, at url: PortalURL) async throws
+        -> PortalAnswer
+    {
+        try await ApplyPages(pages: pages).status(of: application, cookie, at: url)
+    }
+
+    /// An applicant can withdraw the application too, in order to apply again.
+    func logOut(_ values: FormValues, _ cookie: String?) async throws -> PortalAnswer {
+        let appliesAgain: Bool = values["again"] == "yes"
+        if let cookie {
+            if appliesAgain, let application = try await authenticator.application(cookie) {
+                try await authenticator.store.withdraw(application.id)
+            }
+            try await authenticator.logOut(cookie)
+        }
+        return .redirect(appliesAgain ? .register : .login, cookie: "")
     }
 
     func logIn(_ values: FormValues, seen: String?) async throws -> PortalAnswer {
@@ -29,7 +48,7 @@ struct LoginPages: Sendable {
     }
 
     func confirm(_ values: FormValues, _ cookie: String?) async throws -> PortalAnswer {
-        guard let cookie else { return .redirect("/my/login") }
+        guard let cookie else { return .redirect(.login) }
         let proof = try await authenticator.confirm(cookie, code: values["code"])
         guard let problem = proof.problem(ifWrong: CredentialFields.wrongCode) else {
             return resume(values)
@@ -42,8 +61,8 @@ struct LoginPages: Sendable {
         -> PortalAnswer
     {
         if let form = KeptForm(in: values) { return .page(form.page, cookie: cookie, seen: seen) }
-        let target = values["to"]
-        return .redirect(KeptForm.isOwn(target) ? target : "/my", cookie: cookie, seen: seen)
+        return .redirect(
+            PortalURL(untrusted: values["to"]) ?? .overview, cookie: cookie, seen: seen)
     }
 
     // MARK: Invitations
@@ -72,7 +91,7 @@ struct LoginPages: Sendable {
         do {
             let cookie = try await authenticator.join(values["code"], as: form.credentials)
             return .redirect(
-                "/my", cookie: cookie, seen: authenticator.mark(of: form.credentials.login))
+                .overview, cookie: cookie, seen: authenticator.mark(of: form.credentials.login))
         } catch Authenticator.Refusal.codeUnknown {
             return .page(JoinView.unknown)
         } catch let refusal as Authenticator.Refusal {

@@ -15,14 +15,14 @@ struct LoginView {
                 completion: "username"),
             .init("password", tr("Password"), .input("password"), completion: "current-password"),
         ])
-        var links = [HTML.link("/my/recover", tr("Forgot your password?"))]
-        if takesApplications { links.append(.link("/my/register", tr("Open an account"))) }
-        links.append(.link(MovePages.path, tr("Move an account here")))
+        var links = [HTML.link(.recover, tr("Forgot your password?"))]
+        if takesApplications { links.append(.link(.register, tr("Open an account"))) }
+        links.append(.link(.move, tr("Move an account here")))
         return page(
             Phrase("Log in"),
             .narrow(
                 problem.map { .notice(HTML($0), .bad) } ?? .empty,
-                .form("/my/login", tr("Log in"), destination + fields),
+                .form(.login, tr("Log in"), destination + fields),
                 .paragraph(links.joined(by: " · ")),
                 .note(
                     tr(
@@ -40,7 +40,7 @@ struct LoginView {
         return page(
             Phrase("Enter your login code"),
             .narrow(
-                .form("/my/code", tr("Log in"), destination + .field(field)),
+                .form(.loginCode, tr("Log in"), destination + .field(field)),
                 .note(tr("Lost your phone? An administrator of your account can invite you again."))
             ))
     }

@@ -6,24 +6,20 @@ import Primitives
 
 /// Handles a user's email address and choice of topics.
 struct EmailPage: VisitorPage {
-    static let path: String = "/my/email"
-    static let confirmationPath: String = "/my/email/confirm"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     private var key: PublicKey { visitor.key.publicKey }
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: Phrase] = [:], notice: HTML = .empty
     ) async throws -> PortalAnswer {
-        guard routes.channels.mailer != nil else {
+        guard pages.sendsMail else {
             return .problem(
                 Phrase("Email settings"), tr("This portal does not send email."), .notFound)
         }
         return .page(
             EmailView(
-                mailbox: try await routes.store.mailbox(of: key), topics: topics,
+                mailbox: try await store.mailbox(of: key), topics: topics,
                 typed: values.filled("address"), problems: problems.mapValues(\.localized),
                 notice: notice
             ).page)
@@ -38,14 +34,14 @@ struct EmailPage: VisitorPage {
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
-        guard routes.channels.mailer != nil else { return try await page() }
+        guard pages.sendsMail else { return try await page() }
         guard values["do"] == "topics" else { return try await setAddress(values) }
-        let hidden: Set<NoticeTopic> = try await routes.store.mailbox(of: key).muted
+        let hidden: Set<NoticeTopic> = try await store.mailbox(of: key).muted
             .subtracting(topics)
         let unchecked: [NoticeTopic] = topics.filter {
             $0.isOptional && !values.all("topic").contains($0.rawValue)
         }
-        try await routes.store.mute(unchecked + hidden, for: key)
+        try await store.mute(unchecked + hidden, for: key)
         return try await page(notice: .done(tr("Your choice is saved.")))
     }
 
@@ -59,12 +55,12 @@ struct EmailPage: VisitorPage {
         if let problem = try await passwordProblem(values) {
             return try await page(values, problems: ["password": problem])
         }
-        let now: UInt64 = routes.context.clock.seconds
-        guard try await routes.store.requestConfirmation(of: address, for: key, at: now) else {
+        let now: UInt64 = context.clock.seconds
+        guard try await store.requestConfirmation(of: address, for: key, at: now) else {
             let problem: Phrase = Phrase("Too many links were sent today. Try again tomorrow.")
             return try await page(values, problems: ["address": problem])
         }
-        return .redirect(Self.path)
+        return .redirect(.email)
     }
 
     /// Opening the link confirms nothing, because mail filters open links too.

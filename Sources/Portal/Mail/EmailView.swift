@@ -13,7 +13,7 @@ struct EmailView {
     var page: PortalPage {
         let pending: HTML? = mailbox.pending.map { .notice(HTML(Self.pending($0)), .waiting) }
         return PortalPage(
-            Phrase("Email settings"), menu: NotificationsPage.path,
+            Phrase("Email settings"), menu: .notifications,
             subtitle: tr("Emails are in the language in which you last used the portal."),
             hasProblems: !problems.isEmpty,
             body: notice + (pending ?? .empty) + .columns(address, choice))
@@ -41,7 +41,7 @@ struct EmailView {
             tr("Your address"),
             note: mailbox.address.map(Self.destination) ?? tr("You get no email yet."),
             .form(
-                EmailPage.path, tr("Send confirmation link"), isPrimary: mailbox.address == nil,
+                .email, tr("Send confirmation link"), isPrimary: mailbox.address == nil,
                 fields))
     }
 
@@ -59,7 +59,7 @@ struct EmailView {
         return .card(
             tr("Topics"), note: tr("Security emails cannot be turned off."),
             .form(
-                EmailPage.path, tr("Save topics"), isPrimary: mailbox.address != nil,
+                .email, tr("Save topics"), isPrimary: mailbox.address != nil,
                 .hidden("do", "topics") + "\(boxes)"))
     }
 
@@ -69,7 +69,7 @@ struct EmailView {
             body: .narrow(
                 .lead(HTML(user: address)),
                 .button(
-                    tr("Send notifications here"), EmailPage.confirmationPath, ["code": code],
+                    tr("Send notifications here"), .emailConfirmation, ["code": code],
                     isMain: true)))
     }
 
@@ -78,12 +78,12 @@ struct EmailView {
             Phrase("Your address is confirmed"),
             body: .narrow(
                 .done(destination(address)),
-                .paragraph(tr("Continue from the <a>overview</a>.", link: "/my"))))
+                .paragraph(tr("Continue from the <a>overview</a>.", link: .overview))))
     }
 
     static var expiredLink: PortalPage {
         .problem(
             Phrase("This link is used or has expired"),
-            tr("Check your address in the <a>email settings</a>.", link: EmailPage.path), .notFound)
+            tr("Check your address in the <a>email settings</a>.", link: .email), .notFound)
     }
 }

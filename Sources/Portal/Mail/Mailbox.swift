@@ -41,11 +41,12 @@ struct Mailbox: Sendable {
     }
 
     func mail(
-        to address: String, _ subject: Phrase, _ text: Phrase, _ path: String,
+        to address: String, _ subject: Phrase, _ text: Phrase, _ path: PortalURL,
         id: String = Seal.random(16).hex, at now: UInt64
     ) -> Delivery {
         Delivery(
             recipient: .mail(address), id: "\(id).\(key.hex.prefix(8))",
-            content: .mail(subject: subject, text: text, path: path, language: language), made: now)
+            content: .mail(subject: subject, text: text, path: path.text, language: language),
+            made: now)
     }
 }

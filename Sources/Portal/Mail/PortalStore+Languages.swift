@@ -3,8 +3,6 @@ import Localization
 
 /// The language in which each user last used the portal. Mail is written in it.
 extension PortalStore {
-    static let languageColumn = "ALTER TABLE person ADD COLUMN language TEXT NOT NULL DEFAULT 'en'"
-
     func setLanguage(_ language: Language, of person: Int64) async throws {
         try await write(
             "UPDATE person SET language = \(language.code) WHERE id = \(person)",

@@ -8,24 +8,6 @@ extension PortalStore {
     /// Confirmation mails for one user and day. They can go to strangers.
     static let confirmationLimit: Int = 5
 
-    /// A mailbox outlives its user by a day, so that the user hears that their access has ended.
-    static let mailboxTables: [String] = [
-        """
-        CREATE TABLE mailbox (
-            public_key BLOB PRIMARY KEY, account INTEGER NOT NULL, language TEXT NOT NULL,
-            address TEXT, pending TEXT, code BLOB UNIQUE, requested INTEGER NOT NULL DEFAULT 0,
-            requests INTEGER NOT NULL DEFAULT 0, muted TEXT NOT NULL DEFAULT '', orphaned INTEGER
-        ) STRICT, WITHOUT ROWID
-        """,
-        "CREATE INDEX mailbox_by_account ON mailbox (account)",
-        // These logins received mail before addresses were confirmed.
-        """
-        INSERT INTO mailbox (public_key, account, language, address)
-        SELECT public_key, account, language, CASE WHEN login LIKE '_%@_%' THEN login END
-        FROM person_key JOIN person ON person.id = person
-        """,
-    ]
-
     static func addMailbox(of newcomer: Newcomer, _ db: Database, at now: UInt64) throws {
         let key: PersonKey = newcomer.key
         try db.execute(
@@ -75,7 +57,7 @@ extension PortalStore {
         let mail: Delivery = mailbox.mail(
             to: address, Phrase("Confirm your email address"),
             Phrase("If you asked for notifications from the D-REC portal, open this link:"),
-            "\(EmailPage.confirmationPath)?code=\(code)", at: now)
+            .emailConfirmation.with("code", code), at: now)
         try add(mail, db)
         return true
     }
@@ -98,7 +80,7 @@ extension PortalStore {
                 let warning: Delivery = mailbox.mail(
                     to: old, Phrase("Your notifications now go to another address"),
                     Phrase("If you did not change it, contact the portal’s operator:"),
-                    HelpView.path, at: now)
+                    .help, at: now)
                 try Self.add(warning, db)
             }
             return true

@@ -10,35 +10,32 @@ import Workflows
 
 /// Fills the basket, and turns it into requests.
 struct BasketPage: VisitorPage {
-    static let path: String = "/my/basket"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     private func items() async throws -> [BasketItem] {
-        try await routes.store.basket(of: visitor.account)
+        try await store.basket(of: visitor.account)
     }
 
     private func replace(_ old: [String], with new: [BasketItem] = []) async throws {
-        try await routes.store.replace(inBasketOf: visitor.account, old, with: new)
+        try await store.replace(inBasketOf: visitor.account, old, with: new)
     }
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         try require(.trading)
         let items: [BasketItem] = try await items()
-        guard !items.isEmpty else { return .redirect(MarketPage.path) }
+        guard !items.isEmpty else { return .redirect(.market) }
         let billing: String = try await business.lastBilling()
         return .page(
             BasketView(items: items).checkout(
                 form, billing: billing,
-                buyerIn: try await routes.client.get(.account(visitor.account)).country))
+                buyerIn: try await client.get(.account(visitor.account)).country))
     }
 
     func change(_ values: FormValues) async throws -> PortalAnswer {
         try require(.trading)
         guard values["do"] != Procedure.request.rawValue else { return try await checkOut(values) }
-        let market: String = MarketSearch.url(
-            MarketPage.path, (try? MarketQuery(parsing: values.list)) ?? MarketQuery())
+        let query: MarketQuery = (try? MarketQuery(parsing: values.list)) ?? MarketQuery()
+        let market: PortalURL = PortalURL(known: MarketSearch.url(PortalURL.market.text, query))
         if let id = values.filled("remove") {
             try await replace([id])
             return .redirect(market)
@@ -47,8 +44,8 @@ struct BasketPage: VisitorPage {
         if let amount = values.number("amount", places: 3, &form.problems) {
             form.problems["amount"] = try await problem { try await add(amount, values) }
         }
-        guard !form.hasProblems else { return try await MarketPage(routes, visitor).page(form) }
-        return .redirect(market + "#basket")
+        guard !form.hasProblems else { return try await MarketPage(visit: visit).page(form) }
+        return .redirect(market.at("basket"))
     }
 
     private func problem(_ work: () async throws -> Void) async throws -> String? {
@@ -69,9 +66,9 @@ struct BasketPage: VisitorPage {
         ]
         for name in OriginFilter.names { texts[RequestField(originName: name)] = values.list(name) }
         if values["when"] == "forward" {
-            var start: UInt64 = routes.context.clock.seconds + Timestamp.secondsPerDay
+            var start: UInt64 = context.clock.seconds + Timestamp.secondsPerDay
             if let page = LogIndex(argument: values["add"]),
-                let free = try await routes.node.ledger.page(page)?.devices.freeFrom
+                let free = try await pages.node.ledger.page(page)?.devices.freeFrom
             {
                 start = max(start, free.rawValue + Timestamp.secondsPerDay - 1)
             }
@@ -134,9 +131,9 @@ struct BasketPage: VisitorPage {
             }
         }
         guard !form.hasProblems else { return try await page(form) }
-        guard let first = sent.first else { return .redirect(SalesPage.path) }
+        guard let first = sent.first else { return .redirect(.sales) }
         return redirect(
-            to: sent.count == 1 ? ProtoDocumentKind.request.portalPath(first) : SalesPage.path,
+            to: sent.count == 1 ? .sale(first) : .sales,
             saying: .done(
                 tr(
                     "{count} request is sent.", plural: "{count} requests are sent.",

@@ -24,7 +24,7 @@ struct BasketView {
         let body: HTML =
             items.isEmpty
             ? .paragraph(tr("Choose a project and an amount."))
-            : summary + .linkButton(BasketPage.path, tr("Request to buy"), isPrimary: true)
+            : summary + .linkButton(.basket, tr("Request to buy"), isPrimary: true)
                 + promise
         return "<section class=\"sticky\" id=\"basket\"><h2>\(tr("Your basket"))</h2>" + body
             + "</section>"
@@ -39,7 +39,7 @@ struct BasketView {
             let when: HTML = item.purchase.period == nil ? .empty : .small(tr("Future energy"))
             return """
                 <li class="point"><div class="grow">\(lines)\(when)</div>
-                <form class="plain" action="\(BasketPage.path)" method="post">\(kept)\
+                <form class="plain" action="\(PortalURL.basket)" method="post">\(kept)\
                 \(HTML.hidden("remove", item.id))<button>\(tr("Remove"))</button></form></li>
                 """
         }
@@ -78,7 +78,7 @@ struct BasketView {
         let label: HTML = chosen == nil ? tr("Add to basket") : tr("Update basket")
         let focus: HTML = state.hasProblems ? " aria-invalid=\"true\" autofocus" : .empty
         return """
-            <form action="\(BasketPage.path)" method="post">\(kept)\
+            <form action="\(PortalURL.basket)" method="post">\(kept)\
             \(HTML.hidden("add", listing.number.urlText))<div>\(options)</div>
             \(state.alert("amount"))<div class="row"><input name="amount" value="\(amount)" \
             inputmode="decimal" aria-label="\(tr("Quantity, MWh"))" required\(focus)> MWh
@@ -87,7 +87,7 @@ struct BasketView {
     }
 
     func checkout(_ state: FormState, billing: String, buyerIn country: CountryCode) -> PortalPage {
-        var form: ProcedureForm = ProcedureForm(.request, at: BasketPage.path, state)
+        var form: ProcedureForm = ProcedureForm(.request, at: .basket, state)
         form.defaults[.billing] = billing
         let sections: [HTML] = items.map { item in
             let terms: SaleTerms = item.purchase.terms
@@ -119,7 +119,7 @@ struct BasketView {
             """,
             ["country": country])
         return PortalPage(
-            Phrase("Request to buy"), menu: MarketPage.path, hasProblems: state.hasProblems,
+            Phrase("Request to buy"), menu: .market, hasProblems: state.hasProblems,
             body: state.alert("basket") + (isAbroad ? .notice(abroad, .waiting) : .empty)
                 + .split("<section>\(main)</section>", aside: .card(tr("Your basket"), summary)))
     }

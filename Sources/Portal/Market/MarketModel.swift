@@ -18,7 +18,7 @@ struct MarketModel: Sendable {
     init(_ trading: Trading, _ values: FormValues) async throws {
         let (client, account, now) = (trading.client, trading.account, trading.now)
         let location = ListLocation(
-            path: MarketPage.path, values: values, filters: ["status"],
+            path: .market, values: values, filters: ["status"],
             sortingRequests: 2)
         self.now = now
         balance = try await client.get(.balance(of: account)).amount
@@ -54,7 +54,7 @@ extension V1.Offer {
     /// The range in the unit in which it is sold.
     var name: String { unit == .eac ? range.shortName : range.description }
     var unitSymbol: String { unit == .eac ? "MWh" : "kWh" }
-    var path: String { "\(MarketPage.path)/\(entry.rawValue)" }
+    var path: PortalURL { .offer(entry) }
     var isSellerSuspended: Bool { parts.contains { $0.notes.contains(.holderSuspended) } }
     var isBlocked: Bool { isSellerSuspended || !parts.faults.isEmpty }
 }

@@ -8,7 +8,7 @@ import Primitives
 extension MarketPage {
     /// Project pages and offers as cards, with the filters and the basket.
     func catalogue(_ form: FormState) async throws -> HTML {
-        let ledger: any HostLedger = routes.node.ledger
+        let ledger: any HostLedger = pages.node.ledger
         var (query, problem): (MarketQuery, HTML) = (MarketQuery(), .empty)
         do { query = try MarketQuery(parsing: form.values.list) } catch {
             problem = .notice(HTML(error.phrase), .bad)
@@ -23,14 +23,14 @@ extension MarketPage {
             (results.matches, query.offset) = (results.listings.count, 0)
         }
         let basket: BasketView = BasketView(
-            items: isTrader ? try await routes.store.basket(of: visitor.account) : [], query: query)
-        let search: MarketSearch = MarketSearch(at: Self.path, query, results)
+            items: isTrader ? try await store.basket(of: visitor.account) : [], query: query)
+        let search: MarketSearch = MarketSearch(at: PortalURL.market.text, query, results)
         let cards: HTML = search.cards { listing in
             let isOwn: Bool = listing.seller.id == visitor.account
             if listing.offer != nil {
                 return listing.terms(
                     .linkButton(
-                        "\(Self.path)/\(listing.number.rawValue)",
+                        .offer(listing.number),
                         isOwn ? tr("View offer") : tr("Buy now")))
             }
             return isOwn || !isTrader || listing.options.isEmpty

@@ -8,12 +8,10 @@ import Workflows
 
 /// Handles new offers, payments, and the issuance of attested readings.
 struct MarketPage: VisitorPage {
-    static let path = "/my/market"
     static let offerNames = FieldNames([.ranges: "range", .price: "price", .until: "until"])
     static let paymentNames = FieldNames([.recipient: "to", .amount: "amount"])
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         let model = try await MarketModel(trading, form.values)
@@ -38,7 +36,7 @@ struct MarketPage: VisitorPage {
             {
                 view.payment($0, to: try await trading.preview($0))
             }
-        default: return .redirect(MarketPage.path)
+        default: return .redirect(.market)
         }
     }
 
@@ -47,7 +45,7 @@ struct MarketPage: VisitorPage {
         _ action: Action<Request>, _ values: FormValues, _ names: FieldNames, done: HTML,
         review: (Request) async throws -> PortalAnswer
     ) async throws -> PortalAnswer {
-        let (request, problems) = try await action.read(values, routes.client)
+        let (request, problems) = try await action.read(values, client)
         guard problems.isEmpty else {
             return try await page(FormState(values: values, problems: problems))
         }
@@ -68,10 +66,10 @@ struct MarketPage: VisitorPage {
 
     private func issue(_ values: FormValues) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: values["evidence"]) else {
-            return .redirect(MarketPage.path)
+            return .redirect(.market)
         }
         let result = try await submit(values) {
-            _ = try await VerifiedReads(LogIndex(entry), routes.client).issue(signer, channel: .web)
+            _ = try await VerifiedReads(LogIndex(entry), client).issue(signer, channel: .web)
             return tr("The certificates are issued.")
         }
         return try await page(result)

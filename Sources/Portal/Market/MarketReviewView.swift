@@ -32,7 +32,7 @@ struct MarketReviewView {
 
     private func page(_ sentence: HTML, _ button: HTML, keeping names: FieldNames) -> PortalAnswer {
         ConfirmationPage.page(
-            sentence, values, to: MarketPage.path, button, place: MarketPage.path,
-            back: values.address(MarketPage.path, ["do"] + names.all))
+            sentence, values, to: .market, button, place: .market,
+            back: values.address(.market, ["do"] + names.all))
     }
 }

@@ -22,10 +22,10 @@ struct MarketView {
             || !model.suggestions.isEmpty || form.values.filled("do") != nil
             || form.values.filled("range") != nil
         return PortalPage(
-            Phrase("Market"), menu: MarketPage.path,
+            Phrase("Market"), menu: .market,
             subtitle: usesEDM
                 ? balance : tr("Buy certificates directly from the people who run the projects."),
-            actions: mayTrade ? .linkButton("/my/sell", tr("Sell certificates")) : .empty,
+            actions: mayTrade ? .linkButton(.sell, tr("Sell certificates")) : .empty,
             hasProblems: form.hasProblems,
             body: "\(form.notice)\(catalogue)\(own)\(verifications)"
                 + (mayTrade && usesEDM ? forms : .empty))
@@ -69,7 +69,7 @@ struct MarketView {
         let filters = form.values.filling([.init("status", tr("Status"), .choice(statuses))], [:])
         let title = tr("Your readings for attestation")
         return .card(
-            title, actions: list.filterBar(MarketPage.path, filters),
+            title, actions: list.filterBar(.market, filters),
             id: "readings",
             list.table(
                 title,
@@ -86,11 +86,11 @@ struct MarketView {
         let isIssuable = (item.status == .open || item.status == .frozen) && item.hasTwoAttestors
         let tone: Tone = item.status == .issued ? .good : item.status == .frozen ? .bad : .neutral
         return [
-            .link("/my/attestations/\(entry)", .day(item.submitted)),
+            .link(.attestation(item.entry), .day(item.submitted)),
             "\(grouped: item.wattHours / WattHours.perDREC)", "\(item.standingAttestors.count)",
             isIssuable
                 ? .button(
-                    tr("Issue certificates"), MarketPage.path, ["evidence": entry, "do": "issue"])
+                    tr("Issue certificates"), .market, ["evidence": entry, "do": "issue"])
                 : .status(HTML(item.status?.phrase ?? Phrase("Unknown")), tone),
         ]
     }
@@ -100,18 +100,18 @@ struct MarketView {
         fields[0].suggestions = model.suggestions
         fields[0].value = model.suggestions.first ?? ""
         let offer = HTML.form(
-            MarketPage.path, tr("Preview the offer"),
-            PortalRoutes.number + .hidden("do", "sell") + form.html(fields))
+            .market, tr("Preview the offer"),
+            HTML.formNumber + .hidden("do", "sell") + form.html(fields))
         let payment = HTML.form(
-            MarketPage.path, tr("Preview the payment"), isPrimary: false,
-            PortalRoutes.number + .hidden("do", "pay")
+            .market, tr("Preview the payment"), isPrimary: false,
+            HTML.formNumber + .hidden("do", "pay")
                 + form.html(MarketActions.transfer.formFields, of: "pay"))
         let isSelling =
             !model.suggestions.isEmpty || form.values["do"] == "sell"
             || form.values.filled("range") != nil
         let note = tr(
             "Attested certificates are offered for EDM. Sell others with a <a>project page</a>.",
-            link: ProjectsPage.path)
+            link: .projects)
         let sell = HTML.card(
             tr("Sell certificates"), note: note, id: "sell",
             .folded(tr("New offer"), isOpen: isSelling, offer))

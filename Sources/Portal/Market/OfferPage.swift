@@ -9,8 +9,7 @@ import Workflows
 
 /// Handles purchases from an offer, and its seller's changes.
 struct OfferPage: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ id: String, _ submitted: FormState) async throws -> PortalAnswer {
         var form = submitted
@@ -23,7 +22,7 @@ struct OfferPage: VisitorPage {
     }
 
     func change(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
-        guard let entry = UInt64(decimal: id) else { return .redirect(MarketPage.path) }
+        guard let entry = UInt64(decimal: id) else { return .redirect(.market) }
         let result =
             switch values["do"] {
             case "buy": try await buy(entry, values)
@@ -32,7 +31,7 @@ struct OfferPage: VisitorPage {
             default: try await withdraw(entry, values)
             }
         return try await result.hasProblems
-            ? page(id, result) : MarketPage(routes, visitor).page(result)
+            ? page(id, result) : MarketPage(visit: visit).page(result)
     }
 
     private func buy(_ offer: UInt64, _ values: FormValues) async throws -> FormState {
@@ -49,12 +48,12 @@ struct OfferPage: VisitorPage {
             return tr("They are yours: {certificates}.", ["certificates": link]) + " "
                 + tr(
                     "Find them under <a>Registry certificates</a>.",
-                    link: RegistryCertificatesPage.path)
+                    link: .registryCertificates)
         }
     }
 
     private func extend(_ values: FormValues) async throws -> FormState {
-        let (change, problems) = try await MarketActions.extend.read(values, routes.client)
+        let (change, problems) = try await MarketActions.extend.read(values, client)
         guard problems.isEmpty else { return FormState(values: values, problems: problems) }
         return try await submit(values, refusalAt: "until") {
             try await trading.check(change)
@@ -64,7 +63,7 @@ struct OfferPage: VisitorPage {
     }
 
     private func reduce(_ values: FormValues) async throws -> FormState {
-        let (change, problems) = try await MarketActions.reduce.read(values, routes.client)
+        let (change, problems) = try await MarketActions.reduce.read(values, client)
         guard problems.isEmpty else { return FormState(values: values, problems: problems) }
         return try await submit(values, refusalAt: "units") {
             try await signed(.reduceOffer(change))

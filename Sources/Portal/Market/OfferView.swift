@@ -17,7 +17,7 @@ struct OfferView {
     static var ended: PortalPage {
         .problem(
             Phrase("This offer has ended"),
-            tr("It was sold or withdrawn. See the <a>current offers</a>.", link: MarketPage.path),
+            tr("It was sold or withdrawn. See the <a>current offers</a>.", link: .market),
             .notFound)
     }
 
@@ -27,7 +27,7 @@ struct OfferView {
         let forms = !mayTrade ? .empty : model.isOwn ? sellersForms : purchase
         return PortalPage(
             Phrase("Offer {number}", ["number": String(offer.entry.rawValue)]),
-            menu: MarketPage.path,
+            menu: .market,
             subtitle: HTML(user: model.seller.name),
             actions: .linkButton(
                 "/offers/\(offer.entry.rawValue)", tr("Facility and attestations")),
@@ -80,7 +80,7 @@ struct OfferView {
             [(amount, .edm(quote.gross.micro)), (tr("Fee"), .edm(quote.buyerFee.micro))],
             total: (tr("Total"), .edm(quote.total.micro)))
         let fields: [HTML] = [
-            PortalRoutes.number, .hidden("do", "buy"), .hidden("units", String(quote.units)),
+            HTML.formNumber, .hidden("do", "buy"), .hidden("units", String(quote.units)),
             .hidden("total", quote.total.description),
         ]
         let shortage = tr(
@@ -100,7 +100,7 @@ struct OfferView {
             let hidden = HTML.hidden("do", name) + .hidden("offer", String(offer.entry.rawValue))
             return .form(
                 offer.path, button, isPrimary: false,
-                PortalRoutes.number + hidden + form.html(fields.filter { $0.name != "offer" }))
+                HTML.formNumber + hidden + form.html(fields.filter { $0.name != "offer" }))
         }
         let parts: [HTML] = [
             offer.parts.faults.isEmpty || form.problems["until"] != nil

@@ -12,13 +12,6 @@ struct BasketItem: Sendable {
 }
 
 extension PortalStore {
-    static let basketTable: String = """
-        CREATE TABLE basket (
-            account INTEGER NOT NULL, id TEXT NOT NULL, seller INTEGER NOT NULL,
-            terms BLOB NOT NULL, start INTEGER, end INTEGER, confirmed INTEGER NOT NULL,
-            UNIQUE (account, id)) STRICT
-        """
-
     func basket(of account: AccountID) async throws -> [BasketItem] {
         try await read("SELECT * FROM basket WHERE account = \(account) ORDER BY rowid") { row in
             guard

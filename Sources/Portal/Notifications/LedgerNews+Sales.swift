@@ -22,7 +22,7 @@ extension LedgerNews {
             var news: Self = to(
                 change.account, change.reason == .unspecified ? .deviceReinstated : .deviceSuspended
             )
-            news.page = "/devices/\(DeviceID(change.device))"
+            news.page = PortalURL(publicPage: "/devices/\(DeviceID(change.device))")
             return [news]
         default: return []
         }
@@ -42,7 +42,7 @@ extension LedgerNews {
 
     private func linking(_ kind: ProtoDocumentKind, _ number: UInt64) -> LedgerNews {
         var news: LedgerNews = self
-        news.page = kind.portalPath(LogIndex(number))
+        news.page = .document(kind, LogIndex(number))
         return news
     }
 }

@@ -23,7 +23,7 @@ struct LedgerNews: Equatable, Sendable {
     /// The key that was added or removed.
     var key: PublicKey?
     /// Replaces the kind's page.
-    var page: String?
+    var page: PortalURL?
 
     /// An account hears of its own actions only if they change access, or have a result that it
     /// did not choose.

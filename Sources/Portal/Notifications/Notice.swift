@@ -24,12 +24,12 @@ struct Notice: Equatable, Sendable {
     /// The latest ledger entry that contributed.
     var entry: LogIndex?
     /// Replaces the kind's page.
-    var page: String?
+    var page: PortalURL?
 
-    var path: String { page ?? kind.rule.path }
+    var path: PortalURL { page ?? kind.rule.path }
 
     /// A client's page opens only after switching to the client, which the list offers.
-    var outsidePath: String { client == nil ? path : NotificationsPage.path }
+    var outsidePath: PortalURL { client == nil ? path : .notifications }
 
     /// The same in every channel and attempt.
     var id: String {
@@ -54,7 +54,7 @@ struct Notice: Equatable, Sendable {
             "client": text(client), "amount": .string(String(amount)),
             "entry": entry.map { .unsigned($0.rawValue) } ?? .null,
             "time": .string(time.description), "text": .string(title.description),
-            "url": .string(address + outsidePath),
+            "url": .string(address + outsidePath.text),
         ]
     }
 }

@@ -4,7 +4,7 @@ import Primitives
 
 extension NoticeKind {
     /// A headline without a full stop, which is also the subject of a mail.
-    func sentence(amount: UInt64, name: Phrase) -> Phrase {
+    func sentence(amount: UInt64, name: Phrase = Phrase(verbatim: "")) -> Phrase {
         security(amount, name) ?? trading(amount, name) ?? readings(amount, name)
             ?? duties(amount, name) ?? business(amount, name) ?? Phrase(verbatim: rawValue)
     }
@@ -114,10 +114,19 @@ extension NoticeKind {
 
     private func duties(_ count: UInt64, _ name: Phrase) -> Phrase? {
         switch self {
-        case .reviewsWaiting: Attention.duty(.reviewsToDecide, count)?.title
-        case .attestationsWaiting: Attention.duty(.verificationsToAttest, count)?.title
-        case .registryRequestsWaiting: Attention.duty(.registryRequests, count)?.title
-        case .accountPending: Attention.duty(.pendingAccounts, count)?.title
+        case .reviewsWaiting:
+            Phrase(
+                "{count} submission is awaiting your review",
+                plural: "{count} submissions are awaiting your review", count: count)
+        case .attestationsWaiting:
+            Phrase(
+                "{count} submission is awaiting your attestation",
+                plural: "{count} submissions are awaiting your attestation", count: count)
+        case .registryRequestsWaiting: Phrase("The registry has requests to answer")
+        case .accountPending:
+            Phrase(
+                "{count} account is waiting for approval",
+                plural: "{count} accounts are waiting for approval", count: count)
         case .applicationReceived:
             Phrase(
                 "{count} person has applied for an account",

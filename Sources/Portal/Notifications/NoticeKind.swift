@@ -1,6 +1,5 @@
 import Ledger
 import Localization
-import Markup
 
 /// The kinds of notices. Their names are stored, and sent to webhooks.
 enum NoticeKind: String, CaseIterable, Sendable {
@@ -43,66 +42,70 @@ enum NoticeKind: String, CaseIterable, Sendable {
         /// A user needs one of these.
         let roles: KeyRoles
         let pace: Pace
-        let path: String
+        let path: PortalURL
 
-        init(_ topic: NoticeTopic, _ roles: KeyRoles, _ pace: Pace, _ path: String) {
-            (self.topic, self.roles, self.pace, self.path) = (topic, roles, pace, path)
+        init(_ topic: NoticeTopic, _ roles: KeyRoles, _ pace: Pace, _ path: PortalURL) {
+            self.topic = topic
+            self.roles = roles
+            self.pace = pace
+            self.path = path
         }
     }
 
     var rule: Rule {
         switch self {
-        case .accessGranted, .accessEnded: Rule(.security, .admin, .single, PeopleModel.path)
-        case .accountRecovered, .accountSuspended: Rule(.security, .all, .single, HelpView.path)
-        case .accountApproved: Rule(.security, .all, .single, "/my")
+        case .accessGranted, .accessEnded: Rule(.security, .admin, .single, .people)
+        case .accountRecovered, .accountSuspended: Rule(.security, .all, .single, .help)
+        case .accountApproved: Rule(.security, .all, .single, .overview)
         case .passwordChanged, .codesTurnedOn, .codesTurnedOff:
-            Rule(.security, .all, .single, SettingsModel.path)
-        case .recoveryPending, .recoveryChanged: Rule(.security, .admin, .single, KeysPage.path)
+            Rule(.security, .all, .single, .settings)
+        case .recoveryPending, .recoveryChanged: Rule(.security, .admin, .single, .keys)
         case .pageWithdrawn, .deviceSuspended, .deviceReinstated:
-            Rule(.security, [.admin, .devices], .single, ProjectsPage.path)
+            Rule(.security, [.admin, .devices], .single, .projects)
         case .requestReceived, .saleMessage, .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
             .paymentDue, .paymentOverdue, .invoiceDue:
-            Rule(.trading, .trading, .single, SalesPage.path)
+            Rule(.trading, .trading, .single, .sales)
         case .papersReceived, .papersApproved, .approvalRevoked:
-            Rule(.administration, [.devices, .attesting], .single, "/my/papers")
-        case .caseMessage: Rule(.administration, .admin, .single, "/my/cases")
-        case .reportReceived: Rule(.administration, .admin, .summed, "/my/cases")
-        case .webhookAdded: Rule(.security, .admin, .single, WebhooksPage.path)
+            Rule(.administration, [.devices, .attesting], .single, .papers)
+        case .caseMessage: Rule(.administration, .admin, .single, .cases)
+        case .reportReceived: Rule(.administration, .admin, .summed, .cases)
+        case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
         case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
-            Rule(.security, .trading, .summed, "/my/certificates")
+            Rule(.security, .trading, .summed, .certificates)
         case .certificatesReceived, .registryIssued, .registryRefused:
-            Rule(.trading, .trading, .summed, "/my/certificates")
-        case .registryDeadline: Rule(.trading, .trading, .single, RegistryCertificatesPage.path)
-        case .certificatesSold, .unitsReceived: Rule(.trading, .trading, .summed, "/my/market")
-        case .orderDone, .orderFailed: Rule(.trading, .trading, .single, OrdersPage.path)
+            Rule(.trading, .trading, .summed, .certificates)
+        case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)
+        case .certificatesSold, .unitsReceived: Rule(.trading, .trading, .summed, .market)
+        case .orderDone, .orderFailed: Rule(.trading, .trading, .single, .orders)
         case .reservationRequested, .reservationAccepted, .reservationDeclined, .reservationChanged:
-            Rule(.trading, .trading, .summed, "/my/reservations")
+            Rule(.trading, .trading, .summed, .reservations)
         case .importDone, .importRefusedRows, .importStopped, .sourceFailed:
-            Rule(.readings, [.devices, .metering], .single, "/my")
+            Rule(.readings, [.devices, .metering], .single, .overview)
         case .sourceStopped, .sourceReset, .sourceUnknownDevices, .sourceNewSites, .sourceSilent,
             .sourceRefused, .sourceDiffers:
-            Rule(.readings, [.admin, .devices, .metering], .single, SourcesPage.path)
+            Rule(.readings, [.admin, .devices, .metering], .single, .sources)
         case .readingsHeld, .readingsReleased, .readingsRejected:
-            Rule(.readings, .metering, .summed, "/my/reviews")
+            Rule(.readings, .metering, .summed, .reviews)
         case .readingsAttested, .attestationRevoked:
-            Rule(.readings, .metering, .summed, "/my/market")
-        case .issued: Rule(.issuance, [.metering, .trading], .daily, "/my/certificates")
-        case .issuedToClients: Rule(.issuance, [.metering, .trading], .daily, "/my/clients")
-        case .reviewsWaiting: Rule(.oversight, .attesting, .single, "/my/reviews")
-        case .attestationsWaiting: Rule(.oversight, .attesting, .single, "/my/attestations")
-        case .registryRequestsWaiting: Rule(.oversight, .attesting, .single, "/my/registry")
-        case .applicationReceived: Rule(.administration, .admin, .summed, "/my/clients")
-        case .applicationAccepted, .applicationDeclined: Rule(.administration, .all, .single, "/my")
-        case .accountPending: Rule(.administration, .admin, .summed, NetworkModel.path)
-        case .tokenExpiring: Rule(.administration, .admin, .single, PeopleModel.path)
-        case .webhookStopped: Rule(.administration, .admin, .single, WebhooksPage.path)
+            Rule(.readings, .metering, .summed, .market)
+        case .issued: Rule(.issuance, [.metering, .trading], .daily, .certificates)
+        case .issuedToClients: Rule(.issuance, [.metering, .trading], .daily, .clients)
+        case .reviewsWaiting: Rule(.oversight, .attesting, .single, .reviews)
+        case .attestationsWaiting: Rule(.oversight, .attesting, .single, .attestations)
+        case .registryRequestsWaiting: Rule(.oversight, .attesting, .single, .registry)
+        case .applicationReceived: Rule(.administration, .admin, .summed, .clients)
+        case .applicationAccepted, .applicationDeclined:
+            Rule(.administration, .all, .single, .overview)
+        case .accountPending: Rule(.administration, .admin, .summed, .network)
+        case .tokenExpiring: Rule(.administration, .admin, .single, .people)
+        case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
         case .authorityChangeProposed, .networkStalled, .networkResumed:
-            Rule(.administration, .admin, .single, NetworkModel.path)
+            Rule(.administration, .admin, .single, .network)
         }
     }
 
     /// Whether it concerns one user's login, and so stays out of the account's webhooks.
-    var isAboutLogin: Bool { rule.path == SettingsModel.path }
+    var isAboutLogin: Bool { rule.path == .settings }
 
     /// Whether users hear of it although the same entry has ended their access.
     var endsAccess: Bool { self == .accessEnded || self == .accountRecovered }
@@ -134,17 +137,6 @@ enum NoticeTopic: String, CaseIterable, Sendable {
         case .issuance: Phrase("Issued certificates, once a day")
         case .oversight: Phrase("Work that awaits you, once a day")
         case .administration: Phrase("Applications, cases, papers, tokens and the network")
-        }
-    }
-
-    var icon: Icon {
-        switch self {
-        case .security: .people
-        case .trading: .transfer
-        case .readings: .chart
-        case .issuance: .sun
-        case .oversight: .scales
-        case .administration: .sliders
         }
     }
 }

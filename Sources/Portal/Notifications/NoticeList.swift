@@ -12,7 +12,7 @@ struct NoticeList: Sendable {
         let days: UInt64 = PortalStore.noticeSeconds / Timestamp.secondsPerDay
         let empty: HTML = .note(tr("Nothing yet. Transfers, requests and decisions appear here."))
         return PortalPage(
-            Phrase("Notifications"), menu: NotificationsPage.path, actions: actions,
+            Phrase("Notifications"), menu: .notifications, actions: actions,
             body: .card(
                 tr("The last {days} days", ["days": days]),
                 (notices.isEmpty ? empty : feed) + links.html))
@@ -22,7 +22,7 @@ struct NoticeList: Sendable {
         guard !notices.isEmpty else { return .empty }
         return .card(
             tr("Since your last visit"),
-            actions: .link(NotificationsPage.path, tr("All notifications")), feed)
+            actions: .link(.notifications, tr("All notifications")), feed)
     }
 
     private var feed: HTML {
@@ -32,11 +32,25 @@ struct NoticeList: Sendable {
                 var action: HTML = .linkButton(notice.path, tr("View"))
                 if let client = notice.client, client != current {
                     action = .button(
-                        tr("View"), "/my/act", ["account": "\(client)", "to": notice.path])
+                        tr("View"), .switchAccount,
+                        ["account": "\(client)", "to": notice.path.text])
                 }
                 return .task(
                     isBad ? .warning : notice.kind.rule.topic.icon, isBad ? .bad : .neutral,
                     HTML(notice.title), .ago(notice.time), action: action)
             })
+    }
+}
+
+extension NoticeTopic {
+    fileprivate var icon: Icon {
+        switch self {
+        case .security: .people
+        case .trading: .transfer
+        case .readings: .chart
+        case .issuance: .sun
+        case .oversight: .scales
+        case .administration: .sliders
+        }
     }
 }

@@ -27,22 +27,6 @@ extension PortalStore {
     static let noticePauseSeconds: UInt64 = 600
     static let noticeSeconds: UInt64 = 90 * Timestamp.secondsPerDay
 
-    /// `party` and `client` are 0 if there is none, since a unique index ignores NULL.
-    static let noticeTables: [String] = [
-        """
-        CREATE TABLE notice (
-            id INTEGER PRIMARY KEY AUTOINCREMENT, account INTEGER NOT NULL, kind TEXT NOT NULL,
-            party INTEGER NOT NULL, client INTEGER NOT NULL, source TEXT NOT NULL,
-            time INTEGER NOT NULL, amount INTEGER NOT NULL, name BLOB, client_name TEXT NOT NULL,
-            user BLOB, entry INTEGER, page TEXT, due INTEGER NOT NULL, sent INTEGER NOT NULL,
-            UNIQUE (source, account, kind, party, client)) STRICT
-        """,
-        "CREATE INDEX notice_by_account ON notice (account)",
-        "CREATE INDEX notice_by_subject ON notice (account, kind, party, client)",
-        "CREATE INDEX notice_by_due ON notice (sent, due)",
-        "CREATE TABLE notice_position (id INTEGER PRIMARY KEY, entry INTEGER NOT NULL) STRICT",
-    ]
-
     func nextNoticeEntry() async throws -> UInt64? {
         try await read("SELECT entry FROM notice_position") { $0.unsigned("entry") }.first
     }
@@ -87,7 +71,7 @@ extension PortalStore {
                     \(notice.kind.rawValue), \(party), \(client), \(notice.source), \(time),
                     \(Int64(clamping: amount)), \(try notice.name.map(JSONEncoder().encode)),
                     \(notice.clientName), \(notice.user.map { Data($0.bytes) }),
-                    \(notice.entry?.rawValue), \(notice.page), \(due), 0)
+                    \(notice.entry?.rawValue), \(notice.page?.text), \(due), 0)
                 """)
     }
 
@@ -172,7 +156,8 @@ extension PortalStore {
                 name: try name.map { try JSONDecoder().decode(Phrase.self, from: $0) },
                 client: account("client"), clientName: row["client_name"],
                 user: (row["user"] as Data?).flatMap { PublicKey(bytes: $0) },
-                entry: (row["entry"] as UInt64?).map { LogIndex($0) }, page: row["page"])
+                entry: (row["entry"] as UInt64?).map { LogIndex($0) },
+                page: (row["page"] as String?).map(PortalURL.init(known:)))
             return StoredNotice(row: row["id"], notice: notice)
         }
     }

@@ -27,7 +27,7 @@ extension Reminders {
             Notice(
                 kind: isOverdue ? .paymentOverdue : .paymentDue, account: $0,
                 source: sale.entry.urlText, time: now,
-                amount: sale.kilowattHours, page: ProtoDocumentKind.request.portalPath(sale.request)
+                amount: sale.kilowattHours, page: .sale(sale.request)
             )
         }
     }
@@ -75,7 +75,7 @@ extension Reminders {
                 notices.append(
                     Notice(
                         kind: .invoiceDue, account: owner, source: month.text, time: now,
-                        page: SalesPage.path + "?stage=agreed"))
+                        page: .sales.with("stage", "agreed")))
                 break
             }
         }

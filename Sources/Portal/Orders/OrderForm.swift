@@ -39,9 +39,9 @@ enum OrderForm {
                 isRequired: false),
         ]
         return .form(
-            "/my/orders/review", tr("Preview the order"), isQuestion: true,
+            .orderReview, tr("Preview the order"), isQuestion: true,
             isPrimary: kind == .redeem,
-            PortalRoutes.number + .hidden("deed", kind.rawValue)
+            HTML.formNumber + .hidden("deed", kind.rawValue)
                 + state.html(amount + fields, of: kind.rawValue)
                 + CertificateForm.origin(state, of: kind.rawValue))
     }

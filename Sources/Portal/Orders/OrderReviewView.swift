@@ -37,7 +37,7 @@ struct OrderReviewView {
             <p class="lead">\(order.summary(names))</p>\(HTML.facts(facts))
             <p>\(remarks.joined(by: " "))</p>
             """, values, sending: fields.map { .hidden($0, $0 == "to" ? recipient : values[$0]) },
-            to: OrdersPage.path, tr("Yes, do it each month"), place: CertificatesPage.path,
-            back: values.address(OrdersPage.path, fields))
+            to: .orders, tr("Yes, do it each month"), place: .certificates,
+            back: values.address(.orders, fields))
     }
 }

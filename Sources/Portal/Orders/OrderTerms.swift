@@ -24,6 +24,9 @@ enum OrderTerms: Equatable, Sendable {
 extension OrderTerms: Codable {
     /// The stored form, unchanged since 0.6.0, which stored a form's fields as they were typed.
     private struct Stored: Codable {
+        static let redeem: String = "use"
+        static let transfer: String = "transfer"
+
         var deed: String?
         var share: String?
         var most: String?
@@ -49,7 +52,7 @@ extension OrderTerms: Codable {
             return
         }
         var destination = MonthlyOrder.Destination.transfer(Recipient(stored.to ?? ""))
-        if stored.deed == CertificateForm.redeem.rawValue {
+        if stored.deed == Stored.redeem {
             guard let country = stored.location.flatMap(Country.named) else {
                 throw CocoaError(.coderReadCorrupt)
             }
@@ -79,10 +82,10 @@ extension OrderTerms: Codable {
             switch order.destination {
             case .redeem(let claim):
                 stored = Stored(
-                    deed: CertificateForm.redeem.rawValue, beneficiary: claim.beneficiary,
+                    deed: Stored.redeem, beneficiary: claim.beneficiary,
                     location: claim.location.description, purpose: claim.purpose)
             case .transfer(let recipient):
-                stored = Stored(deed: CertificateForm.transfer.rawValue, to: recipient.text)
+                stored = Stored(deed: Stored.transfer, to: recipient.text)
             }
             stored.share = "\(order.percent)"
             stored.most = order.maximum.map { "\($0)" }

@@ -6,14 +6,11 @@ import Workflows
 
 /// Handles the creation and the end of monthly orders.
 struct OrdersPage: VisitorPage {
-    static let path = "/my/orders"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState = FormState()) async throws -> PortalAnswer {
-        let orders = try await routes.store.orders(of: visitor.account)
-        let names = try await routes.client.names(of: orders.compactMap(\.terms.recipient))
+        let orders = try await store.orders(of: visitor.account)
+        let names = try await client.names(of: orders.compactMap(\.terms.recipient))
         let model = OrdersModel(orders: orders, names: names)
         return .page(OrdersView(model: model, mayChange: visitor.mayChangeOrders, form: form).page)
     }
@@ -22,9 +19,9 @@ struct OrdersPage: VisitorPage {
         try await withOrder(values) { order in
             try await OrderReviewView(
                 order: order,
-                names: routes.client.names(of: [OrderTerms.move(order)].compactMap(\.recipient)),
+                names: client.names(of: [OrderTerms.move(order)].compactMap(\.recipient)),
                 kilowattHours: order.amount(of: trading.lots(for: order)),
-                hasOlderOrders: !routes.store.orders(of: visitor.account).isEmpty, values: values
+                hasOlderOrders: !store.orders(of: visitor.account).isEmpty, values: values
             ).answer
         }
     }
@@ -32,8 +29,8 @@ struct OrdersPage: VisitorPage {
     func change(_ values: FormValues) async throws -> PortalAnswer {
         if let key = PublicKey(hex: values["end"]) { return try await end(key) }
         return try await withOrder(values) { order in
-            let notice = try await routes.once(values) {
-                let isPending = try await Orders(routes.context).add(
+            let notice = try await once(values) {
+                let isPending = try await Orders(context).add(
                     .move(order), for: visitor.account, by: ownSigner)
                 return .done(
                     isPending
@@ -56,11 +53,11 @@ struct OrdersPage: VisitorPage {
     }
 
     private func end(_ key: PublicKey) async throws -> PortalAnswer {
-        let orders = try await routes.store.orders(of: visitor.account)
+        let orders = try await store.orders(of: visitor.account)
         guard visitor.mayChangeOrders, let order = orders.first(where: { $0.publicKey == key })
         else { return try await page() }
         let result = try await submit(FormValues()) {
-            try await Orders(routes.context).end(order, by: ownSigner)
+            try await Orders(context).end(order, by: ownSigner)
             return tr("The order has ended.")
         }
         return try await page(result)

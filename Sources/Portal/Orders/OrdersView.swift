@@ -23,7 +23,7 @@ struct OrdersView {
             tr("Only an administrator, or a delegate who may trade, can create and end orders."),
             .neutral)
         return PortalPage(
-            Phrase("Monthly orders"), menu: CertificatesPage.path,
+            Phrase("Monthly orders"), menu: .certificates,
             subtitle: tr("An order runs on the fifth of each month, until you end it."),
             hasProblems: form.hasProblems,
             body: form.notice + list + (mayChange ? OrderForm.html(form) : readOnly))
@@ -35,7 +35,7 @@ struct OrdersView {
             [
                 summary(order.terms), .day(Timestamp(order.next)), result(order.result),
                 .button(
-                    tr("End this order"), OrdersPage.path, ["end": order.publicKey.hex],
+                    tr("End this order"), .orders, ["end": order.publicKey.hex],
                     isGrave: true),
             ]
         }
@@ -55,7 +55,7 @@ struct OrdersView {
             return tr(
                 "Request certificates of programme {programme} for <a>reservation {number}</a>.",
                 ["programme": String(programme), "number": String(reservation)],
-                link: "\(ReservationsPage.path)/\(reservation)") + .small(HTML(frequency.schedule))
+                link: .reservation(LogIndex(reservation))) + .small(HTML(frequency.schedule))
         }
     }
 

@@ -11,13 +11,6 @@ struct DueOrders: Hashable, Sendable {
 }
 
 extension PortalStore {
-    static let orderTable = """
-        CREATE TABLE standing_order (
-            id INTEGER PRIMARY KEY, account INTEGER NOT NULL, public_key BLOB NOT NULL UNIQUE,
-            seed BLOB NOT NULL, terms TEXT NOT NULL, login TEXT NOT NULL, next INTEGER NOT NULL,
-            note TEXT NOT NULL) STRICT
-        """
-
     func add(_ terms: OrderTerms, _ key: PersonKey, next: UInt64) async throws {
         let terms = String(decoding: try JSONEncoder().encode(terms), as: UTF8.self)
         try await queue.write { db in

@@ -33,7 +33,7 @@ enum FormResult: OperationResult {
 struct ReceiptResult: OperationResult {
     let entry: LogIndex
 
-    func storedWords(request: String) -> [String] { ["/my/receipts/\(entry.rawValue)", request] }
+    func storedWords(request: String) -> [String] { [PortalURL.receipt(entry).text, request] }
 
     static func decode(_ words: [String]) -> (result: ReceiptResult, request: String?)? {
         guard let number = words.first?.numberAtEndOfPath else { return nil }

@@ -5,19 +5,6 @@ import Primitives
 
 /// The transactions and results of ``Outbox``.
 extension PortalStore {
-    static let outboxTables = [
-        // A row that was found on the ledger has a scope, and neither an operation nor bytes.
-        """
-        CREATE TABLE outbox (
-            id BLOB NOT NULL UNIQUE, operation BLOB, request TEXT NOT NULL, scope TEXT,
-            nonce INTEGER NOT NULL, bytes BLOB, is_final INTEGER NOT NULL,
-            expires INTEGER NOT NULL) STRICT
-        """,
-        "CREATE INDEX outbox_by_operation ON outbox (operation)",
-        "CREATE INDEX outbox_by_nonce ON outbox (scope, is_final, nonce)",
-        "CREATE INDEX outbox_by_label ON outbox (scope, nonce & 4294967295)",
-    ]
-
     /// One transaction that was signed for an operation.
     struct Attempt: Sendable {
         let id: Digest

@@ -19,7 +19,7 @@ extension Attention {
                 Phrase(
                     "{count} sale is waiting for you.",
                     plural: "{count} sales are waiting for you.", count: count),
-                Phrase("View sales"), to: "\(SalesPage.path)?stage=\(stage)")
+                Phrase("View sales"), to: .sales.with("stage", "\(stage)"))
         }
     }
 
@@ -27,21 +27,21 @@ extension Attention {
         Attention(
             .scales, .waiting, Phrase("Device papers are awaiting your review"),
             Phrase("{count} document", plural: "{count} documents", count: count),
-            Phrase("Device papers"), to: "/my/papers")
+            Phrase("Device papers"), to: .papers)
     }
 
     static let reports: Attention = Attention(
         .warning, .waiting, Phrase("Somebody has reported a problem"),
         Phrase("Forward the report, or delete it."),
-        Phrase("Cases"), to: "/my/cases")
+        Phrase("Cases"), to: .cases)
 
     static let unsentRequests: Attention = Attention(
         .tag, .waiting, Phrase("Some requests are not sent yet"),
         Phrase("They are still in your basket."),
-        Phrase("Your basket"), to: BasketPage.path)
+        Phrase("Your basket"), to: .basket)
 
     static let pendingRecovery: Attention = Attention(
         .warning, .waiting, Phrase("A new recovery sheet is pending"),
         Phrase("Cancel it unless you know who has it: it can take the account over."),
-        Phrase("Keys and recovery"), to: KeysPage.path)
+        Phrase("Keys and recovery"), to: .keys)
 }

@@ -14,7 +14,7 @@ extension Attention {
                     "{count} submission needs a review before certificates are issued.",
                     plural: "{count} submissions need a review before certificates are issued.",
                     count: count),
-                Phrase("View reviews"), to: "/my/reviews?status=held")
+                Phrase("View reviews"), to: .reviews.with("status", "held"))
         case .releasedReviews:
             Attention(
                 .check, .good, Phrase("Readings were released"),
@@ -22,7 +22,7 @@ extension Attention {
                     "Certificates can now be issued for {count} submission.",
                     plural:
                         "Certificates can now be issued for {count} submissions.", count: count),
-                Phrase("Issue certificates"), to: "/my/reviews?status=released")
+                Phrase("Issue certificates"), to: .reviews.with("status", "released"))
         case .rejectedReviews:
             Attention(
                 .cross, .bad, Phrase("Readings were rejected"),
@@ -30,7 +30,7 @@ extension Attention {
                     "Correct {count} submission, and send the whole month again.",
                     plural: "Correct {count} submissions, and send the whole months again.",
                     count: count),
-                Phrase("View reviews"), to: "/my/reviews?status=freed")
+                Phrase("View reviews"), to: .reviews.with("status", "freed"))
         case .attestedVerifications:
             Attention(
                 .check, .good, Phrase("Your readings are attested"),
@@ -38,7 +38,7 @@ extension Attention {
                     "Certificates can now be issued for {count} submission.",
                     plural:
                         "Certificates can now be issued for {count} submissions.", count: count),
-                Phrase("Issue certificates"), to: "/my/market")
+                Phrase("Issue certificates"), to: .market)
         case .frozenVerifications:
             Attention(
                 .warning, .bad, Phrase("Certificates from your readings are frozen"),
@@ -46,14 +46,14 @@ extension Attention {
                     "{count} submission has lost an attestation and needs a new one.",
                     plural: "{count} submissions have lost an attestation and need a new one.",
                     count: count),
-                Phrase("View submissions"), to: "/my/market")
+                Phrase("View submissions"), to: .market)
         case .reservationsToAnswer:
             Attention(
                 .inbox, .good, Phrase("A buyer asks for your devices’ energy"),
                 Phrase(
                     "{count} reservation is waiting for your reply.",
                     plural: "{count} reservations are waiting for your reply.", count: count),
-                Phrase("Review requests"), to: "/my/reservations")
+                Phrase("Review requests"), to: .reservations)
         default: sales(kind, count)
         }
     }
@@ -65,42 +65,36 @@ extension Attention {
         case .reviewsToDecide:
             Attention(
                 .scales, .waiting,
-                Phrase(
-                    "{count} submission is awaiting your review",
-                    plural: "{count} submissions are awaiting your review", count: count),
+                NoticeKind.reviewsWaiting.sentence(amount: count),
                 Phrase("No certificates are issued until a reviewer releases the readings."),
-                Phrase("Review readings"), to: "/my/reviews")
+                Phrase("Review readings"), to: .reviews)
         case .verificationsToAttest:
             Attention(
                 .check, .waiting,
-                Phrase(
-                    "{count} submission is awaiting your attestation",
-                    plural: "{count} submissions are awaiting your attestation", count: count),
+                NoticeKind.attestationsWaiting.sentence(amount: count),
                 Phrase("Compare the readings with your own records."),
-                Phrase("Compare readings"), to: "/my/attestations")
+                Phrase("Compare readings"), to: .attestations)
         case .registryRequests:
             Attention(
-                .inbox, .waiting, Phrase("The registry has requests to answer"),
+                .inbox, .waiting, NoticeKind.registryRequestsWaiting.sentence(amount: count),
                 Phrase(
                     "The energy of {count} request is locked until you answer.",
                     plural: "The energy of {count} requests is locked until you answer.",
                     count: count),
-                Phrase("Review requests"), to: "/my/registry")
+                Phrase("Review requests"), to: .registry)
         case .certificatesToRetire:
             Attention(
                 .document, .waiting, Phrase("Certificates were redeemed or withdrawn here"),
                 Phrase(
                     "Retire {count} certificate at the registry too.",
                     plural: "Retire {count} certificates at the registry too.", count: count),
-                Phrase("View certificates"), to: "/my/registry")
+                Phrase("View certificates"), to: .registry)
         case .pendingAccounts:
             Attention(
                 .people, .waiting,
-                Phrase(
-                    "{count} account is waiting for approval",
-                    plural: "{count} accounts are waiting for approval", count: count),
+                NoticeKind.accountPending.sentence(amount: count),
                 Phrase("An account can do nothing until the initiative approves it."),
-                Phrase("Review accounts"), to: "/my/network")
+                Phrase("Review accounts"), to: .network)
         default: nil
         }
     }

@@ -10,11 +10,11 @@ struct Attention: Sendable {
     let tone: Tone
     let title: Phrase
     let detail: Phrase
-    let action: (label: Phrase, path: String)
+    let action: (label: Phrase, path: PortalURL)
 
     init(
         _ icon: Icon, _ tone: Tone, _ title: Phrase, _ detail: Phrase, _ label: Phrase,
-        to path: String
+        to path: PortalURL
     ) {
         (self.icon, self.tone, self.title, self.detail) = (icon, tone, title, detail)
         action = (label, path)
@@ -27,10 +27,10 @@ struct Attention: Sendable {
             return .task(
                 icon, tone, HTML(title), HTML(detail), action: .linkButton(action.path, label))
         }
-        let fields = HTML.hidden("account", "\(client.id)") + .hidden("to", action.path)
+        let fields = HTML.hidden("account", "\(client.id)") + .hidden("to", action.path.text)
         return .task(
             icon, tone, "\(user: client.name) · \(title)", HTML(detail),
-            action: .form("/my/act", label, isPrimary: false, fields))
+            action: .form(.switchAccount, label, isPrimary: false, fields))
     }
 
     /// The entries about an account's own status, uploads, readings and certificates.
@@ -50,12 +50,12 @@ struct Attention: Sendable {
             Attention(
                 .clock, .waiting, Phrase("This account is not approved yet"),
                 Phrase("The initiative has to approve this account before it can do anything."),
-                Phrase("Get help"), to: "/my/help#contact")
+                Phrase("Get help"), to: .help.at("contact"))
         case .suspended:
             Attention(
                 .cross, .bad, Phrase("The initiative has suspended this account"),
                 Phrase("It can do nothing until the suspension is lifted. Ask the initiative why."),
-                Phrase("Get help"), to: "/my/help#contact")
+                Phrase("Get help"), to: .help.at("contact"))
         default: nil
         }
     }
@@ -66,13 +66,13 @@ struct Attention: Sendable {
         let failure = Attention(
             .plug, .bad, Phrase("Readings from {source} could not be fetched", ["source": name]),
             Phrase("The portal keeps trying. If this persists, tell its operator."),
-            Phrase("Get help"), to: "/my/help#contact")
+            Phrase("Get help"), to: .help.at("contact"))
         let refusals = source.jobWithRefusals.map {
             Attention(
                 .warning, .waiting,
                 Phrase("Some readings from {source} were refused", ["source": name]),
                 Phrase("No certificates are issued for them until they are corrected."),
-                Phrase("Fix rows"), to: "/my/jobs/\($0)")
+                Phrase("Fix rows"), to: .job($0))
         }
         return [source.hasFailed ? failure : nil, refusals]
     }
@@ -108,13 +108,13 @@ struct Attention: Sendable {
             Attention(
                 .warning, .bad, title,
                 Phrase("These certificates cannot be sold, transferred or redeemed."),
-                Phrase("View certificates"), to: "/my/certificates")
+                Phrase("View certificates"), to: .certificates)
         }
         func redeemed(_ title: Phrase) -> Attention {
             Attention(
                 .warning, .bad, title,
                 Phrase("The affected statements carry a warning. Check them before you report."),
-                Phrase("View statements"), to: "/my/statements")
+                Phrase("View statements"), to: .statements)
         }
         return switch state {
         case .frozen: held(Phrase("{amount} kWh are frozen", ["amount": amount]))

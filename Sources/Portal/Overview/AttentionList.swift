@@ -28,7 +28,7 @@ struct AttentionList {
                     "{count} more item concerns your clients",
                     plural: "{count} more items concern your clients", count: rest),
                 Phrase("Open a client to see all of its items."), Phrase("View clients"),
-                to: "/my/clients?status=attention")
+                to: .clients.with("status", "attention"))
             entries.append((more, nil))
         }
         guard !entries.isEmpty else { return .empty }
@@ -43,18 +43,18 @@ struct AttentionList {
         let sheet = Attention(
             .document, .waiting, Phrase("Your recovery sheet is not printed yet"),
             Phrase("It lets you in when all passwords are lost."),
-            Phrase("Print the recovery sheet"), to: "/my/sheet")
+            Phrase("Print the recovery sheet"), to: .recoverySheet)
         let applications = Attention(
             .people, .good,
             Phrase(
                 "{count} person has applied for an account",
                 plural: "{count} people have applied for an account", count: model.applications),
             Phrase("Applicants cannot start until you admit them."), Phrase("Review applications"),
-            to: "/my/clients")
+            to: .clients)
         let address: Attention? = model.unconfirmedAddress.map {
             Attention(
                 .bell, .neutral, Phrase("Confirm your email address"), EmailView.pending($0),
-                Phrase("Email settings"), to: EmailPage.path)
+                Phrase("Email settings"), to: .email)
         }
         return model.reminders + (model.hasUnprintedSheet ? [sheet] : [])
             + (model.applications > 0 ? [applications] : []) + (address.map { [$0] } ?? [])
@@ -80,7 +80,7 @@ struct AttentionList {
         return [
             Attention(
                 .clock, .waiting, title, Phrase(sentences: sentences), Phrase("View devices"),
-                to: "/my/devices?status=silent")
+                to: .devices.with("status", "silent"))
         ]
     }
 
@@ -90,12 +90,12 @@ struct AttentionList {
                 order.hasFailed ? .cross : .transfer, order.hasFailed ? .bad : .neutral,
                 order.hasFailed
                     ? Phrase("A standing order has failed") : Phrase("A standing order has run"),
-                order.note, Phrase("View orders"), to: "/my/orders")
+                order.note, Phrase("View orders"), to: .orders)
         }
         let reservations = model.endedReservations.map { entry, state in
             Attention(
                 .inbox, .neutral, Phrase("Your reservation delivers no more energy"), state,
-                Phrase("View reservation"), to: "/my/reservations/\(entry.rawValue)")
+                Phrase("View reservation"), to: .reservation(entry))
         }
         return orders + reservations
     }

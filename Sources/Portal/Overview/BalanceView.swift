@@ -22,7 +22,7 @@ struct BalanceView {
             note: withClients ? tr("All vintages, with clients") : tr("All vintages"),
             .meter(states.map { (totals.held($0), $0.tone) })
                 + .amounts(rows, total: (tr("Total"), "\(grouped: sum) kWh"))
-                + "<p>\(HTML.link("/my/certificates", tr("View certificates")))</p>\n")
+                + "<p>\(HTML.link(.certificates, tr("View certificates")))</p>\n")
     }
 
     /// Empty without certificates.

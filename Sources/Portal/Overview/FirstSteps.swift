@@ -9,9 +9,9 @@ struct FirstSteps {
     let hasDevices: Bool
 
     var card: HTML {
-        let invite = tr("<a>Invite your colleagues</a>.", link: "/my/people")
+        let invite = tr("<a>Invite your colleagues</a>.", link: .people)
         let clients = tr(
-            "<a>Register your clients</a>, if you act for others.", link: "/my/clients")
+            "<a>Register your clients</a>, if you act for others.", link: .clients)
         let steps =
             switch account.kind {
             case .buyer, .intermediary: buying
@@ -30,14 +30,14 @@ struct FirstSteps {
                 ? tr("Your devices are registered.")
                 : tr(
                     "<a>Register your solar devices</a>, one by one or from a table.",
-                    link: "/my/devices"),
+                    link: .devices),
             tr(
                 "<a>Upload their readings</a> as your logger or spreadsheet saves them.",
-                link: "/my/readings"),
+                link: .readings),
             tr(
                 "Each kWh is issued as a certificate, which you can <a>transfer or redeem</a>.",
-                link: "/my/certificates"),
-            tr("To sell them, <a>publish a project page</a>.", link: ProjectsPage.path),
+                link: .certificates),
+            tr("To sell them, <a>publish a project page</a>.", link: .projects),
         ]
     }
 
@@ -45,36 +45,36 @@ struct FirstSteps {
         [
             tr(
                 "Buy certificates on the <a>market</a>, or give a seller your number, {account}.",
-                ["account": account.id.description], link: "/my/market"),
+                ["account": account.id.description], link: .market),
             tr(
                 "<a>Redeem them</a> for your electricity when your report is due.",
-                link: "/my/certificates"),
+                link: .certificates),
             tr(
                 "Print the <a>statement</a>. Your auditor can check it without asking you or us.",
-                link: "/my/statements"),
+                link: .statements),
         ]
     }
 
     private var governing: [HTML] {
         [
-            tr("<a>Admit applicants</a>, or register accounts yourself.", link: "/my/clients"),
+            tr("<a>Admit applicants</a>, or register accounts yourself.", link: .clients),
             tr(
                 "<a>Set each country’s yield</a>, which limits what a device there may report.",
-                link: "/my/network"),
+                link: .network),
         ]
     }
 
     private var answering: [HTML] {
         [
             tr("Ask the initiative to name your account as the registrar of its programmes."),
-            tr("<a>Answer requests</a> for registry certificates.", link: "/my/registry"),
+            tr("<a>Answer requests</a> for registry certificates.", link: .registry),
         ]
     }
 
     private var checking: [HTML] {
         [
-            tr("<a>Review readings</a> that exceed the expected generation.", link: "/my/reviews"),
-            tr("<a>Attest readings</a> that match your own records.", link: "/my/attestations"),
+            tr("<a>Review readings</a> that exceed the expected generation.", link: .reviews),
+            tr("<a>Attest readings</a> that match your own records.", link: .attestations),
         ]
     }
 }

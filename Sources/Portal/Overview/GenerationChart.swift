@@ -36,7 +36,8 @@ struct GenerationChart {
             note: tr(
                 "{unit} per month in {year}. Expectation is based on capacity and local sunshine.",
                 ["unit": isLarge ? "MWh" : "kWh", "year": year]),
-            actions: otherYears + .link("/my/generation.csv?year=\(year)", tr("Download CSV")),
+            actions: otherYears
+                + .link(.generationFile.with("year", "\(year)"), tr("Download CSV")),
             BarChart(bars, places: isLarge ? 6 : 3, summary: summary).html + .chartLegend(legend))
     }
 
@@ -46,7 +47,9 @@ struct GenerationChart {
         let years =
             totals.vintages.filter { $0.issuedWattHours > 0 }.map(\.vintage) + (latest ?? [])
         return [years.last { $0 < totals.year }, years.first { $0 > totals.year }]
-            .compactMap { $0.map { HTML.link("/my?year=\($0)", HTML(String($0))) + " " } }
+            .compactMap {
+                $0.map { HTML.link(.overview.with("year", "\($0)"), HTML(String($0))) + " " }
+            }
             .joined(by: .empty)
     }
 

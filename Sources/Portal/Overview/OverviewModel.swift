@@ -43,50 +43,49 @@ struct OverviewModel: Sendable {
 struct OverviewPage: VisitorPage {
     private static let recentItems = 5
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ query: FormValues) async throws -> PortalAnswer {
-        var model = try await accounts(query, at: routes.context.clock.now)
+        var model = try await accounts(query, at: context.clock.now)
         model.hasUnprintedSheet = visitor.sheet != nil && !visitor.isClient
         if visitor.isAttestor { model.duties += [.verificationsToAttest, .attestationsGiven] }
         if visitor.isReviewer { model.duties += [.reviewsToDecide, .papersToReview] }
         if visitor.isRegistry { model.duties += [.registryRequests, .certificatesToRetire] }
         if visitor.isInitiative {
             model.duties += [.pendingAccounts]
-            let network = try await routes.client.get(.totals)
+            let network = try await client.get(.totals)
             model.network = .init(
                 certifiedWattHours: network.certifiedWattHours ?? network.issuedWattHours,
                 accounts: network.accounts, devices: network.devices)
         } else {
             model.endedReservations = try await endedReservations(at: model.now)
         }
-        if ClientsPage(routes, visitor).decidesApplications {
-            model.applications = try await routes.store.applications().count
+        if ClientsPage(visit: visit).decidesApplications {
+            model.applications = try await store.applications().count
         }
-        if CasesPage(routes, visitor).handlesReports, try await routes.store.reportCount() > 0 {
+        if CasesPage(visit: visit).handlesReports, try await store.reportCount() > 0 {
             model.reminders.append(.reports)
         }
         if isTrader,
-            try await routes.store.basket(of: visitor.account).contains(where: \.isConfirmed)
+            try await store.basket(of: visitor.account).contains(where: \.isConfirmed)
         {
             model.reminders.append(.unsentRequests)
         }
         let connections: [Connection] =
-            visitor.maySeeSources ? try await routes.store.connections(of: visitor.own) : []
+            visitor.maySeeSources ? try await store.connections(of: visitor.own) : []
         for connection in connections {
             model.reminders += Attention.items(
-                of: connection, try await routes.store.siteCounts(of: connection.id))
+                of: connection, try await store.siteCounts(of: connection.id))
         }
-        model.orders = try await routes.store.orders(of: visitor.account).compactMap { order in
+        model.orders = try await store.orders(of: visitor.account).compactMap { order in
             order.result.map { ($0.phrase, order.hasFailed) }
         }
         model.files = try await JobListModel(
             JobQuery(account: visitor.account, roles: visitor.roles), limit: Self.recentItems,
-            routes.store)
-        model.unconfirmedAddress = try await routes.unconfirmedAddress(of: visitor.key.publicKey)
-        model.news = try await NotificationsPage(routes, visitor).news()
-        model.activity = try await ActivityModel.recent(visitor, routes.store, routes.client)
+            store)
+        model.unconfirmedAddress = try await pages.unconfirmedAddress(of: visitor.key.publicKey)
+        model.news = try await NotificationsPage(visit: visit).news()
+        model.activity = try await ActivityModel.recent(visitor, store, client)
         return .page(OverviewView(model: model).page)
     }
 
@@ -96,20 +95,20 @@ struct OverviewPage: VisitorPage {
     }
 
     private func totals(_ query: FormValues) async throws -> AccountTotals {
-        var scope = FleetLoader(routes, visitor).scope
+        var scope = FleetLoader(visit: visit).scope
         scope.year = query.totalsYear
-        return try await routes.client.totals(scope)
+        return try await client.totals(scope)
     }
 
     private func accounts(_ query: FormValues, at now: Timestamp) async throws -> OverviewModel {
-        let (loader, totals) = (FleetLoader(routes, visitor), try await totals(query))
+        let (loader, totals) = (FleetLoader(visit: visit), try await totals(query))
         let clients = totals.clients == 0 ? [] : try await loader.managedClients(year: totals.year)
-        let account: V1.Account = try await routes.client.get(.account(visitor.account))
+        let account: V1.Account = try await client.get(.account(visitor.account))
         var own = FleetAccount(
             account, roles: visitor.roles,
             totals: totals)
         if !clients.isEmpty {
-            own.totals = try await routes.client.totals(TotalsQuery(own.id, year: totals.year))
+            own.totals = try await client.totals(TotalsQuery(own.id, year: totals.year))
         }
         let all = try await loader.withUploads([own] + clients, at: now)
         return OverviewModel(
@@ -120,19 +119,12 @@ struct OverviewPage: VisitorPage {
     private func endedReservations(
         at now: Timestamp
     ) async throws -> [(entry: LogIndex, state: Phrase)] {
-        let recent = try await routes.client.page(.reservations(buyer: visitor.account))
+        let recent = try await client.page(.reservations(buyer: visitor.account))
         return recent.items.compactMap { reservation in
             let value = ProtoReservationValue(reservation)
             let isEarly = now.rawValue <= value.terms.end + value.terms.lateSeconds
             return value.isOver(at: now) && isEarly
                 ? (reservation.entry, value.state(at: now)) : nil
         }
-    }
-}
-
-extension FormValues {
-    /// The year that a URL selects; nil for the latest year with readings.
-    var totalsYear: UInt32? {
-        UInt32(self["year"]).flatMap { (1_970...9_999).contains($0) ? $0 : nil }
     }
 }

@@ -28,7 +28,7 @@ struct OverviewView {
             model.activity.map { ActivityView(model: $0).card } ?? .empty,
         ]
         return PortalPage(
-            Phrase("Overview"), menu: "/my", subtitle: subtitle, actions: actions,
+            Phrase("Overview"), menu: .overview, subtitle: subtitle, actions: actions,
             body: "\(sections)")
     }
 
@@ -45,18 +45,18 @@ struct OverviewView {
 
     private var actions: HTML {
         let roles = model.account.roles ?? []
-        var buttons: [(path: String, label: HTML, icon: Icon)] = []
+        var buttons: [(path: PortalURL, label: HTML, icon: Icon)] = []
         if model.account.kind.mayOwnDevices {
             if roles.contains(.devices) {
-                buttons.append(("/my/devices#more", tr("Add devices"), .plus))
+                buttons.append((.devices.at("more"), tr("Add devices"), .plus))
             }
             if roles.contains(.metering), totals.devices.active > 0 {
-                buttons.append(("/my/readings", tr("Upload readings"), .upload))
+                buttons.append((.readings, tr("Upload readings"), .upload))
             }
         } else if roles.contains(.trading) {
-            if model.duties.isEmpty { buttons.append(("/my/market", tr("Buy certificates"), .tag)) }
+            if model.duties.isEmpty { buttons.append((.market, tr("Buy certificates"), .tag)) }
             if model.account.totals.held(.available) > 0 {
-                buttons.append(("/my/certificates", tr("Redeem certificates"), .check))
+                buttons.append((.certificates, tr("Redeem certificates"), .check))
             }
         }
         return buttons.map {

@@ -23,7 +23,7 @@ enum JSONTable {
                         most \(nameLimit) different names.
                         """))
         }
-        guard table.count <= Upload.byteLimit else {
+        guard table.count <= UploadFiles.byteLimit else {
             throw ImportProblem(Phrase(verbatim: "As a table the body is larger than 100 MB."))
         }
         try Data(table).write(to: file)

@@ -45,7 +45,7 @@ extension PartnerRequest {
 
     func claimFile() async throws -> Response {
         try await claims.find(parameter("id"), of: account(requiringAnyOf: .trading)).claim
-            .download(parameter("file")).response(for: nil, isSecure: false)
+            .download(parameter("file")).response()
     }
 }
 

@@ -49,8 +49,7 @@ extension PartnerRequest {
     func file() async throws -> Response {
         let file: DocumentFile = try await business(.all).file(
             Digest(hex: parameter("hash")), of: number)
-        return PortalAnswer.file(file.bytes, name: file.safeName).response(
-            for: nil, isSecure: false)
+        return Download(file.bytes, name: file.safeName).response()
     }
 
     func perform(_ procedure: Procedure) async throws -> ResultResponse {

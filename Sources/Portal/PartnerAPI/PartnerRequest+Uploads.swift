@@ -59,7 +59,7 @@ extension PartnerRequest {
     private func receive(to path: String, for account: AccountID) async throws -> [UInt8] {
         let handle = try UploadFiles.create(path)
         defer { try? handle.close() }
-        let limit = isJSON ? PartnerRequest.jsonLimit : Upload.byteLimit
+        let limit = isJSON ? PartnerRequest.jsonLimit : UploadFiles.byteLimit
         var size: Int = 0
         var hash: SHA256Hasher = SHA256Hasher()
         for try await buffer in http.body {

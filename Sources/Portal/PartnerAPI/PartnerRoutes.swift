@@ -97,10 +97,9 @@ struct PartnerRoutes: Sendable {
             let job = try await authenticate(request, parameters).job()
             guard
                 let bytes = try? KeyFile.readFile(
-                    jobs.files.refusals(job.id), limit: 2 * Upload.byteLimit)
+                    jobs.files.refusals(job.id), limit: 2 * UploadFiles.byteLimit)
             else { return missing }
-            return PortalAnswer.file(bytes, name: "refused-\(job.id).csv")
-                .response(for: nil, isSecure: false)
+            return Download(bytes, name: "refused-\(job.id).csv").response()
         } catch is PartnerProblem {
             return missing
         }

@@ -32,11 +32,4 @@ extension PortalStore {
             row.personKey.map { Token(id: id, key: $0, name: row["name"], ends: row["ends"]) }
         }.first
     }
-
-    static let tokenTable = """
-        CREATE TABLE token (
-            id BLOB PRIMARY KEY, account INTEGER NOT NULL, public_key BLOB NOT NULL UNIQUE,
-            seed BLOB NOT NULL, name TEXT NOT NULL, ends INTEGER, made INTEGER NOT NULL
-        ) STRICT, WITHOUT ROWID
-        """
 }

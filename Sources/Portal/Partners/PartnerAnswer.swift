@@ -67,7 +67,7 @@ package struct PartnerAnswer: Sendable {
         var size = 0
         for try await buffer in output {
             size += buffer.count
-            guard size <= Upload.byteLimit else {
+            guard size <= UploadFiles.byteLimit else {
                 throw ClientFailure.failed(
                     "the answer is larger than 100 MB: begin later, with --since")
             }

@@ -17,24 +17,6 @@ extension PartnerSource {
 }
 
 extension PortalStore {
-    static let sourceTable = """
-        CREATE TABLE partner_source (
-            name TEXT PRIMARY KEY, next INTEGER NOT NULL, since INTEGER NOT NULL,
-            note TEXT NOT NULL) STRICT, WITHOUT ROWID
-        """
-
-    /// Earlier versions had both facts only inside the note.
-    static let sourceResultColumns = [
-        "ALTER TABLE partner_source ADD COLUMN failed INTEGER NOT NULL DEFAULT 0",
-        "ALTER TABLE partner_source ADD COLUMN job INTEGER",
-        "UPDATE partner_source SET failed = note GLOB 'failed: *'",
-        """
-        UPDATE partner_source
-        SET job = CAST(substr(note, instr(note, ' /my/jobs/') + 10) AS INTEGER)
-        WHERE note GLOB '* and in the portal at /my/jobs/*'
-        """,
-    ]
-
     package func state(ofSource name: String) async throws -> PartnerSource.State {
         try await read("SELECT * FROM partner_source WHERE name = \(name)") { row in
             var state = PartnerSource.State()

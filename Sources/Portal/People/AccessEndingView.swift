@@ -37,14 +37,14 @@ struct AccessEndingView {
                     may have a copy, <a>use the sheet yourself</a>. That replaces it, and ends \
                     everybody else’s access.
                     """,
-                    link: "/my/recover"), .waiting)
+                    link: .recover), .waiting)
         }
         return PortalPage(
-            Phrase("End this access?"), menu: PeopleModel.path,
+            Phrase("End this access?"), menu: .people,
             body: .narrow(
                 .lead(lead), notes,
-                .form(PeopleModel.path, tr("Yes, end the access"), isGrave: true, fields),
-                .paragraph(.link(PeopleModel.path, tr("No, back")))))
+                .form(.people, tr("Yes, end the access"), isGrave: true, fields),
+                .paragraph(.link(.people, tr("No, back")))))
     }
 
     static func notice(alsoEnded others: [KeyHolder]) -> HTML {

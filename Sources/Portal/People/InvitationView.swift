@@ -11,12 +11,13 @@ struct InvitationView {
     var pending: String?
 
     var notice: HTML {
-        let path = "/my/join?code=\(code)"
+        let path: PortalURL = .join.with("code", code)
         let lead = tr(
             "Give {name} this link. It works once, within a week, and is shown only now:",
             ["name": HTML(user: name)])
         return .secret(
-            .paragraph(lead) + .paragraph(.link(path, .code(address + path))), pending: pending)
+            .paragraph(lead) + .paragraph(.link(path, .code(address + path.text))), pending: pending
+        )
     }
 }
 
@@ -30,7 +31,7 @@ extension HTML {
                     <b>It does not work yet:</b> too few members are online to confirm it. See \
                     <a>its status</a>.
                     """,
-                    link: "/my/sent/\($0)"))
+                    link: .pendingTransaction($0)))
         }
         return "<div class=\"notice\" role=\"status\">\(body)\(warning ?? .empty)</div>\n"
     }

@@ -25,8 +25,6 @@ struct PeopleModel {
         case unavailable
     }
 
-    static let path = "/my/people"
-
     let accountName: String
     var members: [Member]
     /// Including upload keys.

@@ -9,14 +9,13 @@ import Workflows
 
 /// Handles the requests under People.
 struct PeoplePage: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(
         _ values: FormValues = FormValues(), problems: [String: String] = [:], notice: HTML = .empty
     ) async throws -> PortalAnswer {
         let model = try await PeopleModel.load(
-            visitor, routes.store, routes.client, at: routes.context.clock.now)
+            visitor, store, client, at: context.clock.now)
         return .page(
             PeopleView(model: model, values: values, problems: problems, notice: notice).page)
     }
@@ -32,7 +31,7 @@ struct PeoplePage: VisitorPage {
             return try await page(values, problems: [field: problem.localized])
         case .delegate(let roles): return try await delegate(roles, values)
         case .endAccess(let key, let keepsCreated):
-            let ending = AccessEnding(key: key, store: routes.store, signer: signer)
+            let ending = AccessEnding(key: key, store: store, signer: signer)
             guard ConfirmationPage.isConfirmed(values) else {
                 return .page(AccessEndingView(model: try await ending.preview()).page)
             }
@@ -41,25 +40,25 @@ struct PeoplePage: VisitorPage {
                     alsoEnded: try await ending.run(keepsCreated: keepsCreated)))
         case .requireCodes(let isRequired):
             if visitor.hasSecond, !visitor.isClient {
-                try await routes.store.requireCodes(isRequired, of: visitor.own)
+                try await store.requireCodes(isRequired, of: visitor.own)
             }
-            return .redirect(PeopleModel.path)
+            return .redirect(.people)
         case .createToken(let name, let roles, let days):
-            let notice = try await routes.once(values) {
-                let granted = try await routes.authenticator.makeToken(
+            let notice = try await once(values) {
+                let granted = try await pages.authenticator.makeToken(
                     name, roles, seconds: days.map { $0 * Timestamp.secondsPerDay }, by: ownSigner)
                 return TokenView(
-                    token: granted.secret, account: visitor.own, address: routes.address,
+                    token: granted.secret, account: visitor.own, address: pages.settings.address,
                     pending: granted.transaction
                 ).notice
             }
             return try await page(notice: notice)
         case .invite(let name, let roles):
-            let notice = try await routes.once(values) {
-                let granted = try await routes.authenticator.invite(
+            let notice = try await once(values) {
+                let granted = try await pages.authenticator.invite(
                     name, roles, by: signer, channel: .web)
                 return InvitationView(
-                    name: name, code: granted.secret, address: routes.address,
+                    name: name, code: granted.secret, address: pages.settings.address,
                     pending: granted.transaction
                 ).notice
             }
@@ -69,7 +68,7 @@ struct PeoplePage: VisitorPage {
 
     private func delegate(_ roles: KeyRoles, _ values: FormValues) async throws -> PortalAnswer {
         var problems: [String: String] = [:]
-        guard let id = try await values.account("delegate", routes.client, &problems) else {
+        guard let id = try await values.account("delegate", client, &problems) else {
             return try await page(values, problems: problems)
         }
         do {

@@ -14,10 +14,10 @@ struct PeopleView {
     var page: PortalPage {
         let lists = members + delegates
         return PortalPage(
-            Phrase("People"), menu: PeopleModel.path,
+            Phrase("People"), menu: .people,
             subtitle: tr("Who can act for {name}.", ["name": HTML(user: model.accountName)]),
             actions: model.isAdministrator && model.isOwnAccount
-                ? .linkButton(KeysPage.path, tr("Keys and recovery")) : .empty,
+                ? .linkButton(.keys, tr("Keys and recovery")) : .empty,
             hasProblems: !problems.isEmpty,
             body: notice
                 + (model.isAdministrator
@@ -69,15 +69,15 @@ struct PeopleView {
 
     private func endButton(_ fields: KeyValuePairs<String, String>) -> HTML {
         model.isAdministrator
-            ? .button(tr("End access"), PeopleModel.path, fields, isGrave: true) : .empty
+            ? .button(tr("End access"), .people, fields, isGrave: true) : .empty
     }
 
     private var invitationForm: HTML {
         .card(
             tr("Invite a colleague"), note: tr("You get a link to pass on."),
             .form(
-                PeopleModel.path, tr("Create invitation"),
-                PortalRoutes.number + values.html(PeopleForm.invitationFields, problems)))
+                .people, tr("Create invitation"),
+                HTML.formNumber + values.html(PeopleForm.invitationFields, problems)))
     }
 
     private var otherForms: HTML {
@@ -85,16 +85,16 @@ struct PeopleView {
             tr("Give another account access"), isOpen: problems["delegate"] != nil,
             .note(tr("An aggregator, for example, can then manage your devices and readings."))
                 + .form(
-                    PeopleModel.path, tr("Give access"), isPrimary: false,
+                    .people, tr("Give access"), isPrimary: false,
                     values.html(PeopleForm.delegateFields, problems)))
         guard model.isOwnAccount else { return delegate }
         let fields: HTML =
-            PortalRoutes.number + .hidden("do", "program")
+            HTML.formNumber + .hidden("do", "program")
             + values.html(PeopleForm.tokenFields, problems, of: "program")
         let token = HTML.folded(
             tr("Create an API token"), isOpen: problems["program"] != nil,
             .note(tr("With a token, your own system can send readings or transfer certificates."))
-                + .form(PeopleModel.path, tr("Create token"), isPrimary: false, fields))
+                + .form(.people, tr("Create token"), isPrimary: false, fields))
         return delegate + token + .folded(tr("Require two-factor login"), codeRule)
     }
 
@@ -102,12 +102,12 @@ struct PeopleView {
         switch model.codeRule {
         case .required:
             .paragraph(tr("Everybody in this account must log in with a code from an app."))
-                + .button(tr("Stop requiring codes"), PeopleModel.path, ["codes": "optional"])
+                + .button(tr("Stop requiring codes"), .people, ["codes": "optional"])
         case .optional:
             .paragraph(tr("People without an app must then set one up before they can continue."))
-                + .button(tr("Require codes"), PeopleModel.path, ["codes": "required"])
+                + .button(tr("Require codes"), .people, ["codes": "required"])
         case .unavailable:
-            .paragraph(tr("Set it up for <a>your own login</a> first.", link: SettingsModel.path))
+            .paragraph(tr("Set it up for <a>your own login</a> first.", link: .settings))
         }
     }
 }

@@ -1,6 +1,5 @@
 import Ledger
 import Localization
-import Markup
 
 /// A set of permissions that a form offers. The raw values are the form's.
 enum RoleChoice: String {
@@ -30,13 +29,4 @@ enum RoleChoice: String {
         case .site, .metering, .most: roles.phrase
         }
     }
-}
-
-extension [RoleChoice] {
-    func field(_ name: String) -> HTML.FormField {
-        .init(name, tr("Permissions"), .choice(map { ($0.rawValue, $0.phrase.localized) }))
-    }
-
-    /// Nil for a value that the form does not offer.
-    func roles(chosen value: String) -> KeyRoles? { first { $0.rawValue == value }?.roles }
 }

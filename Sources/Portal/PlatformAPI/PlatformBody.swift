@@ -77,7 +77,7 @@ struct PlatformBody: Sendable {
                 }
             }
             guard parts <= Self.partLimit, received - fileBytes <= limit,
-                fileBytes <= Upload.byteLimit
+                fileBytes <= UploadFiles.byteLimit
             else {
                 throw PlatformError(
                     .contentTooLarge,

@@ -1,6 +1,6 @@
 import Foundation
 import HTTPTypes
-package import Hummingbird
+import Hummingbird
 import Intake
 import Ledger
 import ServiceLifecycle
@@ -21,7 +21,7 @@ package struct PlatformService: Service {
 
     var context: PortalContext { authenticator.context }
 
-    package init(_ services: PortalServices, chain: any HostChain) {
+    init(_ services: PortalServices, chain: any HostChain) {
         authenticator = services.authenticator
         jobs = services.jobs
         self.chain = chain
@@ -30,7 +30,7 @@ package struct PlatformService: Service {
 
     package func run() async { await cancelWhenGracefulShutdown { await batcher.run() } }
 
-    package func add(to router: Router<some RequestContext>) {
+    func add(to router: Router<some RequestContext>) {
         for prefix in ["api", "Api", "API"] {
             for method: HTTPRequest.Method in [.get, .post, .put, .patch, .delete] {
                 router.on(RouterPath("/\(prefix)/**"), method: method) { request, _ in

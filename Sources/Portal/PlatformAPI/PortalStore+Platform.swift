@@ -13,30 +13,6 @@ struct FormerDevice: Sendable {
 
 /// Data of the platform's API for which the ledger has no place.
 extension PortalStore {
-    static let platformTables: [String] = [
-        """
-        CREATE TABLE platform_account (
-            id INTEGER PRIMARY KEY, account INTEGER NOT NULL UNIQUE) STRICT
-        """,
-        """
-        CREATE TABLE platform_device (
-            device INTEGER PRIMARY KEY, hash BLOB NOT NULL UNIQUE, id INTEGER NOT NULL UNIQUE,
-            uuid TEXT UNIQUE, created INTEGER) STRICT
-        """,
-        // The end of a reading that the ledger does not have, and that the next delta follows.
-        "CREATE TABLE delta_start (device INTEGER PRIMARY KEY, time INTEGER NOT NULL) STRICT",
-        """
-        CREATE TABLE platform_reservation (
-            entry INTEGER PRIMARY KEY, name TEXT NOT NULL, frequency TEXT NOT NULL,
-            target INTEGER NOT NULL) STRICT
-        """,
-        // The jobs whose rows follow the platform's rules.
-        """
-        CREATE TABLE platform_job (
-            job INTEGER PRIMARY KEY REFERENCES job ON DELETE CASCADE) STRICT
-        """,
-    ]
-
     // MARK: Accounts
 
     func account(platformID id: UInt64) async throws -> AccountID? {

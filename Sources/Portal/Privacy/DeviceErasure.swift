@@ -6,8 +6,8 @@ import Primitives
 
 /// Erases a device's private data: its profiles at all members, and the portal's copies.
 struct DeviceErasure: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
+    let jobs: JobService
 
     /// The registry obeys only the owner's own keys.
     var isAllowed: Bool {
@@ -21,17 +21,17 @@ struct DeviceErasure: VisitorPage {
     /// - Returns: the notice for the device's page.
     func erase(_ device: V1.Device) async throws -> HTML {
         for root in try await profileRoots(of: device) {
-            try await routes.client.eraseProfile(root: root, by: visitor.key)
+            try await client.eraseProfile(root: root, by: visitor.key)
         }
         let copies: [HostNode.Device] = device.externalIdHash.map { [(visitor.account, $0)] } ?? []
-        let isComplete = try await routes.jobs.erase(copies)
-        routes.answers.forget(of: visitor.account)
+        let isComplete = try await jobs.erase(copies)
+        pages.answers.forget(of: visitor.account)
         return DeviceErasureView.notice(isComplete: isComplete)
     }
 
     /// All profiles that the device has ever had.
     private func profileRoots(of device: V1.Device) async throws -> Set<Digest> {
-        let client = routes.client
+        let client = client
         var roots = try await client.all(.revisions(of: device.id)).map(\.profileRoot)
         let commits = try await client.all(
             .transactions(account: visitor.account, action: .commitProfile)

@@ -6,7 +6,7 @@ import Primitives
 struct DeviceErasureView {
     let device: DeviceID
 
-    private var path: String { "/my/devices/\(device)" }
+    private var path: PortalURL { .device(device) }
 
     var section: HTML {
         .card(
@@ -30,7 +30,7 @@ struct DeviceErasureView {
                 mention them. The device’s public record, readings and certificates stay.
                 """,
                 ["device": device.description]),
-            values, to: path, tr("Yes, erase the data"), place: "/my/devices", back: path,
+            values, to: path, tr("Yes, erase the data"), place: .devices, back: path,
             title: Phrase("Erase private data?"), isGrave: true)
     }
 

@@ -4,12 +4,6 @@ import Primitives
 
 /// The portal's copies of data whose owner has erased it.
 extension PortalStore {
-    static let erasureTables = [
-        // The erased profiles that are dealt with. An empty root marks the first pass as done.
-        "CREATE TABLE erasure (root BLOB PRIMARY KEY) STRICT, WITHOUT ROWID",
-        "CREATE INDEX job_by_account ON job (account, state)",
-    ]
-
     /// Nil before the first pass.
     func knownErasures() async throws -> Set<Digest>? {
         let roots = try await read("SELECT root FROM erasure") { $0.bytes("root") }
@@ -67,7 +61,7 @@ extension PortalStore {
 
     /// Rebuilding a page leaves copies of its cells that `secure_delete` does not see.
     func removeTraces() async throws {
-        try await write(SQL(sql: Self.rebuildDeviceSearch))
+        try await write(SQL(sql: PortalSchema.rebuildDeviceSearch))
         try await queue.vacuum()
     }
 }

@@ -100,14 +100,14 @@ enum PrivacyView {
                 The owner chooses “Erase private data” on a <a>device’s page</a>. That erases it \
                 at all members, and deletes the account’s stored uploads.
                 """,
-                link: "/my/devices"),
+                link: .devices),
             tr("The author of a project page, papers or a case can erase them at all members."),
             tr(
                 """
                 An administrator ends your access under <a>People</a>. That deletes your login and \
                 keys. Your name stays in the account’s activity.
                 """,
-                link: PeopleModel.path),
+                link: .people),
             tr(
                 """
                 For logs and backups, <a>contact the operator</a>. Nothing on the public ledger \

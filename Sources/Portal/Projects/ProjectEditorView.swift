@@ -14,7 +14,7 @@ struct ProjectEditorView {
     var drafts: [ProjectPresentation] = []
 
     private var number: String? { published?.record.number.urlText }
-    private var path: String { "\(ProjectsPage.path)/\(number ?? "new")" }
+    private var path: PortalURL { .project(published?.record.number) }
 
     var page: PortalPage {
         var form: ProcedureForm = ProcedureForm(
@@ -33,7 +33,7 @@ struct ProjectEditorView {
             form.required(.currency), form.optional(.minimumOrder), form.required(.consent))
         return PortalPage(
             published == nil ? Phrase("New project page") : Phrase("Project page"),
-            menu: ProjectsPage.path,
+            menu: .projects,
             subtitle: tr("Everything on it is public, and shown as your own statement."),
             body: state.notice + suggestions + "<section>\(main)</section>" + erasure)
     }
@@ -47,13 +47,13 @@ struct ProjectEditorView {
                     You have no <a>devices</a> without a page. A device belongs to the newest \
                     page that lists it.
                     """,
-                    link: "/my/devices"), .waiting)
+                    link: .devices), .waiting)
         }
         let links: [HTML] = drafts.enumerated().map { index, draft in
             let count: HTML = tr(
                 "{count} device", plural: "{count} devices", count: draft.devices.count)
             return .linkButton(
-                "\(path)?draft=\(index)",
+                path.with("draft", "\(index)"),
                 draft.name.isEmpty ? count : HTML(user: draft.name) + .small(count))
         }
         return drafts.count > 1

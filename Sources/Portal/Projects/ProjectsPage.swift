@@ -9,21 +9,18 @@ import Workflows
 
 /// Handles an owner's project pages.
 struct ProjectsPage: VisitorPage {
-    static let path: String = ProtoDocumentKind.page.portalPath
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     private func ownPages() async throws -> [MarketListing] {
         var query: MarketQuery = MarketQuery()
         (query.sellers, query.order, query.limit) = ([visitor.account], .newest, Int(Int32.max))
-        return try await routes.node.ledger.search(query).listings.filter { $0.offer == nil }
+        return try await pages.node.ledger.search(query).listings.filter { $0.offer == nil }
     }
 
     /// Attested certificates are offered for EDM, and all others through a project page.
     func sell() async throws -> PortalAnswer {
         let isAttested: Bool = try await !MarketModel(trading, FormValues()).suggestions.isEmpty
-        return .redirect(isAttested ? MarketPage.path + "#sell" : Self.path)
+        return .redirect(isAttested ? .market.at("sell") : .projects)
     }
 
     func list(_ form: FormState) async throws -> PortalAnswer {
@@ -35,7 +32,7 @@ struct ProjectsPage: VisitorPage {
         var view: ProjectEditorView = ProjectEditorView(state: form)
         if id == "new" {
             let taken: Set<DeviceID> = Set(try await ownPages().flatMap(\.devices.all.devices))
-            let free = try await routes.node.deviceProfiles(visitor.account).filter {
+            let free = try await pages.node.deviceProfiles(visitor.account).filter {
                 !taken.contains($0.key)
             }
             view.drafts = ProjectPresentation.drafts(from: free)
@@ -47,9 +44,9 @@ struct ProjectsPage: VisitorPage {
     }
 
     func change(_ id: String, _ form: FileForm) async throws -> PortalAnswer {
-        let path: String = "\(Self.path)/\(UInt64(id).map { String($0) } ?? "new")"
+        let path: PortalURL = .project(UInt64(id).map { LogIndex($0) })
         return try await perform(
-            form, at: path, next: { _, _ in Self.path }, again: { try await editor(id, $0) })
+            form, at: path, next: { _, _ in .projects }, again: { try await editor(id, $0) })
     }
 }
 

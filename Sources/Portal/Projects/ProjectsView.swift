@@ -18,9 +18,9 @@ struct ProjectsView {
             Give your buyer your account number, {account}. Its request appears under \
             <a>Purchases and sales</a>, where you answer it and send the invoice.
             """,
-            ["account": "\(visitor.account)"], link: SalesPage.path)
+            ["account": "\(visitor.account)"], link: .sales)
         return PortalPage(
-            Phrase("Sell certificates"), menu: SalesPage.path, body: .narrow(.paragraph(steps)))
+            Phrase("Sell certificates"), menu: .sales, body: .narrow(.paragraph(steps)))
     }
 
     var page: PortalPage {
@@ -28,9 +28,10 @@ struct ProjectsView {
         let mayEdit: Bool = visitor.roles.contains(.devices) && visitor.generates
         let cards: [HTML] = pages.map { listing in
             let number: UInt64 = listing.number.rawValue
-            let review: HTML = .linkButton("/my/papers?page=\(number)", tr("Ask for a review"))
+            let review: HTML = .linkButton(
+                .papers.with("page", "\(number)"), tr("Ask for a review"))
             let actions: HTML =
-                .linkButton("\(ProjectsPage.path)/\(number)", tr("Edit"))
+                .linkButton(.project(listing.number), tr("Edit"))
                 + (listing.devices.areReviewed ? .empty : review)
             return listing.card(listing.terms(.empty) + (mayEdit ? .row(actions) : .empty))
         }
@@ -45,10 +46,10 @@ struct ProjectsView {
                 "Buyers can also send a request to your number, {account}.",
                 ["account": "\(visitor.account)"]))
         return PortalPage(
-            Phrase("Projects"), menu: ProjectsPage.path,
+            Phrase("Projects"), menu: .projects,
             actions: mayEdit
                 ? .linkButton(
-                    ProjectsPage.path + "/new", tr("New project page"), icon: .plus, isPrimary: true
+                    .project(nil), tr("New project page"), icon: .plus, isPrimary: true
                 ) : .empty,
             body: "\(notice)\(help)<div class=\"listings\">\(cards)</div>")
     }

@@ -5,18 +5,18 @@ import Primitives
 
 /// Handles the page on which readings are uploaded or typed in.
 struct ReadingsPage: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
+    let jobs: JobService
 
     func page(_ values: FormValues = FormValues(), problems: [String: String] = [:]) async throws
         -> PortalAnswer
     {
         let query = JobQuery(account: visitor.account, roles: visitor.roles.subtracting(.devices))
         let model = ReadingsModel(
-            offersSources: mayChangeSources,
+            offersSources: visitor.mayChangeSources,
             mayUpload: visitor.roles.contains(.metering), servesClients: visitor.uploadsForClients,
-            deviceNames: try await routes.store.suggestions(for: visitor.account),
-            files: try await JobListModel(query, limit: 10, routes.store), values: values,
+            deviceNames: try await store.suggestions(for: visitor.account),
+            files: try await JobListModel(query, limit: 10, store), values: values,
             problems: problems)
         return .page(ReadingsView(model: model).page)
     }
@@ -24,17 +24,17 @@ struct ReadingsPage: VisitorPage {
     func take(_ values: FormValues) async throws -> PortalAnswer {
         guard visitor.roles.contains(.metering) else { return Upload.forbidden }
         var problems: [String: String] = [:]
-        guard let reading = SingleReading(values, now: routes.context.clock.now, &problems) else {
+        guard let reading = SingleReading(values, now: context.clock.now, &problems) else {
             return try await page(values, problems: problems)
         }
-        let path = routes.jobs.files.temporary()
+        let path = jobs.files.temporary()
         defer { try? FileManager.default.removeItem(atPath: path) }
         try UploadFiles.create(path).write(contentsOf: Data(reading.table.utf8))
         var choices = ReadChoices()
         choices.servesClients = visitor.uploadsForClients ? true : nil
-        let id = try await routes.jobs.add(
+        let id = try await jobs.add(
             path, named: "\(reading.device.prefix(100)), \(values["from"])", .reads,
             for: visitor.account, visitor.key.publicKey, choices)
-        return .redirect("/my/jobs/\(id)")
+        return .redirect(.job(id))
     }
 }

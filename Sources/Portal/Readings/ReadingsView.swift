@@ -22,9 +22,9 @@ struct ReadingsView {
         let refusal = tr(
             "Your role does not allow uploading readings. An administrator can change that.")
         return PortalPage(
-            Phrase("Readings"), menu: "/my/readings",
+            Phrase("Readings"), menu: .readings,
             subtitle: model.offersSources
-                ? tr("Readings can also <a>arrive by themselves</a>.", link: SourcesPage.path)
+                ? tr("Readings can also <a>arrive by themselves</a>.", link: .sources)
                 : .empty,
             actions: model.mayUpload ? JobView.steps(.reads, current: 0) : .empty,
             hasProblems: !model.problems.isEmpty,
@@ -56,7 +56,7 @@ struct ReadingsView {
                 """
             ),
             .form(
-                "/my/upload", tr("Preview", context: "button"), files: true,
+                .upload, tr("Preview", context: "button"), files: true,
                 .hidden("kind", "reads") + .fields(fields)))
     }
 
@@ -70,7 +70,7 @@ struct ReadingsView {
         return .card(
             tr("Enter a single reading"),
             .form(
-                "/my/readings", tr("Check this reading"), isPrimary: false,
+                .readings, tr("Check this reading"), isPrimary: false,
                 model.values.html(fields, model.problems, of: "one")))
     }
 }

@@ -40,7 +40,7 @@ enum ReceiptView {
         case .inProgress:
             let advice = tr(
                 "The outcome is not known yet. Check <a>your certificates</a> before you retry.",
-                link: CertificatesPage.path)
+                link: .certificates)
             return .problem(Phrase("It was already sent"), advice, .conflict)
         case .unknownTransaction:
             let advice = tr(
@@ -70,7 +70,7 @@ enum ReceiptView {
     }
 
     private func card(_ title: Phrase, _ state: HTML, _ link: HTML = .empty) -> PortalPage {
-        let links = HTML.row(link + .linkButton("/my/activity", tr("All activity")))
+        let links = HTML.row(link + .linkButton(.activity, tr("All activity")))
         return PortalPage(title, body: .narrow(.tasks([state]), links))
     }
 }

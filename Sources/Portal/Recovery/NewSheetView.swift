@@ -6,8 +6,6 @@ import Primitives
 
 /// A new recovery sheet. The portal does not store it, so it is printed before it is named.
 struct NewSheetView {
-    static let path: String = "/my/new-sheet"
-
     let key: SigningKey
     let visitor: Visitor?
 
@@ -27,14 +25,14 @@ struct NewSheetView {
                     """
                     Give the public key, never the code, to your sponsor or the initiative. If \
                     your account allows recovery, <a>use the code</a> 14 days after they name it.
-                    """, link: "/my/recover"))
+                    """, link: .recover))
             : ProcedureForm(
-                .recover, at: KeysPage.path, FormState(), fixed: [.takeoverKey: key.publicKey.hex]
+                .recover, at: .keys, FormState(), fixed: [.takeoverKey: key.publicKey.hex]
             )
             .html(tr("It is on paper: replace the old sheet"), isPrimary: true)
         let print: HTML = .printButton()
         return PortalPage(
-            Phrase("Recovery sheet"), menu: PeopleModel.path,
+            Phrase("Recovery sheet"), menu: .people,
             body: .narrow(
                 .lead(tr("Print this page, and keep it where you keep contracts.")), facts,
                 owner == nil

@@ -4,11 +4,11 @@ import Primitives
 
 /// Handles printing the recovery sheet, and recovering an account with it.
 struct RecoveryPages: Sendable {
-    let routes: PortalRoutes
+    let pages: PageContext
 
     func sheet(_ visitor: Visitor) async throws -> PortalAnswer {
         guard let seed = visitor.sheet else { return .page(RecoverySheetView.missing) }
-        let account = try await routes.client.get(.account(visitor.own))
+        let account = try await pages.context.client.get(.account(visitor.own))
         guard SigningKey(seed: seed)?.publicKey == account.takeoverKey else {
             return .page(RecoverySheetView.missing)
         }
@@ -24,7 +24,7 @@ struct RecoveryPages: Sendable {
     func recover(_ values: FormValues) async throws -> PortalAnswer {
         let form = CredentialFields(values)
         var problems = form.problems
-        let account = try await values.account("account", routes.client, &problems)
+        let account = try await values.account("account", pages.context.client, &problems)
         let code = RecoveryCode.seed(of: values["code"])
         if code == nil {
             problems["code"] =
@@ -34,10 +34,10 @@ struct RecoveryPages: Sendable {
             return page(values, problems: problems)
         }
         do {
-            let cookie = try await routes.authenticator.recover(
+            let cookie = try await pages.authenticator.recover(
                 account, with: code, as: form.credentials)
-            let mark = routes.authenticator.mark(of: form.credentials.login)
-            return .redirect("/my/sheet", cookie: cookie, seen: mark)
+            let mark = pages.authenticator.mark(of: form.credentials.login)
+            return .redirect(.recoverySheet, cookie: cookie, seen: mark)
         } catch let refusal as Authenticator.Refusal {
             return page(values, problems: CredentialFields.problem(refusal))
         }

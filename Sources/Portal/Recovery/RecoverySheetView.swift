@@ -37,7 +37,7 @@ struct RecoverySheetView {
                         """
                     )),
                 "<p class=\"screen\">\(button)</p>\n",
-                .form("/my/sheet", tr("It is on paper: do not show it again"), .empty)))
+                .form(.recoverySheet, tr("It is on paper: do not show it again"), .empty)))
     }
 
     static var missing: PortalPage {

@@ -28,11 +28,11 @@ struct RecoveryView {
                         """
                     )),
                 .form(
-                    "/my/recover", tr("Recover the account"),
+                    .recover, tr("Recover the account"),
                     values.html(fields, problems) + CredentialFields.html(values, problems)),
                 .paragraph(
                     tr(
                         "Is the sheet lost too? <a>Make a new one</a> for your sponsor to confirm.",
-                        link: NewSheetView.path))))
+                        link: .newSheet))))
     }
 }

@@ -19,7 +19,7 @@ struct RegistrarModel: Sendable {
         guard !programmes.isEmpty else { return nil }
         let chosen = UInt64(decimal: values["programme"])
         let location = ListLocation(
-            path: RegistrarPage.path, values: values, filters: ["programme"], sortingRequests: 3)
+            path: .registry, values: values, filters: ["programme"], sortingRequests: 3)
         pending = try await location.page(
             of: .certificates(awaiting: trading.account), client, requests: 3,
             where: chosen.map { number in { $0.programme == number } })

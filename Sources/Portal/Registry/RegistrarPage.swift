@@ -9,10 +9,7 @@ import Workflows
 
 /// Handles a registrar's records of what the registry has issued, refused or retired.
 struct RegistrarPage: VisitorPage {
-    static let path = "/my/registry"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         guard let model = try await RegistrarModel(trading, form.values) else {
@@ -24,7 +21,7 @@ struct RegistrarPage: VisitorPage {
     /// - Parameter id: whole certificates, such as `EAC104-2026-1..4`.
     func page(of id: String, _ form: FormState = FormState()) async throws -> PortalAnswer {
         guard let range = DRECRange(id), range.eacs != nil,
-            let record = try await routes.client.find(.eac(range)),
+            let record = try await client.find(.eac(range)),
             let run = record.verified?.certificates.first
         else { return .page(RegistryDecisionView.notRequested) }
         let programmes = try await RegistrarModel.programmes(of: trading)
@@ -40,7 +37,7 @@ struct RegistrarPage: VisitorPage {
     /// Receives a form with the registry's document.
     func receive(_ id: String, _ request: Request) async throws -> PortalAnswer {
         do {
-            return try await Upload.receive(request, in: routes.context.folder) { values, file in
+            return try await UploadForm.receive(request, in: context.folder) { values, file in
                 try FormOwner.check(values, visitor, to: .file)
                 let document = try file.flatMap {
                     $0.size > 0 ? Digest.sha256(try KeyFile.readFile($0.path)) : nil
@@ -69,7 +66,7 @@ struct RegistrarPage: VisitorPage {
                 form.problems["acceptDay"] = doubt.localized
                 return try await page(of: id, form)
             }
-            let notice = try await routes.once(values) {
+            let notice = try await once(values) {
                 var signer = signer
                 signer.isConfirmed = values["accept"] == "yes"
                 _ = try await signer.submit(action, channel: .web)

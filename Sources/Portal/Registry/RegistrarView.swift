@@ -38,12 +38,12 @@ struct RegistrarView {
         ]
         let list = HTML.card(
             tr("Needs attention"),
-            actions: model.pending.filterBar(RegistrarPage.path, filters),
+            actions: model.pending.filterBar(.registry, filters),
             model.pending.table(
                 tr("Needs attention"), columns, model.pending.items.flatMap(rows),
                 empty: tr("Nothing is pending.")))
         return PortalPage(
-            Phrase("Registry"), menu: RegistrarPage.path, body: form.notice + figures + list)
+            Phrase("Registry"), menu: .registry, body: form.notice + figures + list)
     }
 
     private func rows(_ run: V1.Certificate) -> [[HTML]] {
@@ -59,7 +59,7 @@ struct RegistrarView {
                 "\(decimal: range.count.thousandth)",
                 HTML(run.numbers(of: range)?.serialText ?? "–"),
                 .linkButton(
-                    "\(RegistrarPage.path)/\(range.shortName)",
+                    .registryRequest(range.shortName),
                     isRequest ? tr("Record the answer") : tr("Record the retirement")),
             ]
         }

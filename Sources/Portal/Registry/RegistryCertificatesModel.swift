@@ -36,7 +36,7 @@ struct RegistryCertificatesModel {
         now = trading.now
         deadlines = try await client.evidentDeadlines(of: account, at: trading.now)
         let location = ListLocation(
-            path: RegistryCertificatesPage.path, values: values, filters: ["vintage"])
+            path: .registryCertificates, values: values, filters: ["vintage"])
         // Rows join neighbouring lots, which needs the node's order.
         lots = try await location.unsortedPage(
             of: .lots(of: account, .official, vintage: location.year("vintage")), client,

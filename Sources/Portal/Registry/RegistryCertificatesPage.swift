@@ -4,11 +4,9 @@ import Workflows
 
 /// Handles an owner's requests to a registry.
 struct RegistryCertificatesPage: VisitorPage {
-    static let path = "/my/official"
     private static let names = FieldNames([.ranges: "range", .programme: "programme"])
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         let model = try await RegistryCertificatesModel(trading, form.values)

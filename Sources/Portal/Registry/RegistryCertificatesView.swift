@@ -9,11 +9,11 @@ struct RegistryCertificatesView {
     let mayTrade: Bool
     var form = FormState()
 
-    private let path = RegistryCertificatesPage.path
+    private let path: PortalURL = .registryCertificates
 
     var page: PortalPage {
         PortalPage(
-            Phrase("Registry certificates"), menu: CertificatesPage.path,
+            Phrase("Registry certificates"), menu: .certificates,
             subtitle: tr("A registry issues them, 1 MWh each. They can only be transferred whole."),
             hasProblems: form.hasProblems,
             body: form.notice + deadlines + (mayTrade ? due + held + forms : held))
@@ -79,7 +79,7 @@ struct RegistryCertificatesView {
         ]
         let empty = tr(
             "None found. Buy them on <a>the market</a>, or request them for attested readings.",
-            link: MarketPage.path)
+            link: .market)
         return .card(
             title, actions: model.lots.filterBar(path, filters),
             model.lots.table(title, columns, model.rows.map(cells), empty: empty))
@@ -95,7 +95,7 @@ struct RegistryCertificatesView {
             row.isIssued
                 ? numbers : .status(tr("Requested, no answer yet"), .waiting, icon: .clock),
             mayTrade && row.isUsable
-                ? .link("\(MarketPage.path)?range=\(name)#sell", tr("Sell")) : .empty,
+                ? .link(.sellOffer(range: name), tr("Sell")) : .empty,
         ]
     }
 

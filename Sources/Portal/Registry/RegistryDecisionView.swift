@@ -20,13 +20,13 @@ struct RegistryDecisionView {
     static var notRequested: PortalPage {
         let text = tr(
             "These certificates have not been requested. See the <a>pending requests</a>.",
-            link: RegistrarPage.path)
+            link: .registry)
         return .problem(Phrase("Nothing is pending here"), text, .notFound)
     }
 
     var page: PortalPage {
         PortalPage(
-            Phrase(verbatim: range.shortName), menu: RegistrarPage.path,
+            Phrase(verbatim: range.shortName), menu: .registry,
             actions: .linkButton("/drecs/\(range)", tr("Owner and readings")),
             hasProblems: form.hasProblems,
             body: form.notice + .warning(parts) + (isIssued ? retirement : answer))
@@ -95,8 +95,8 @@ struct RegistryDecisionView {
         let fields = form.only(if: form.values["do"] == kind.rawValue).html(
             fields, of: kind.rawValue)
         return .form(
-            "\(RegistrarPage.path)/\(range.shortName)", button, files: true,
+            .registryRequest(range.shortName), button, files: true,
             isGrave: kind == .refused,
-            PortalRoutes.number + .hidden("do", kind.rawValue) + fields)
+            HTML.formNumber + .hidden("do", kind.rawValue) + fields)
     }
 }

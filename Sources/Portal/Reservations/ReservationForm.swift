@@ -58,13 +58,13 @@ struct ReservationForm: Sendable {
         let amount = HTML.FormField(
             "amount", tr("Amount, kWh"), hint: tr("0 for all that they generate."))
         let parts = [
-            PortalRoutes.number, state.html(search.filter { !isRare($0) } + [amount]),
+            HTML.formNumber, state.html(search.filter { !isRare($0) } + [amount]),
             state.folded(tr("More conditions"), search.filter(isRare) + conditions),
             programmes.isEmpty
                 ? state.alert("issuance") + state.alert("programme")
                 : state.folded(tr("Registry certificates"), issuanceFields),
         ]
-        return .form("/my/reservations/review", tr("Find devices"), isQuestion: true, "\(parts)")
+        return .form(.reservationReview, tr("Find devices"), isQuestion: true, "\(parts)")
     }
 
     private var conditions: [HTML.FormField] {

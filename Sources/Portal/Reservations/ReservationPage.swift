@@ -11,8 +11,7 @@ import Workflows
 struct ReservationPage: VisitorPage {
     private static let namedDevices = 20
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     private var answers: ReservationAnswers { ReservationAnswers(signer, channel: .web) }
 
@@ -21,14 +20,14 @@ struct ReservationPage: VisitorPage {
             var model = try await ReservationModel(LogIndex(entry), trading, form.values)
         else { return .page(ReservationView.unknown) }
         if !model.isBuyer {
-            model.deviceNames = try await routes.names(
+            model.deviceNames = try await context.names(
                 of: model.devices.items.map(\.device), ownedBy: visitor.account)
         }
         return .page(ReservationView(model: model, mayTrade: isTrader, form: form).page)
     }
 
     func change(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
-        guard let entry = LogIndex(argument: id) else { return .redirect(ReservationsPage.path) }
+        guard let entry = LogIndex(argument: id) else { return .redirect(.reservations) }
         do {
             let devices = DeviceRanges(values["devices"])
             guard devices != nil || values.filled("devices") == nil else {
@@ -37,10 +36,10 @@ struct ReservationPage: VisitorPage {
             }
             if values["do"] == "give", !ConfirmationPage.isConfirmed(values) {
                 let checked = try await answers.checked(entry, devices, declined: false)
-                let reservation = try await routes.client.get(.reservation(entry))
-                let buyer = try await routes.client.get(.account(reservation.buyer))
+                let reservation = try await client.get(.reservation(entry))
+                let buyer = try await client.get(.account(reservation.buyer))
                 let first = Array(checked.devices.prefix(Self.namedDevices))
-                let names = try await routes.names(of: first, ownedBy: visitor.account)
+                let names = try await context.names(of: first, ownedBy: visitor.account)
                 return ReservationView.confirmation(
                     giving: checked, named: first.map { names[$0] ?? $0.description },
                     to: reservation, of: buyer)

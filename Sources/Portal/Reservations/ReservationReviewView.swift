@@ -28,9 +28,9 @@ struct ReservationReviewView {
         let names = ReservationForm.names.all
         return ConfirmationPage.review(
             "<p class=\"lead\">\(summary)</p>\(facts)\(shortfall)\(remarks)", values,
-            sending: names.map { .hidden($0, values[$0]) }, to: ReservationsPage.path,
+            sending: names.map { .hidden($0, values[$0]) }, to: .reservations,
             tr("Yes, ask the owners"),
-            place: ReservationsPage.path, back: values.address(ReservationsPage.path, names))
+            place: .reservations, back: values.address(.reservations, names))
     }
 
     private var facts: HTML {
@@ -50,7 +50,9 @@ struct ReservationReviewView {
             (
                 tr("Devices"),
                 .link(
-                    values.address("/find", ReservationRequest.searchFields.keys.sorted()),
+                    values.address(
+                        PortalURL(publicPage: "/find"),
+                        ReservationRequest.searchFields.keys.sorted()),
                     tr("See the search"))
             ),
             (

@@ -31,7 +31,7 @@ enum ReservationStatus: String, CaseIterable {
 }
 
 extension V1.Reservation {
-    var path: String { "\(ReservationsPage.path)/\(entry.rawValue)" }
+    var path: PortalURL { .reservation(entry) }
     var title: Phrase { Phrase("Reservation {number}", ["number": String(entry.rawValue)]) }
     var period: Period { Period(start: start, end: end) }
 }

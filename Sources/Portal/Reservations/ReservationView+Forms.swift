@@ -92,6 +92,6 @@ extension ReservationView {
         values.add(devices.text, as: "devices")
         return ConfirmationPage.page(
             sentences.joined(by: " "), values, to: reservation.path, tr("Yes, commit them"),
-            place: ReservationsPage.path, back: reservation.path)
+            place: .reservations, back: reservation.path)
     }
 }

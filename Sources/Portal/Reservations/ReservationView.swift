@@ -24,11 +24,11 @@ struct ReservationView {
     var page: PortalPage {
         let buyer = HTML.party(reservation.buyer, model.names.legalNames[reservation.buyer])
         let redeem = HTML.linkButton(
-            CertificatesPage.path, tr("Redeem or transfer"), isPrimary: true)
+            .certificates, tr("Redeem or transfer"), isPrimary: true)
         let forms = !mayTrade ? .empty : model.isBuyer ? buyersForms : ownersForms
         let top = forms.isEmpty ? terms + deliveries : .split(terms + deliveries, aside: forms)
         return PortalPage(
-            reservation.title, menu: ReservationsPage.path,
+            reservation.title, menu: .reservations,
             subtitle: .link("/accounts/\(reservation.buyer)", buyer) + " · "
                 + reservation.period.html,
             actions: model.isBuyer && reservation.completedKilowattHours > 0 ? redeem : .empty,
@@ -125,7 +125,9 @@ struct ReservationView {
         let rows = model.devices.items.map { item -> [HTML] in
             let id = HTML(item.device.description)
             let name = model.isBuyer ? model.names[item.owner] : model.deviceNames[item.device]
-            let path = (model.isBuyer ? "" : "/my") + "/devices/\(item.device)"
+            let path: PortalURL =
+                model.isBuyer
+                ? PortalURL(publicPage: "/devices/\(item.device)") : .device(item.device)
             return [
                 name.map { .link(path, HTML(user: $0)) + .small(id) } ?? .link(path, id),
                 status(of: item, isDeclined: declined.contains { $0.contains(item.device) }),

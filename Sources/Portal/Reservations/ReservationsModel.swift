@@ -12,7 +12,7 @@ struct ReservationsModel: Sendable {
     init(_ trading: Trading, _ values: FormValues) async throws {
         let (client, account, now) = (trading.client, trading.account, trading.now)
         let location = ListLocation(
-            path: ReservationsPage.path, values: values, filters: ["status"])
+            path: .reservations, values: values, filters: ["status"])
         let status = ReservationStatus(rawValue: values["status"])
         let matches = status.map { status in
             { (item: V1.Reservation) in ReservationStatus(item, at: now) == status }

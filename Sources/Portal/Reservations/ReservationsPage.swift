@@ -7,10 +7,7 @@ import Workflows
 
 /// Handles the list of reservations and the creation of a new one.
 struct ReservationsPage: VisitorPage {
-    static let path = "/my/reservations"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         let view = ReservationsView(
@@ -41,7 +38,7 @@ struct ReservationsPage: VisitorPage {
             let entry = try await signed(trading.preview(request).action).index.rawValue
             let done = tr(
                 "The owners are asked: <a>reservation {number}</a>.", ["number": String(entry)],
-                link: "\(Self.path)/\(entry)")
+                link: .reservation(LogIndex(entry)))
             guard let issuance else { return done }
             let order = OrderTerms.request(
                 reservation: entry, programme: issuance.programme.number, issuance.frequency)
@@ -51,7 +48,7 @@ struct ReservationsPage: VisitorPage {
     }
 
     private func requestForm() async throws -> ReservationForm {
-        try await ReservationForm(mayOrder: visitor.mayChangeOrders, routes.client)
+        try await ReservationForm(mayOrder: visitor.mayChangeOrders, client)
     }
 
     private func parse(_ values: FormValues) async throws -> (
@@ -64,11 +61,11 @@ struct ReservationsPage: VisitorPage {
     /// The reservation is valid even without its order, so a failure is only reported.
     private func create(_ order: OrderTerms) async throws -> HTML {
         do {
-            _ = try await Orders(routes.context).add(
+            _ = try await Orders(context).add(
                 order, for: visitor.account, by: ownSigner)
-            return tr("An <a>order</a> requests its certificates.", link: OrdersPage.path)
+            return tr("An <a>order</a> requests its certificates.", link: .orders)
         } catch let failure as ClientFailure {
-            return tr("But the <a>order</a> for its certificates failed.", link: OrdersPage.path)
+            return tr("But the <a>order</a> for its certificates failed.", link: .orders)
                 + " \(failure.reason.phrase)"
         }
     }

@@ -22,7 +22,7 @@ struct ReservationsView {
             body += card(tr("Your reservations"), model.made)
         }
         return PortalPage(
-            Phrase("Reservations"), menu: ReservationsPage.path,
+            Phrase("Reservations"), menu: .reservations,
             subtitle: tr("Energy that is promised to a buyer before it is generated."),
             hasProblems: form.hasProblems, body: body + newReservation)
     }
@@ -39,7 +39,7 @@ struct ReservationsView {
             list.column(.text(tr("Period")), by: .date),
         ]
         return .card(
-            title, actions: list.filterBar(ReservationsPage.path, filters),
+            title, actions: list.filterBar(.reservations, filters),
             list.table(title, columns, list.items.map(row), empty: tr("No reservations found.")))
     }
 

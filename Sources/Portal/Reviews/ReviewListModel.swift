@@ -5,7 +5,6 @@ import Wire
 
 /// A page of reviews: all accounts' for a reviewer, otherwise the account's own.
 struct ReviewListModel {
-    static let path = "/my/reviews"
     private static let pageSize = 20
 
     var isReviewer: Bool
@@ -17,10 +16,13 @@ struct ReviewListModel {
     /// Only of the account's own devices, since names are private.
     var deviceNames: [DeviceID: String] = [:]
 
-    static func load(_ query: FormValues, _ visitor: Visitor, _ routes: PortalRoutes) async throws
+    static func load(
+        _ query: FormValues, _ visitor: Visitor, _ context: PortalContext,
+        _ summaries: ReadSummaries
+    ) async throws
         -> ReviewListModel
     {
-        let client = routes.client
+        let client = context.client
         let owner =
             visitor.isReviewer
             ? try await OwnerFilter.load(query, client) : OwnerFilter(account: visitor.account)
@@ -28,28 +30,19 @@ struct ReviewListModel {
             visitor.isReviewer && query["status"].isEmpty
             ? .held : ProtoReviewStatus(word: query["status"])
         let location = ListLocation(
-            path: path, values: query, filters: ["status", OwnerFilter.name], pageSize: pageSize,
+            path: .reviews, values: query, filters: ["status", OwnerFilter.name],
+            pageSize: pageSize,
             sortingRequests: 3)
         let page = try await location.page(
             of: .reviews(account: owner.account, status: status), client)
-        let summaries = try await routes.summaries.of(page.items.map(\.entry))
+        let found = try await summaries.of(page.items.map(\.entry))
         let own = page.items.filter { $0.account == visitor.account }.compactMap {
-            summaries[$0.entry]?.firstDevice
+            found[$0.entry]?.firstDevice
         }
         return ReviewListModel(
             isReviewer: visitor.isReviewer, owner: owner, status: status, reviews: page,
-            summaries: summaries,
+            summaries: found,
             names: try await client.names(of: page.items.map(\.account)),
-            deviceNames: try await routes.names(of: own, ownedBy: visitor.account))
-    }
-}
-
-extension PortalRoutes {
-    /// The private names of an account's devices.
-    func names(
-        of devices: [DeviceID], ownedBy account: AccountID
-    ) async throws -> [DeviceID: String] {
-        try await store.names(
-            of: client.devices(devices).values.filter { $0.owner == account })
+            deviceNames: try await context.names(of: own, ownedBy: visitor.account))
     }
 }

@@ -25,8 +25,8 @@ struct ReviewListView {
                 """,
             count: held.count, ["owner": HTML(user: owner)])
         return ConfirmationPage.page(
-            sentence, values, to: ReviewListModel.path, tr("Release all"),
-            place: ReviewListModel.path)
+            sentence, values, to: .reviews, tr("Release all"),
+            place: .reviews)
     }
 
     /// A reviewer releases many only for one owner, whose explanation covers them all.
@@ -34,14 +34,14 @@ struct ReviewListView {
         let items = model.reviews.items
         guard model.isReviewer else {
             return items.count(where: \.awaitsIssue) > 1
-                ? .button(tr("Issue all released readings"), ReviewListModel.path, ["do": "mint"])
+                ? .button(tr("Issue all released readings"), .reviews, ["do": "mint"])
                 : .empty
         }
         guard let owner = model.owner.account, items.count(where: { $0.status == .held }) > 1 else {
             return .empty
         }
         return .button(
-            tr("Release all"), ReviewListModel.path,
+            tr("Release all"), .reviews,
             ["do": "release", OwnerFilter.name: "\(owner)"])
     }
 
@@ -63,9 +63,9 @@ struct ReviewListView {
             list.items.map(row),
             empty: model.status == .held ? tr("Nothing is pending.") : nil)
         let filters = list.filterBar(
-            ReviewListModel.path, model.isReviewer ? [model.owner.field, status] : [status])
+            .reviews, model.isReviewer ? [model.owner.field, status] : [status])
         return PortalPage(
-            Phrase("Reviews"), menu: ReviewListModel.path,
+            Phrase("Reviews"), menu: .reviews,
             subtitle: tr(
                 """
                 Readings far above a device’s expected generation become certificates only after \
@@ -97,9 +97,7 @@ struct ReviewListView {
 }
 
 extension V1.Review {
-    var path: String { "\(ReviewListModel.path)/\(entry.rawValue)" }
-
-    var awaitsIssue: Bool { status == .released && mintedByEntry == nil }
+    var path: PortalURL { .review(entry) }
 
     var isWithdrawn: Bool { status == .freed && reviewer == account }
 

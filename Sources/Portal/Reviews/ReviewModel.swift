@@ -25,18 +25,19 @@ struct ReviewModel {
 
     /// Nil if there is no such review.
     static func load(
-        _ entry: LogIndex, _ query: FormValues, _ visitor: Visitor, _ routes: PortalRoutes
+        _ entry: LogIndex, _ query: FormValues, _ visitor: Visitor, _ context: PortalContext,
+        _ summaries: ReadSummaries
     ) async throws -> ReviewModel? {
-        let (client, cursor) = (routes.client, query.filled("cursor"))
+        let (client, cursor) = (context.client, query.filled("cursor"))
         guard let review = try await client.find(.review(entry)) else { return nil }
         let owner = try await client.get(.account(review.account))
         let page = try await client.page(.readings(recordedBy: entry), after: cursor)
         var model = ReviewModel(
             review: review, ownerName: owner.name, role: role(of: visitor, owner),
-            summary: try await routes.summaries.of([entry])[entry], readings: page.items,
+            summary: try await summaries.of([entry])[entry], readings: page.items,
             cursor: cursor, links: PageLinks(review.path, query, next: page.next))
         if owner.id == visitor.account {
-            model.deviceNames = try await routes.names(
+            model.deviceNames = try await context.names(
                 of: page.items.map(\.device), ownedBy: owner.id)
         }
         if let chosen = page.items.first(where: { $0.row == Int(query["row"]) }) ?? page.items.first

@@ -25,7 +25,7 @@ struct ReviewView {
             model.chart.map { HTML.split(chart($0.device, $0.month), aside: decision) } ?? decision
         return PortalPage(
             Phrase("Readings of {name}", ["name": PhraseValue.user(model.ownerName)]),
-            menu: ReviewListModel.path,
+            menu: .reviews,
             subtitle: model.summary?.period ?? .empty, body: notice + top + readings)
     }
 
@@ -133,8 +133,7 @@ struct ReviewView {
             let isCharted =
                 reading.device == model.chart?.device
                 && CivilMonth(reading.start) == model.chart?.month.month
-            let url = PageURL.make(
-                review.path, [("cursor", model.cursor), ("row", "\(reading.row)")])
+            let url = review.path.with([("cursor", model.cursor), ("row", "\(reading.row)")])
             return [
                 isCharted ? name(reading.device) : .link(url, name(reading.device)),
                 .minute(reading.start), .minute(reading.end),

@@ -15,19 +15,22 @@ struct ReviewsPage: VisitorPage {
         case issue = "mint"
     }
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
+    let summaries: ReadSummaries
 
     func list(_ query: FormValues, notice: HTML = .empty) async throws -> PortalAnswer {
-        .page(ReviewListView(model: try await .load(query, visitor, routes), notice: notice).page)
+        .page(
+            ReviewListView(
+                model: try await .load(query, visitor, context, summaries), notice: notice
+            ).page)
     }
 
     /// Releases all held readings of one owner, or issues all of the account's released ones.
     func decideAll(_ values: FormValues) async throws -> PortalAnswer {
         var tally = BulkTally()
         if Decision(rawValue: values["do"]) == .issue {
-            let ready = try await routes.client.readingsToMint(of: visitor.account).ready
-            let released = try await routes.client.all(
+            let ready = try await client.readingsToMint(of: visitor.account).ready
+            let released = try await client.all(
                 .reviews(account: visitor.account, status: .released))
             let entries = Set(released.map(\.entry))
             try await signer.mint(ready.filter { entries.contains($0.entry) }, channel: .web) {
@@ -36,14 +39,14 @@ struct ReviewsPage: VisitorPage {
             return try await list(FormValues(), notice: tally.issued)
         }
         guard Decision(rawValue: values["do"]) == .release, visitor.isReviewer,
-            let owner = try await OwnerFilter.load(values, routes.client).account
-        else { return .redirect(ReviewListModel.path) }
+            let owner = try await OwnerFilter.load(values, client).account
+        else { return .redirect(.reviews) }
         // Readings that arrive after the question are not part of the answer.
         let latest = UInt64(decimal: values["latest"]) ?? .max
-        let held = try await routes.client.all(.reviews(account: owner, status: .held))
+        let held = try await client.all(.reviews(account: owner, status: .held))
             .filter { $0.entry.rawValue <= latest }
         guard ConfirmationPage.isConfirmed(values) || held.isEmpty else {
-            let name = try await routes.client.get(.account(owner)).name
+            let name = try await client.get(.account(owner)).name
             return ReviewListView.confirmRelease(of: held, by: name, values)
         }
         try await signer.review(held.reversed(), .release, channel: .web) { tally.add($0, $1) }
@@ -57,20 +60,21 @@ struct ReviewsPage: VisitorPage {
         -> PortalAnswer
     {
         guard let entry = UInt64(decimal: id),
-            let model = try await ReviewModel.load(LogIndex(entry), query, visitor, routes)
+            let model = try await ReviewModel.load(
+                LogIndex(entry), query, visitor, context, summaries)
         else {
             return .problem(
                 Phrase("No such review"),
-                tr("Choose from <a>the list</a>.", link: ReviewListModel.path), .notFound)
+                tr("Choose from <a>the list</a>.", link: .reviews), .notFound)
         }
         return .page(ReviewView(model: model, notice: notice).page)
     }
 
     func decide(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         guard let entry = UInt64(decimal: id), let decision = Decision(rawValue: values["do"])
-        else { return .redirect(ReviewListModel.path) }
+        else { return .redirect(.reviews) }
         do {
-            let review = try await ReadReview(LogIndex(entry), routes.client)
+            let review = try await ReadReview(LogIndex(entry), client)
             switch decision {
             case .release: _ = try await review.submit(.release, signer, channel: .web)
             case .reject: _ = try await review.submit(.free, signer, channel: .web)

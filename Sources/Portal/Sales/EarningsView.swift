@@ -6,8 +6,6 @@ import Workflows
 
 /// A seller's invoiced, received and overdue amounts.
 struct EarningsView {
-    static let path: String = "/my/earnings"
-
     let earnings: Earnings
 
     var page: PortalPage {
@@ -43,9 +41,10 @@ struct EarningsView {
             plural: "Documents of {count} sales are unavailable, so these sums may be too low.",
             count: earnings.incomplete)
         return PortalPage(
-            Phrase("Earnings"), menu: SalesPage.path,
+            Phrase("Earnings"), menu: .sales,
             subtitle: tr("Before tax, by the month of the invoice. Currencies are not converted."),
-            actions: .linkButton(Self.path + "?format=csv", tr("Export CSV"), icon: .download),
+            actions: .linkButton(
+                .earnings.with("format", "csv"), tr("Export CSV"), icon: .download),
             body: (earnings.incomplete > 0 ? .notice(gap, .waiting) : .empty)
                 + "\(totals)<section>\(table)</section>")
     }

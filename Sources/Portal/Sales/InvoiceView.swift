@@ -13,7 +13,7 @@ struct InvoiceView {
     let model: SaleModel
     let form: FormState
 
-    static func path(_ number: LogIndex) -> String { "/my/invoices/\(number.rawValue)" }
+    static func path(_ number: LogIndex) -> PortalURL { .invoice(number) }
 
     private var shown: OpenedDocument { credit ?? invoice.document }
 
@@ -63,7 +63,7 @@ struct InvoiceView {
             credit == nil
                 ? Phrase("Invoice {number}", ["number": number])
                 : Phrase("Credit note {number}", ["number": number]),
-            menu: SalesPage.path,
+            menu: .sales,
             subtitle: credit == nil ? invoice.badge(in: model.deal, at: model.now) : .empty,
             actions: "<div class=\"row screen\">\(back)\(HTML.printButton())</div>",
             body: form.notice + model.alerts

@@ -17,7 +17,7 @@ extension SaleView {
                 + counterForm(isMain: false) + decline
         case .expired: counterForm(isMain: false)
         case .unpaid, .paid: invoiceForm + settlement
-        case .delivered: invoiceForm + .linkButton(EarningsView.path, tr("Earnings"), icon: .money)
+        case .delivered: invoiceForm + .linkButton(.earnings, tr("Earnings"), icon: .money)
         case .agreed: forwardStep
         case .declined, .withdrawn, .cancelled: .empty
         }

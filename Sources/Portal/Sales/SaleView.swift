@@ -21,7 +21,7 @@ struct SaleView {
             next.isEmpty ? .empty : .card(tr("Next step"), next), invoices, messages,
         ]
         return PortalPage(
-            deal.title(for: model.account, model.names), menu: SalesPage.path,
+            deal.title(for: model.account, model.names), menu: .sales,
             subtitle: "\(deal.thread.number.description) \(deal.badge)", actions: steps,
             body: form.notice + model.alerts + .split("\(main)", aside: terms))
     }
@@ -66,7 +66,7 @@ struct SaleView {
                 (
                     tr("Reservation"),
                     .link(
-                        "/my/reservations/\(forward.reservation.entry.rawValue)",
+                        .reservation(forward.reservation.entry),
                         tr("{start} to {end}", ["start": period.firstDay, "end": period.lastDay]))
                 ),
                 (
@@ -113,7 +113,7 @@ struct SaleView {
         case .declined, .withdrawn, .expired, .cancelled:
             let refund: HTML = tr("The sale is cancelled. Arrange any refund directly.")
             return (deal.sale == nil ? .empty : .paragraph(refund))
-                + .linkButton(MarketPage.path, tr("Find other projects"))
+                + .linkButton(.market, tr("Find other projects"))
         }
     }
 
@@ -138,15 +138,15 @@ struct SaleView {
     private var redemption: HTML {
         guard let year = model.redeemable.map(\.series.vintage).max() else {
             return .row(
-                .linkButton(CertificatesPage.path, tr("Certificates"))
-                    + .linkButton(StatementsPage.path, tr("Statements")))
+                .linkButton(.certificates, tr("Certificates"))
+                    + .linkButton(.statements, tr("Statements")))
         }
         let fields: [HTML.FormField] =
             CertificateForm.claimFields(for: model.parties[deal.buyer]) + [
                 CertificateForm.periodField(year)
             ]
         let hidden: [HTML] = [
-            PortalRoutes.number, .hidden("deed", CertificateForm.redeem.rawValue),
+            HTML.formNumber, .hidden("deed", CertificateForm.redeem.rawValue),
             .hidden("sale", deal.thread.number.urlText),
             .hidden("amount", "\(model.redeemable.kilowattHours)"),
             .hidden("drecs", model.redeemable.map(\.description).joined(separator: " ")),
@@ -155,9 +155,9 @@ struct SaleView {
             tr("The certificates are yours. Redeem them to get a statement."),
             tr(
                 "For a report on your consumption, <a>plan it under Reports</a> instead.",
-                link: ClaimsPage.path))
+                link: .reports))
             + .form(
-                CertificatesPage.path + "/review",
+                .certificateReview,
                 tr("Redeem {amount} kWh", ["amount": model.redeemable.kilowattHours]),
                 isQuestion: true, "\(hidden)" + .fields(fields))
     }

@@ -29,16 +29,14 @@ struct SaleModel: Sendable {
 
     var isSeller: Bool { deal.seller == account }
     var names: AccountNames { AccountNames(parties.compactMapValues(\.legalName)) }
-    var path: String { ProtoDocumentKind.request.portalPath(deal.thread.number) }
+    var path: PortalURL { .sale(deal.thread.number) }
 }
 
 /// Handles purchases and sales, their invoices, and earnings.
 struct SalesPage: VisitorPage {
-    static let path: String = ProtoDocumentKind.request.portalPath
     private static let pageSize: Int = 25
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func list(_ form: FormState) async throws -> PortalAnswer {
         try require(.trading)
@@ -49,21 +47,21 @@ struct SalesPage: VisitorPage {
         } else {
             let page = try await business.threads(
                 of: .request, after: form.values.filled("cursor"), limit: Self.pageSize)
-            deals = page.threads.compactMap { Deal($0, at: routes.context.clock.now) }
-            links = PageLinks(Self.path, form.values, next: page.next)
+            deals = page.threads.compactMap { Deal($0, at: context.clock.now) }
+            links = PageLinks(.sales, form.values, next: page.next)
         }
-        let names: AccountNames = try await routes.client.names(
+        let names: AccountNames = try await client.names(
             of: deals.flatMap { [$0.buyer, $0.seller] })
         return .page(
             SalesView(
                 deals: deals, links: links, account: visitor.account, names: names, form: form,
-                now: routes.context.clock.now
+                now: context.clock.now
             ).page)
     }
 
     func request(_ form: FileForm) async throws -> PortalAnswer {
         try await perform(
-            form, at: Self.path, next: { $1.map(ProtoDocumentKind.request.portalPath) }, again: list
+            form, at: .sales, next: { $1.map { .sale($0) } }, again: list
         )
     }
 
@@ -77,8 +75,8 @@ struct SalesPage: VisitorPage {
 
     func change(_ number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
         try await perform(
-            form, at: ProtoDocumentKind.request.portalPath(number),
-            next: { $0 == .dispute ? $1.map(ProtoDocumentKind.case.portalPath) : nil },
+            form, at: .sale(number),
+            next: { $0 == .dispute ? $1.map { .caseThread($0) } : nil },
             again: { try await page(number, $0) })
     }
 
@@ -97,7 +95,7 @@ struct SalesPage: VisitorPage {
     func change(invoice number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
         try await perform(
             form, at: InvoiceView.path(number),
-            next: { _, _ in ProtoDocumentKind.request.portalPath(number) },
+            next: { _, _ in .sale(number) },
             again: { try await invoice(number, $0) })
     }
 
@@ -115,8 +113,8 @@ struct SalesPage: VisitorPage {
         let deal: Deal = try await business.deal(number)
         var model: SaleModel = SaleModel(
             deal: deal, account: visitor.account,
-            parties: try await routes.client.accounts(deal.thread.parties),
-            now: routes.context.clock.now)
+            parties: try await client.accounts(deal.thread.parties),
+            now: context.clock.now)
         model.forward = try await business.forwardState(of: deal)
         model.deliveries = try await business.deliveries(of: deal)
         model.warnings = try await business.warnings(
@@ -132,7 +130,7 @@ struct SalesPage: VisitorPage {
         if deal.stage == .requested, let terms = deal.terms {
             for line in terms.lines {
                 guard let page = line.page, let offered = line.price,
-                    let asked = try await routes.node.ledger.page(page)?.price,
+                    let asked = try await pages.node.ledger.page(page)?.price,
                     asked.currency != terms.currency || asked.minor > offered
                 else { continue }
                 model.unmetPrices.append((line.name, asked))
@@ -143,7 +141,7 @@ struct SalesPage: VisitorPage {
         }
         // The buyer could not mark the sale as paid during an outage.
         if let sale = deal.sale, sale.status.isOpen, sale.sellerBoundUntil < model.now {
-            model.isAfterOutage = try await routes.store.hadOutage(
+            model.isAfterOutage = try await store.hadOutage(
                 since: model.now.rawValue - Timestamp.secondsPerDay)
         }
         return model
@@ -151,9 +149,9 @@ struct SalesPage: VisitorPage {
 
     private func redeemable(_ deal: Deal) async throws -> [DRECRange] {
         guard let sale = deal.sale,
-            case .openSale(let opening) = try await routes.client.find(.entry(sale.entry))?.action
+            case .openSale(let opening) = try await client.find(.entry(sale.entry))?.action
         else { return [] }
-        let held: V1.Supply = try await routes.client.get(
+        let held: V1.Supply = try await client.get(
             .supply(SupplyQuery(of: deal.buyer, page: nil, OriginFilter())))
         return opening.ranges.intersecting(held.ranges.sorted())
     }

@@ -19,7 +19,7 @@ struct SalesView {
             [("", Phrase("Any status").localized)]
             + Deal.Stage.allCases.map { ($0.rawValue, $0.phrase.localized) }
         let filter: HTML = .filterBar(
-            SalesPage.path,
+            .sales,
             [.init("stage", tr("Status"), .choice(stages), value: form.values["stage"])])
         let table: HTML = .table(
             tr("Purchases and sales"),
@@ -28,10 +28,10 @@ struct SalesView {
                 .number(tr("Total before tax")), .text(tr("Status")),
             ],
             deals.map(row), showsCaption: false,
-            empty: tr("Nothing yet. Purchases start on the <a>market</a>.", link: MarketPage.path))
+            empty: tr("Nothing yet. Purchases start on the <a>market</a>.", link: .market))
         return PortalPage(
-            Phrase("Purchases and sales"), menu: SalesPage.path,
-            actions: .linkButton(EarningsView.path, tr("Earnings"), icon: .money),
+            Phrase("Purchases and sales"), menu: .sales,
+            actions: .linkButton(.earnings, tr("Earnings"), icon: .money),
             body: "\(form.notice)<section>\(filter)\(table)\(links.html)</section>\(direct)")
     }
 
@@ -43,7 +43,7 @@ struct SalesView {
         return [
             .cell(
                 .link(
-                    "\(SalesPage.path)/\(deal.thread.number.rawValue)",
+                    .sale(deal.thread.number),
                     HTML(deal.title(for: account, names))), detail: projects.joined(by: ", ")),
             .date(deal.thread.first.header.time),
             (deal.sale?.kilowattHours ?? terms?.kilowattHours).map { "\(grouped: $0)" } ?? .empty,
@@ -54,7 +54,7 @@ struct SalesView {
     }
 
     private var direct: HTML {
-        let request: ProcedureForm = ProcedureForm(.request, at: SalesPage.path, form)
+        let request: ProcedureForm = ProcedureForm(.request, at: .sales, form)
         return .card(
             tr("Ask a holder without a project page"),
             request.folded(

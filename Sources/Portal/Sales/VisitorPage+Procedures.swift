@@ -21,8 +21,8 @@ extension VisitorPage {
     }
 
     /// Shows a notice above a page that is loaded afresh, so that reloading shows later replies.
-    func redirect(to path: String, saying notice: HTML) -> PortalAnswer {
-        .redirect(routes.answers.keep(notice: notice, at: path, for: visitor))
+    func redirect(to path: PortalURL, saying notice: HTML) -> PortalAnswer {
+        .redirect(pages.answers.keep(notice: notice, at: path, for: visitor))
     }
 
     /// Runs the procedure that a form names, once, after a confirmation if it cannot be undone.
@@ -31,8 +31,8 @@ extension VisitorPage {
     ///   - next: the page after a success, if that is not `path`.
     ///   - again: shows the form with its problems.
     func perform(
-        _ form: FileForm, at path: String,
-        next: (Procedure, LogIndex?) -> String? = { _, _ in nil },
+        _ form: FileForm, at path: PortalURL,
+        next: (Procedure, LogIndex?) -> PortalURL? = { _, _ in nil },
         again: (FormState) async throws -> PortalAnswer
     ) async throws -> PortalAnswer {
         let values: FormValues = form.values
@@ -66,7 +66,7 @@ extension VisitorPage {
     func once(_ name: String, _ work: () async throws -> LogIndex) async throws -> LogIndex {
         let operation: Outbox.Operation = Outbox.Operation(
             number: Digest.sha256(Array(name.utf8)).bytes, seconds: PortalStore.applicationSeconds)
-        let outcome: Outbox.Outcome<LogIndex> = try await routes.context.outbox.once(
+        let outcome: Outbox.Outcome<LogIndex> = try await context.outbox.once(
             operation, recovered: { $0 }, work: work)
         guard let entry = outcome.result else {
             throw ClientFailure.failed(Phrase("This form is already being sent."))

@@ -18,13 +18,12 @@ struct SearchModel: Sendable {
 
 /// Loads the results of the top bar's search.
 struct SearchPage: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ query: FormValues) async throws -> PortalAnswer {
         var model = SearchModel(text: query["q"])
         if !model.text.isEmpty {
-            let loader = FleetLoader(routes, visitor)
+            let loader = FleetLoader(visit: visit)
             model.clients = visitor.isClient ? [] : try await loader.clients()
             model.devices = try await DeviceFinder(
                 DeviceList.listing(query, pageSize: SearchModel.shown), loader,
@@ -33,7 +32,7 @@ struct SearchPage: VisitorPage {
             var roles = model.clients.rolesByAccount
             roles[visitor.account] = visitor.roles
             model.fileOffset = Int(UInt32(query["skip"]) ?? 0)
-            model.files = try await routes.store.files(
+            model.files = try await store.files(
                 named: model.text, of: roles, offset: model.fileOffset, limit: SearchModel.shown)
         }
         return .page(SearchView(model: model).page)

@@ -15,7 +15,7 @@ struct SearchView {
         )
         let ledger = tr(
             "For certificates and other companies, <a>search the public ledger</a>.",
-            link: url("/search"))
+            link: url(PortalURL(publicPage: "/search")))
         return PortalPage(
             Phrase("Search results"), subtitle: HTML(user: model.text),
             body: "\(results.isEmpty ? nothing : results)<p>\(ledger)</p>\n")
@@ -29,7 +29,7 @@ struct SearchView {
         }
         return .card(
             tr("{count} client", plural: "{count} clients", count: matches.count),
-            actions: .link(url("/my/clients"), tr("Show all matching clients")),
+            actions: .link(url(.clients), tr("Show all matching clients")),
             .table(
                 tr("Clients"), [.text(tr("Client")), .number(tr("Devices"))], rows,
                 showsCaption: false))
@@ -39,7 +39,7 @@ struct SearchView {
         guard let list = model.devices, list.total > 0 else { return .empty }
         return .card(
             tr("{count} device", plural: "{count} devices", count: list.total),
-            actions: .link(url("/my/devices"), tr("Show all matching devices")),
+            actions: .link(url(.devices), tr("Show all matching devices")),
             DeviceTable(list: list).table())
     }
 
@@ -53,9 +53,9 @@ struct SearchView {
             }
             return [ofClient ?? .link(file.path, name), .date(file.uploaded)]
         }
-        let (shown, first) = (model.fileOffset..<model.fileOffset + files.count, url("/my/search"))
+        let (shown, first) = (model.fileOffset..<model.fileOffset + files.count, url(.search))
         let pager = HTML.pager(
-            shown: (shown, total), first: shown.lowerBound > 0 ? first : nil,
+            shown: (shown, total), first: shown.lowerBound > 0 ? first.text : nil,
             next: shown.upperBound < total ? "\(first)&skip=\(shown.upperBound)" : nil)
         return .card(
             tr("{count} file", plural: "{count} files", count: total),
@@ -64,5 +64,5 @@ struct SearchView {
             ) + pager)
     }
 
-    private func url(_ path: String) -> String { PageURL.make(path, [("q", model.text)]) }
+    private func url(_ path: PortalURL) -> PortalURL { path.with([("q", model.text)]) }
 }

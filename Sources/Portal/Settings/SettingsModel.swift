@@ -10,8 +10,6 @@ struct SettingsModel {
         let isCurrent: Bool
     }
 
-    static let path = "/my/you"
-
     let name: String
     let login: String
     /// The secret to offer to an authenticator app; nil if the user has set one up.

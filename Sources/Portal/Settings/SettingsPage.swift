@@ -14,7 +14,7 @@ struct SettingsPage: Sendable {
         async throws -> PortalAnswer
     {
         guard let (current, session, _) = try await authenticator.open(cookie) else {
-            return .redirect("/my/login")
+            return .redirect(.login)
         }
         let sessions = try await authenticator.store.sessions(
             of: session.person, at: authenticator.context.clock.seconds)
@@ -52,7 +52,7 @@ struct SettingsPage: Sendable {
                 return try await page(["code": CredentialFields.wrongCode], secret: secret)
             }
         }
-        return .redirect(SettingsModel.path)
+        return .redirect(.settings)
     }
 
     /// Ends one of the user's sessions, or all others if none is named.

@@ -21,7 +21,7 @@ struct SettingsView {
                 password, .card(tr("Two-factor login"), model.newSecret.map(setUp) ?? turnOff)),
             sessions,
             .note(
-                tr("Email is set up under <a>Notifications</a>.", link: NotificationsPage.path)),
+                tr("Email is set up under <a>Notifications</a>.", link: .notifications)),
             .note(
                 tr(
                     """
@@ -31,7 +31,7 @@ struct SettingsView {
                 )),
         ]
         return PortalPage(
-            Phrase("Settings"), menu: SettingsModel.path,
+            Phrase("Settings"), menu: .settings,
             subtitle: "\(user: model.name) · \(user: model.login)",
             hasProblems: !problems.isEmpty, body: "\(parts)")
     }
@@ -48,7 +48,7 @@ struct SettingsView {
         return .card(
             tr("Password"), note: tr("Changing it ends your other sessions."),
             .form(
-                SettingsModel.path, tr("Change password"), isPrimary: !mustSetUp,
+                .settings, tr("Change password"), isPrimary: !mustSetUp,
                 .hidden("do", "password") + fields))
     }
 
@@ -72,7 +72,7 @@ struct SettingsView {
                     "Or type this into the app: {secret}",
                     ["secret": HTML.code(SecondFactor.text(of: secret))])),
             .form(
-                SettingsModel.path, tr("Turn on login codes"), isPrimary: mustSetUp,
+                .settings, tr("Turn on login codes"), isPrimary: mustSetUp,
                 HTML.hidden("do", "on") + HTML.hidden("secret", secret.hex) + code),
         ]
         return "\(parts)"
@@ -86,7 +86,7 @@ struct SettingsView {
         let password = HTML.field(.password(problem: problems["password"]))
         return state
             + .form(
-                SettingsModel.path, tr("Turn off login codes"), isPrimary: false,
+                .settings, tr("Turn off login codes"), isPrimary: false,
                 HTML.hidden("do", "off") + password)
     }
 
@@ -97,7 +97,7 @@ struct SettingsView {
                 session.isCurrent
                     ? .status(tr("This browser"), .good)
                     : .button(
-                        tr("End session"), SettingsModel.path,
+                        tr("End session"), .settings,
                         ["do": "end", "session": session.id]),
             ]
         }
@@ -105,7 +105,7 @@ struct SettingsView {
         return .card(
             title,
             actions: rows.count > 2
-                ? .button(tr("End all other sessions"), SettingsModel.path, ["do": "end"]) : .empty,
+                ? .button(tr("End all other sessions"), .settings, ["do": "end"]) : .empty,
             .table(
                 title, [tr("Logged in"), tr("Last active"), tr("Session")].map(HTML.Column.text),
                 rows, showsCaption: false))

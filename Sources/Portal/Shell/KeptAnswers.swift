@@ -24,7 +24,11 @@ final class KeptAnswers: Sendable {
     init(_ clock: WallClock) { self.clock = clock }
 
     /// - Returns: where the page is from now on, for this person alone.
-    func keep(_ page: PortalPage, at path: String, for visitor: Visitor) -> String {
+    func keep(_ page: PortalPage, at path: PortalURL, for visitor: Visitor) -> PortalURL {
+        path.with(KeptAnswers.name, store(page, for: visitor))
+    }
+
+    private func store(_ page: PortalPage, for visitor: Visitor) -> String {
         let id = Seal.random(16).hex
         let now = clock.seconds
         kept.withLock { kept in
@@ -34,13 +38,12 @@ final class KeptAnswers: Sendable {
                 page: page, key: visitor.key.publicKey, account: visitor.account,
                 until: now + KeptAnswers.seconds)
         }
-        return "\(path)?\(KeptAnswers.name)=\(id)"
+        return id
     }
 
     /// - Returns: the URL at which the live page shows the notice.
-    func keep(notice: HTML, at path: String, for visitor: Visitor) -> String {
-        keep(PortalPage(title: "", heading: .empty, body: notice), at: path, for: visitor)
-            .replacing("?\(KeptAnswers.name)=", with: "?done=")
+    func keep(notice: HTML, at path: PortalURL, for visitor: Visitor) -> PortalURL {
+        path.with("done", store(PortalPage(title: "", heading: .empty, body: notice), for: visitor))
     }
 
     /// A notice is shown once, since the page below it moves on.

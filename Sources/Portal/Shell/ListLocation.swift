@@ -3,7 +3,7 @@ import Primitives
 
 /// The URL of a page with lists. Each list has its own parameters for position and order.
 struct ListLocation: Sendable {
-    let path: String
+    let path: PortalURL
     let values: FormValues
     /// The parameters that paging and sorting preserve.
     var filters: [String] = []

@@ -8,31 +8,33 @@ import Wire
 /// The sidebar and the search bar of a logged-in user.
 struct Navigation {
     private struct Link {
-        let path: String
+        let path: PortalURL
         let icon: Icon
         let name: HTML
 
         /// Nil if the user has no use for the page.
-        init?(_ path: String, _ icon: Icon, _ name: HTML, if isShown: Bool = true) {
+        init?(_ path: PortalURL, _ icon: Icon, _ name: HTML, if isShown: Bool = true) {
             guard isShown else { return nil }
-            (self.path, self.icon, self.name) = (path, icon, name)
+            self.path = path
+            self.icon = icon
+            self.name = name
         }
     }
 
     let visitor: Visitor
     /// The path of the current menu entry.
-    let current: String
+    let current: PortalURL?
 
     var sidebar: HTML {
         let back: HTML =
             visitor.isClient
-            ? .button(Icon.transfer.html + tr("Back to your own account"), "/my/act") : .empty
+            ? .button(Icon.transfer.html + tr("Back to your own account"), .switchAccount) : .empty
         return """
-            <header class="side"><a class="logo" href="/my">\(Icon.logo)D-REC</a>
+            <header class="side"><a class="logo" href="\(PortalURL.overview)">\(Icon.logo)D-REC</a>
             <details class="fold"><summary class="button">\(Icon.menu.html)\(tr("Menu"))</summary>\
             </details>
             <nav aria-label="\(tr("Portal"))">\(account)\(back)\(groups)\
-            \(HTML.button(Icon.logOut.html + tr("Log out"), "/my/leave"))</nav></header>
+            \(HTML.button(Icon.logOut.html + tr("Log out"), .logOut))</nav></header>
 
             """
     }
@@ -44,7 +46,7 @@ struct Navigation {
             ? tr("Search devices, clients, files") : tr("Certificate number or company")
         return """
             <div class="top" role="region" aria-label="\(tr("Search and language"))">
-            <form role="search" action="\(visitor.generates ? "/my/search" : "/search")" \
+            <form role="search" action="\(visitor.generates ? PortalURL.search.text : "/search")" \
             method="get"><input type="search" name="q" maxlength="200" aria-label="\(hint)" \
             placeholder="\(hint)"></form>
             \(HTML.languageMenu)</div>
@@ -70,45 +72,45 @@ struct Navigation {
         let trades = !visitor.judges
         return [
             group(
-                .empty, Link("/my", .home, tr("Overview")),
-                Link(NotificationsPage.path, .bell, tr("Notifications"))),
+                .empty, Link(.overview, .home, tr("Overview")),
+                Link(.notifications, .bell, tr("Notifications"))),
             group(
                 tr("Oversight"),
                 Link(
-                    "/my/network", .globe, tr("Network"),
+                    .network, .globe, tr("Network"),
                     if: visitor.isInitiative || visitor.isMember),
-                Link("/my/attestations", .check, tr("Attestations"), if: visitor.isAttestor),
-                Link("/my/reviews", .scales, tr("Reviews"), if: visitor.isReviewer),
-                Link("/my/papers", .document, tr("Device papers"), if: visitor.isReviewer),
-                Link("/my/registry", .inbox, tr("Registry"), if: visitor.isRegistry)),
+                Link(.attestations, .check, tr("Attestations"), if: visitor.isAttestor),
+                Link(.reviews, .scales, tr("Reviews"), if: visitor.isReviewer),
+                Link(.papers, .document, tr("Device papers"), if: visitor.isReviewer),
+                Link(.registry, .inbox, tr("Registry"), if: visitor.isRegistry)),
             group(
-                tr("Fleet"), Link("/my/clients", .people, tr("Clients"), if: hasClients),
-                Link("/my/devices", .device, tr("Devices"), if: visitor.generates),
-                Link("/my/readings", .chart, tr("Readings"), if: visitor.generates),
-                Link(SourcesPage.path, .plug, tr("Sources"), if: visitor.maySeeSources),
-                Link("/my/projects", .sun, tr("Projects"), if: visitor.generates),
+                tr("Fleet"), Link(.clients, .people, tr("Clients"), if: hasClients),
+                Link(.devices, .device, tr("Devices"), if: visitor.generates),
+                Link(.readings, .chart, tr("Readings"), if: visitor.generates),
+                Link(.sources, .plug, tr("Sources"), if: visitor.maySeeSources),
+                Link(.projects, .sun, tr("Projects"), if: visitor.generates),
                 Link(
-                    "/my/papers", .scales, tr("Device papers"),
+                    .papers, .scales, tr("Device papers"),
                     if: visitor.generates && !visitor.isReviewer && visitor.roles.contains(.devices)
                 )),
             group(
-                tr("Trading"), Link("/my/certificates", .document, tr("Certificates"), if: trades),
-                Link("/my/statements", .check, tr("Statements"), if: trades),
+                tr("Trading"), Link(.certificates, .document, tr("Certificates"), if: trades),
+                Link(.statements, .check, tr("Statements"), if: trades),
                 Link(
-                    ClaimsPage.path, .chart, tr("Reports"),
+                    .reports, .chart, tr("Reports"),
                     if: trades && visitor.roles.contains(.trading)),
-                Link("/my/reservations", .inbox, tr("Reservations"), if: trades),
-                Link("/my/market", .tag, tr("Market"), if: trades || visitor.isInitiative),
+                Link(.reservations, .inbox, tr("Reservations"), if: trades),
+                Link(.market, .tag, tr("Market"), if: trades || visitor.isInitiative),
                 Link(
-                    "/my/sales", .money, visitor.generates ? tr("Sales") : tr("Purchases"),
+                    .sales, .money, visitor.generates ? tr("Sales") : tr("Purchases"),
                     if: trades && visitor.roles.contains(.trading))),
             group(
-                tr("Account"), Link("/my/people", .people, tr("People")),
-                Link("/my/cases", .inbox, tr("Cases"), if: visitor.roles.contains(.admin)),
-                Link("/my/activity", .clock, tr("Activity"))),
+                tr("Account"), Link(.people, .people, tr("People")),
+                Link(.cases, .inbox, tr("Cases"), if: visitor.roles.contains(.admin)),
+                Link(.activity, .clock, tr("Activity"))),
             group(
-                HTML(user: visitor.name), Link("/my/you", .sliders, tr("Settings")),
-                Link("/my/help", .help, tr("Help"))),
+                HTML(user: visitor.name), Link(.settings, .sliders, tr("Settings")),
+                Link(.help, .help, tr("Help"))),
         ]
     }
 

@@ -14,11 +14,11 @@ extension PageLinks {
     ///   - filters: the names of the query's parameters that the links preserve.
     ///   - parameter: the name of the cursor's parameter.
     init(
-        _ path: String, _ query: FormValues, keeping filters: [String] = [],
+        _ path: PortalURL, _ query: FormValues, keeping filters: [String] = [],
         parameter: String = "cursor", next cursor: String?
     ) {
         let kept = filters.map { (name: $0, value: query.filled($0)) }
-        first = query.filled(parameter).map { _ in PageURL.make(path, kept) }
-        next = cursor.map { PageURL.make(path, kept + [(parameter, $0)]) }
+        first = query.filled(parameter).map { _ in path.with(kept).text }
+        next = cursor.map { path.with(kept + [(parameter, $0)]).text }
     }
 }

@@ -41,7 +41,7 @@ struct PagedList<Item: V1.Response>: Sendable {
     /// The note on the node's own order, unless the user chose another.
     var newestFirst: HTML { sorting?.order == nil ? tr("Newest first") : .empty }
 
-    func filterBar(_ path: String, _ fields: [HTML.FormField]) -> HTML {
+    func filterBar(_ path: PortalURL, _ fields: [HTML.FormField]) -> HTML {
         let order = sorting.flatMap { list in list.order.map { HTML.hidden(list.name, $0.text) } }
         return .filterBar(
             path, fields, kept: order ?? .empty, export: export, exportsMore: exportsMore)
@@ -54,7 +54,7 @@ struct PagedList<Item: V1.Response>: Sendable {
 
 /// The order of a list, and the URLs that change it.
 struct ListSorting: Sendable {
-    let path: String
+    let path: PortalURL
     let filters: [(name: String, value: String?)]
     /// The parameter that holds the order.
     let name: String
@@ -62,7 +62,7 @@ struct ListSorting: Sendable {
     /// Set if the list has more rows than these, and was not sorted for that reason.
     var exceededLimit: Int?
 
-    func url(_ order: ListOrder?) -> String { PageURL.make(path, filters + [(name, order?.text)]) }
+    func url(_ order: ListOrder?) -> String { path.with(filters + [(name, order?.text)]).text }
 
     var refusal: HTML? {
         exceededLimit.map {

@@ -15,14 +15,15 @@ enum PortalAnswer: Sendable {
     /// 303. As with a page, `cookie` starts a session, and an empty one ends it.
     ///
     /// - Parameter seen: marks a browser that has logged in before.
-    case redirect(String, cookie: String? = nil, seen: String? = nil)
-    /// A file to save.
-    case file([UInt8], name: String)
-    /// The same from the disk, in any size.
-    case stream(FileHandle, name: String)
+    case redirect(PortalURL, cookie: String? = nil, seen: String? = nil)
+    case download(Download)
 }
 
 extension PortalAnswer {
+    static func file(_ bytes: [UInt8], name: String) -> Self {
+        .download(Download(bytes, name: name))
+    }
+
     static func problem(_ title: Phrase, _ body: HTML, _ status: HTTPResponse.Status) -> Self {
         .page(.problem(title, body, status))
     }
@@ -33,7 +34,7 @@ extension PortalAnswer {
         case ClientFailure.refused(let reason):
             self = .problem(Phrase("Refused by the ledger"), HTML(reason.phrase), .conflict)
         case ClientFailure.unsettled(let transaction, _):
-            self = .redirect("/my/sent/\(transaction)")
+            self = .redirect(.pendingTransaction(transaction))
         case ClientFailure.failed(let reason):
             self = .problem(
                 Phrase("That did not work"),
@@ -54,11 +55,7 @@ extension PortalAnswer {
     /// - Parameters:
     ///   - isSecure: whether browsers reach the portal by https.
     func response(for visitor: Visitor?, isSecure: Bool) -> Response {
-        var headers = HTTPFields()
-        headers[.contentSecurityPolicy] = PageScript.contentSecurityPolicy
-        headers[.xContentTypeOptions] = "nosniff"
-        headers[.cacheControl] = "no-store"
-        headers[.setCookie] = LanguageChoice.current.cookie
+        var headers: HTTPFields = .portal
         if isSecure { headers[.strictTransportSecurity] = "max-age=31536000" }
         // Not before the login, where the count could reveal whether a name exists.
         if visitor != nil, let counter = RequestCounter.current,
@@ -66,8 +63,6 @@ extension PortalAnswer {
         {
             headers[name] = "node-requests;desc=\(counter.count)"
         }
-        // With `no-referrer` browsers would say `Origin: null` of a form.
-        if let name = HTTPField.Name("Referrer-Policy") { headers[name] = "same-origin" }
         func setCookie(_ name: String, _ value: String, seconds: UInt64) {
             headers[values: .setCookie].append(
                 "\(name)=\(value); Path=/; HttpOnly; SameSite=Lax; Max-Age=\(seconds)"
@@ -91,20 +86,10 @@ extension PortalAnswer {
                 status: page.status, headers: headers,
                 body: .init(byteBuffer: ByteBuffer(bytes: page.document(for: visitor).bytes)))
         case .redirect(let path, let cookie, let seen):
-            headers[.location] = path
+            headers[.location] = path.text
             setCookie(cookie, seen)
             return Response(status: .seeOther, headers: headers)
-        case .stream(let file, let name):
-            return Self.file([], name: name).response(for: visitor, isSecure: isSecure).sending(
-                file)
-        case .file(let bytes, let name):
-            headers[.contentType] =
-                name.hasSuffix(".xlsx")
-                ? "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-                : name.hasSuffix(".csv") ? "text/csv; charset=utf-8" : "application/octet-stream"
-            headers[.contentDisposition] = "attachment; filename=\"\(name)\""
-            return Response(
-                status: .ok, headers: headers, body: .init(byteBuffer: ByteBuffer(bytes: bytes)))
+        case .download(let download): return download.response(headers: headers)
         }
     }
 
@@ -112,24 +97,4 @@ extension PortalAnswer {
     static func seenName(_ isSecure: Bool) -> String { isSecure ? "__Host-seen" : "seen" }
 
     static func cookieName(_ isSecure: Bool) -> String { isSecure ? "__Host-drec" : "drec" }
-}
-
-extension Response {
-    fileprivate func sending(_ file: FileHandle) -> Response {
-        var headers: HTTPFields = headers
-        headers[.contentLength] = nil
-        let body: ResponseBody = ResponseBody { writer in
-            while let chunk = try file.read(upToCount: 64 * 1_024), !chunk.isEmpty {
-                try await writer.write(ByteBuffer(bytes: chunk))
-            }
-            try await writer.finish(nil)
-        }
-        return Response(status: status, headers: headers, body: body)
-    }
-}
-
-extension UnreadableDocument {
-    var httpStatus: HTTPResponse.Status {
-        status == .forbidden ? .forbidden : status == .unavailable ? .serviceUnavailable : .notFound
-    }
 }

@@ -8,8 +8,8 @@ struct PortalPage: Sendable {
     var heading: HTML
     let body: HTML
     var status = HTTPResponse.Status.ok
-    /// The path of its menu entry.
-    var place = ""
+    /// Its menu entry.
+    var menu: PortalURL?
     /// Seconds after which the browser asks again; nil for a page that stays as it is.
     var refresh: Int?
     /// A line below the heading.
@@ -21,20 +21,20 @@ struct PortalPage: Sendable {
         let head: HTML =
             refresh.map { "<meta http-equiv=\"refresh\" content=\"\($0)\">\n" } ?? .empty
         let links: [HTML] = [
-            .link("/my/help", tr("Help")), .link("/my/help#contact", tr("Contact")),
-            .link("/my/help#privacy", tr("Privacy")), .link("/", tr("Public ledger")),
+            .link(.help, tr("Help")), .link(.help.at("contact"), tr("Contact")),
+            .link(.help.at("privacy"), tr("Privacy")), .link("/", tr("Public ledger")),
         ]
         let footer: HTML = "<p>\(links.joined(by: " · ")) · \(tr("Times are UTC."))</p>\n"
         guard let visitor else {
             return HTML.document(
-                title: title, head: head, home: "/my",
+                title: title, head: head, home: PortalURL.overview.text,
                 menu: ["<li><a href=\"/\">\(tr("Look up certificates"))</a></li>"], tools: .empty,
                 heading: heading, body: body, footer: footer)
         }
         let stall: HTML = tr(
             "The network cannot confirm transactions at the moment. Changes wait until it resumes.")
         let banner: HTML = visitor.isNetworkStalled ? .notice(stall, .waiting) : .empty
-        let navigation = Navigation(visitor: visitor, current: place)
+        let navigation = Navigation(visitor: visitor, current: menu)
         return HTML.document(
             title: title, head: head, hasSidebar: true,
             """
@@ -49,15 +49,15 @@ struct PortalPage: Sendable {
 
 extension PortalPage {
     /// - Parameters:
-    ///   - menu: the path of its menu entry.
+    ///   - menu: its menu entry.
     ///   - hasProblems: whether it shows a form again because of invalid input.
     init(
-        _ title: Phrase, menu: String = "", subtitle: HTML = .empty, actions: HTML = .empty,
+        _ title: Phrase, menu: PortalURL? = nil, subtitle: HTML = .empty, actions: HTML = .empty,
         hasProblems: Bool = false, body: HTML
     ) {
         self.init(
             title: title.localized, heading: HTML(title), body: body,
-            status: hasProblems ? .unprocessableContent : .ok, place: menu, subtitle: subtitle,
+            status: hasProblems ? .unprocessableContent : .ok, menu: menu, subtitle: subtitle,
             actions: actions)
     }
 

@@ -5,7 +5,7 @@ import Markup
 struct SortedListing<Sort: RawRepresentable<String> & Equatable & Sendable>: Sendable {
     private static var lastPage: Int { 1_000_000 }
 
-    let path: String
+    let path: PortalURL
     let pageSize: Int
     private(set) var sort: Sort
     private(set) var isDescending: Bool
@@ -14,7 +14,7 @@ struct SortedListing<Sort: RawRepresentable<String> & Equatable & Sendable>: Sen
 
     /// - Parameter order: applies if the URL names none.
     init(
-        _ path: String, _ values: FormValues, filters names: [String], pageSize: Int,
+        _ path: PortalURL, _ values: FormValues, filters names: [String], pageSize: Int,
         order: (sort: Sort, isDescending: Bool)
     ) {
         self.path = path
@@ -46,7 +46,7 @@ struct SortedListing<Sort: RawRepresentable<String> & Equatable & Sendable>: Sen
         }
         return .filterBar(
             path, filled, kept: .hidden("sort", sort.rawValue) + .hidden("order", order.rawValue),
-            export: url(path + ".csv"))
+            export: url(path.csv))
     }
 
     func pager(total: Int) -> HTML {
@@ -64,10 +64,10 @@ struct SortedListing<Sort: RawRepresentable<String> & Equatable & Sendable>: Sen
             next: nil)
     }
 
-    private func url(_ path: String, page: Int? = nil) -> String {
+    private func url(_ path: PortalURL, page: Int? = nil) -> String {
         let position: [(String, String?)] = [
             ("sort", sort.rawValue), ("order", order.rawValue), ("page", page.map(String.init)),
         ]
-        return PageURL.make(path, filters.map { ($0.name, $0.value) } + position)
+        return path.with(filters.map { ($0.name, $0.value) } + position).text
     }
 }

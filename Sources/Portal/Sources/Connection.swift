@@ -66,7 +66,7 @@ struct Connection: Codable, Sendable, FetchableRecord, PersistableRecord {
     var rejectionTime: UInt64?
 
     var account: AccountID { AccountID(accountNumber) }
-    var path: String { "\(SourcesPage.path)/\(id)" }
+    var path: PortalURL { .source(id) }
     var key: PublicKey? { PublicKey(bytes: Array(publicKey)) }
     var keyPlace: Seal.Place { Seal.Place(table: "connection", id: "\(id)") }
     /// Includes the host, so that a changed description cannot send them elsewhere.

@@ -4,24 +4,6 @@ import GRDB
 import Primitives
 
 extension PortalStore {
-    static let connectionTables: [String] = [
-        """
-        CREATE TABLE connection (
-            id INTEGER PRIMARY KEY, accountNumber INTEGER NOT NULL, kind TEXT NOT NULL,
-            name TEXT NOT NULL, host TEXT NOT NULL, sealedSecrets BLOB NOT NULL,
-            publicKey BLOB NOT NULL, sealedSeed BLOB NOT NULL, keyCreated INTEGER NOT NULL,
-            keys TEXT NOT NULL, state TEXT NOT NULL, problem TEXT, failures INTEGER NOT NULL,
-            nextRun INTEGER NOT NULL, quotaUntil INTEGER NOT NULL, lastSuccess INTEGER,
-            listing INTEGER NOT NULL, listingPage INTEGER NOT NULL, listingDue INTEGER NOT NULL,
-            isListed INTEGER NOT NULL, recheckDue INTEGER NOT NULL, acceptsChanges INTEGER NOT NULL,
-            listingProblem TEXT, login BLOB NOT NULL, UNIQUE (accountNumber, name)) STRICT
-        """,
-        "CREATE INDEX connection_by_time ON connection (state, nextRun)",
-        // The requests of the last 24 hours, in milliseconds.
-        "CREATE TABLE vendor_call (login BLOB NOT NULL, time INTEGER NOT NULL) STRICT",
-        "CREATE INDEX vendor_call_by_time ON vendor_call (login, time)",
-    ]
-
     func connection(_ id: Int64) async throws -> Connection? {
         try await queue.read { try Connection.fetchOne($0, key: id) }
     }

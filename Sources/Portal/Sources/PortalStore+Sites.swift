@@ -17,41 +17,6 @@ struct SiteCounts: Decodable, Sendable, FetchableRecord {
 }
 
 extension PortalStore {
-    static let siteTables: [String] = [
-        // `listing` and `firstListing` are the latest and the first listing that had the site.
-        """
-        CREATE TABLE site (
-            id INTEGER PRIMARY KEY AUTOINCREMENT,
-            connection INTEGER NOT NULL REFERENCES connection ON DELETE CASCADE,
-            code TEXT NOT NULL, title TEXT NOT NULL DEFAULT '', capacityWatts INTEGER,
-            zoneName TEXT NOT NULL DEFAULT '', stage TEXT NOT NULL DEFAULT 'unlinked', device TEXT,
-            deviceNumber INTEGER AS (json_extract(device, '$.number')) STORED,
-            firstDay INTEGER NOT NULL DEFAULT 0, cursor INTEGER NOT NULL DEFAULT 0,
-            reportedDay INTEGER NOT NULL DEFAULT 0, isProbing INTEGER NOT NULL DEFAULT 0,
-            due INTEGER, recheckDay INTEGER, gapDay INTEGER, hasNewDays INTEGER NOT NULL DEFAULT 0,
-            isRechecked INTEGER NOT NULL DEFAULT 0, isSilent INTEGER NOT NULL DEFAULT 0,
-            failures INTEGER NOT NULL DEFAULT 0, problem TEXT, listing INTEGER NOT NULL DEFAULT 0,
-            firstListing INTEGER NOT NULL DEFAULT 0, isErased INTEGER NOT NULL DEFAULT 0,
-            UNIQUE (code, connection)) STRICT
-        """,
-        "CREATE INDEX site_by_stage ON site (connection, stage)",
-        "CREATE INDEX site_by_device ON site (deviceNumber, connection, stage)",
-        "CREATE INDEX site_by_name_hash ON site (json_extract(device, '$.nameHash'))",
-        // `handled` is the value when the day was last compared with the ledger.
-        """
-        CREATE TABLE site_day (
-            site INTEGER NOT NULL REFERENCES site ON DELETE CASCADE, day INTEGER NOT NULL,
-            wattHours INTEGER NOT NULL, handled INTEGER NOT NULL DEFAULT 0, PRIMARY KEY (site, day)
-        ) STRICT, WITHOUT ROWID
-        """,
-        // The devices that a site has fed. It outlasts the connection, and has only a keyed hash.
-        """
-        CREATE TABLE site_history (
-            fingerprint BLOB NOT NULL, device INTEGER NOT NULL, PRIMARY KEY (fingerprint, device)
-        ) STRICT, WITHOUT ROWID
-        """,
-    ]
-
     /// - Parameter condition: may end with an order and a limit.
     func sites(of connection: Int64, where condition: SQL) async throws -> [Site] {
         try await read("SELECT * FROM site WHERE connection = \(connection) AND \(condition)") {

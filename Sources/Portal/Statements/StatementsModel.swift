@@ -10,7 +10,7 @@ struct StatementsModel: Sendable {
 
     init(_ trading: Trading, _ values: FormValues) async throws {
         let location = ListLocation(
-            path: StatementsPage.path, values: values, filters: ["beneficiary", "vintage"])
+            path: .statements, values: values, filters: ["beneficiary", "vintage"])
         redemptions = try await location.page(
             of: .redemptions(
                 account: trading.account, beneficiary: values.filled("beneficiary"),

@@ -3,10 +3,7 @@ import Primitives
 
 /// Handles the list of statements and the selection of several for one sheet.
 struct StatementsPage: VisitorPage {
-    static let path = "/my/statements"
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
 
     func page(_ form: FormState) async throws -> PortalAnswer {
         .page(
@@ -20,6 +17,6 @@ struct StatementsPage: VisitorPage {
             return try await page(
                 FormState(notice: .notice(tr("Select at least one statement."), .bad)))
         }
-        return .redirect("/redemptions/" + entries.joined(separator: ","))
+        return .redirect(PortalURL(publicPage: "/redemptions/" + entries.joined(separator: ",")))
     }
 }

@@ -12,11 +12,11 @@ struct StatementsView {
 
     var page: PortalPage {
         PortalPage(
-            Phrase("Redemption statements"), menu: StatementsPage.path,
+            Phrase("Redemption statements"), menu: .statements,
             subtitle: tr(
                 "Valid redemptions in total: {amount} kWh", ["amount": model.totals.held(.redeemed)]
             ),
-            actions: .linkButton(CertificatesPage.path, tr("Redeem certificates"), isPrimary: true),
+            actions: .linkButton(.certificates, tr("Redeem certificates"), isPrimary: true),
             body: form.notice
                 + .card(
                     tr("Statements"), note: model.redemptions.newestFirst, actions: filters, list))
@@ -32,7 +32,7 @@ struct StatementsView {
                 "vintage", tr("Year generated"),
                 .choice([("", Phrase("All years").localized)] + years)),
         ]
-        return model.redemptions.filterBar(StatementsPage.path, form.values.filling(fields, [:]))
+        return model.redemptions.filterBar(.statements, form.values.filling(fields, [:]))
     }
 
     private var list: HTML {
@@ -49,7 +49,7 @@ struct StatementsView {
             empty: tr("No statements found. Each redemption gets one."))
         guard !model.redemptions.items.isEmpty else { return table }
         return """
-            \(table)<form id="sheet" class="pager" action="/my/statements/sheet" method="get">
+            \(table)<form id="sheet" class="pager" action="\(PortalURL.statementSheet)" method="get">
             <button class="button">\(tr("Print the selected ones together"))</button></form>
 
             """

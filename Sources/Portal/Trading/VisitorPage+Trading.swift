@@ -3,7 +3,7 @@ import Markup
 import Workflows
 
 extension VisitorPage {
-    var trading: Trading { Trading(visitor.account, routes.client) }
+    var trading: Trading { Trading(visitor.account, client) }
 
     /// Does a form's work once, however often the form is sent.
     ///
@@ -18,7 +18,7 @@ extension VisitorPage {
         _ work: () async throws -> HTML
     ) async throws -> FormState {
         do {
-            return FormState(notice: try await routes.once(values) { .done(try await work()) })
+            return FormState(notice: try await once(values) { .done(try await work()) })
         } catch let invalid as InvalidRequest {
             return names.state(values, invalid)
         } catch ClientFailure.refused(let reason) {

@@ -40,7 +40,7 @@ struct DeviceReviewView {
                         ["columns": HTML(user: found.unusedColumns.joined(separator: ", "))]),
                     tr(
                         "Use the column names of <a>the template</a>.",
-                        link: "/my/devices/template.xlsx")))
+                        link: .deviceTemplate)))
         }
         return tasks
     }

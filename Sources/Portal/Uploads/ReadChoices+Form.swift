@@ -1,7 +1,5 @@
 import Client
 import Intake
-import Localization
-import Markup
 
 /// Choices as the fields of a form, or as the parameters of a token's request.
 extension ReadChoices {
@@ -69,13 +67,6 @@ extension ReadChoices {
         if groupsEvidence == true { fields.append((Self.groupingName, "yes")) }
         return fields + (servesClients == true ? [(Self.clientsName, "yes")] : [])
     }
-
-    /// Makes a form record exactly what was reviewed.
-    var hidden: HTML { fields.map { HTML.hidden($0, $1) }.joined(by: .empty) }
-
-    func url(_ path: String, replaces: Bool = false) -> String {
-        PageURL.make(path, (fields + (replaces ? [("replace", "yes")] : [])).map { ($0, $1) })
-    }
 }
 
 extension ColumnRole {
@@ -95,21 +86,6 @@ extension ReadChoice {
         case .dates: \.dates
         case .decimal: \.decimal
         case .column, .only: nil
-        }
-    }
-
-    var label: Phrase {
-        switch self {
-        case .device: Phrase("Device")
-        case .timestamp: Phrase("What the time column marks")
-        case .interval: Phrase("Length of a row in seconds")
-        case .timeZone: Phrase("Time zone")
-        case .kind: Phrase("Values")
-        case .unit: Phrase("Unit")
-        case .dates: Phrase("Dates")
-        case .decimal: Phrase("Decimal mark")
-        case .column: Phrase("Column of solar generation")
-        case .only: Phrase("Rows to read")
         }
     }
 }

@@ -20,7 +20,7 @@ struct ReadingOptionsView {
     var form: HTML { form(asking: []) }
 
     /// The question that a file raises, or the reason why it cannot be read at all.
-    func unread(_ problem: ImportProblem, back path: String) -> HTML {
+    func unread(_ problem: ImportProblem, back path: PortalURL) -> HTML {
         let other = HTML.row(
             .linkButton(path, tr("Choose another file")) + JobView.discardButton(job))
         guard case .choose(let answers) = problem.remedy else {

@@ -3,12 +3,13 @@ import Intake
 import Ledger
 import Localization
 import Markup
+import Primitives
 
 /// Refused rows by their cause, before or after an import.
 struct RefusalsView {
     let summary: RefusalSummary
     /// The URL that reviews the file as a correction.
-    var correction: String?
+    var correction: PortalURL?
 
     var tasks: [HTML] {
         summary.groups.sorted { $0.count > $1.count }.map { group in
@@ -24,7 +25,7 @@ struct RefusalsView {
     }
 
     /// Empty if there are no tasks.
-    func card(_ tasks: [HTML], note: HTML, download: String) -> HTML {
+    func card(_ tasks: [HTML], note: HTML, download: PortalURL) -> HTML {
         guard !tasks.isEmpty else { return .empty }
         return .card(
             tr("{count} thing to check", plural: "{count} things to check", count: tasks.count),
@@ -83,12 +84,12 @@ struct RefusalsView {
 
     private func action(_ row: RefusedRow) -> HTML {
         switch (row.cause, row.problem.remedy) {
-        case (.unknownDevice, _): .linkButton("/my/devices#more", tr("Register device"))
-        case (.unclearClient, _): .linkButton("/my/clients", tr("View clients"))
+        case (.unknownDevice, _): .linkButton(.devices.at("more"), tr("Register device"))
+        case (.unclearClient, _): .linkButton(.clients, tr("View clients"))
         case (_, .replace):
             correction.map { .linkButton($0, tr("Review as a correction")) } ?? .empty
         case (_, .correct(let entry)):
-            .linkButton("/my/attestations/\(entry)", tr("Correct readings"))
+            .linkButton(.attestation(LogIndex(entry)), tr("Correct readings"))
         default: .empty
         }
     }

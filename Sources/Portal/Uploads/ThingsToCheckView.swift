@@ -11,7 +11,7 @@ struct ThingsToCheckView {
     let model: UploadReviewModel
     let found: ReadingsFindings
 
-    private var correction: String? {
+    private var correction: PortalURL? {
         model.replaces ? nil : model.choices.url(model.job.url, replaces: true)
     }
 

@@ -27,15 +27,14 @@ struct UploadReviewModel {
         choices.mapping != ReadChoices() && choices.mapping == job.choices.mapping
     }
 
-    func download(_ list: ReviewExport.List) -> String {
-        choices.url("\(job.url)/\(list.rawValue).csv", replaces: replaces)
+    func download(_ list: ReviewExport.List) -> PortalURL {
+        choices.url(.jobRows(list.rawValue)(job.id), replaces: replaces)
     }
 }
 
 extension UploadReviewModel {
-    init(_ job: Job, _ file: UploadedFile, _ visitor: Visitor, _ routes: PortalRoutes) async throws
-    {
-        let (reader, store) = (routes.jobs.reader, routes.store)
+    init(_ job: Job, _ file: UploadedFile, _ visitor: Visitor, _ jobs: JobService) async throws {
+        let (reader, store) = (jobs.reader, jobs.context.store)
         var content: Content
         do {
             if job.kind == .devices {

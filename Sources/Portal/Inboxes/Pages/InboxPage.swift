@@ -1,5 +1,4 @@
 import Client
-import GRDB
 import Inboxes
 import Intake
 import Localization
@@ -7,15 +6,17 @@ import Markup
 import Primitives
 
 /// Creates an inbox, shows it, and changes its own settings.
-struct InboxPage: VisitorPage {
-    let routes: PortalRoutes
-    let visitor: Visitor
+struct InboxPage: SourcePage {
+    let visit: Visit
+    let connections: ConnectionService
 
     func add(_ kind: Inbox.Kind, _ values: FormValues) async throws -> PortalAnswer {
         var form: FormState = FormState(values: values)
-        var connection: Connection = try await SourcesPage(routes, visitor).new(
-            kind.rawValue, &form)
-        (connection.inbox, connection.isListed) = (Inbox(), true)
+        var connection: Connection = try await SourcesPage(visit: visit, connections: connections)
+            .new(
+                kind.rawValue, &form)
+        connection.inbox = Inbox()
+        connection.isListed = true
         if kind == .payments {
             let first: Timestamp? = try? Zone.utc.moment(of: values["from"])
             connection.inbox = Inbox(days: Self.days(&form), firstPayment: first?.rawValue ?? 0)
@@ -35,13 +36,12 @@ struct InboxPage: VisitorPage {
         let connection: Connection = shared.connection
         return .page(
             InboxView(
-                shared: shared, kind: kind, address: routes.address,
+                shared: shared, kind: kind, address: pages.settings.address,
                 unknown: kind == .payments
                     ? try await SiteListing(
                         .unlinked, of: connection, at: connection.path, shared.form.values,
-                        routes.store) : nil,
-                payments: try await routes.store.number(
-                    "SELECT payments FROM connection WHERE id = \(connection.id)") ?? 0
+                        store) : nil,
+                payments: try await store.paymentCount(of: connection.id)
             ).page)
     }
 
@@ -54,11 +54,10 @@ struct InboxPage: VisitorPage {
             }
             return ConfirmationPage.page(
                 tr("The old secret stops working at once. Every sender needs the new one."), values,
-                to: connection.path, tr("Replace the secret"), place: SourcesPage.path,
+                to: connection.path, tr("Replace the secret"), place: .sources,
                 back: connection.path, isGrave: true)
         case (.counters, "forget"):
-            try await routes.store.write(
-                PortalStore.forgettingSeries(where: "connection = \(connection.id)"))
+            try await connections.forgetUnlinkedSeries(of: connection.id)
             return .redirect(connection.path)
         case (.payments, "days"): return try await changeDays(of: connection, values)
         default: return nil
@@ -68,10 +67,11 @@ struct InboxPage: VisitorPage {
     private func start(_ old: Connection, _ kind: Inbox.Kind) async throws -> PortalAnswer {
         var connection: Connection = old
         let secret: String = connection.inbox?.replaceSecret() ?? ""
-        try await routes.connections.start(connection, by: ownSigner)
+        try await connections.start(connection, by: ownSigner)
         return redirect(
             to: connection.path,
-            saying: SenderSettings(kind: kind, address: routes.address, secret: secret).card)
+            saying: SenderSettings(kind: kind, address: pages.settings.address, secret: secret).card
+        )
     }
 
     private func changeDays(of connection: Connection, _ values: FormValues) async throws
@@ -80,19 +80,10 @@ struct InboxPage: VisitorPage {
         var form: FormState = FormState(values: values)
         let days: Int = Self.days(&form)
         guard !form.hasProblems else {
-            return try await ConnectionPage(routes, visitor).page("\(connection.id)", form)
+            return try await ConnectionPage(visit: visit, connections: connections).page(
+                "\(connection.id)", form)
         }
-        try await routes.store.write(
-            """
-            UPDATE connection SET inbox = json_set(inbox, '$.days', \(days))
-            WHERE id = \(connection.id)
-            """,
-            """
-            UPDATE payment SET usualDays = \(days)
-            WHERE site IN (SELECT id FROM site WHERE connection = \(connection.id))
-                AND NOT EXISTS (SELECT 1 FROM paid_time WHERE site = payment.site AND finish > paid)
-            """,
-            "UPDATE site SET due = 0 WHERE connection = \(connection.id) AND due > 0")
+        try await connections.setUsualDays(days, of: connection.id)
         return redirect(
             to: connection.path,
             saying: .done(tr("The days apply to payments that are not recorded yet.")))

@@ -25,7 +25,7 @@ struct InboxView {
         let mayRecord: Bool =
             shared.mayChange && connection.state == .active && shared.counts.total > 0
         return PortalPage(
-            Phrase(value: .user(connection.name)), menu: SourcesPage.path,
+            Phrase(value: .user(connection.name)), menu: .sources,
             subtitle: .sentences([HTML(kind.title), connection.badge(shared.counts)]),
             actions: mayRecord && !isRunning
                 ? .form(connection.path, tr("Record now"), isPrimary: false, .hidden("do", "fetch"))
@@ -81,7 +81,7 @@ struct InboxView {
             note: tr("Until you link a series to a device, only its latest value is kept."),
             .row(
                 .linkButton(
-                    connection.path + "/link", tr("Link counters"),
+                    .sourceLinks(connection.id), tr("Link counters"),
                     isPrimary: shared.counts.unlinked == shared.counts.total)))
     }
 
@@ -107,7 +107,7 @@ struct InboxView {
 
     private var settings: HTML {
         guard shared.mayChange else { return .empty }
-        let path: String = connection.path
+        let path: PortalURL = connection.path
         let days: HTML = .folded(
             tr("Days per payment"), isOpen: shared.form.hasProblems,
             .form(

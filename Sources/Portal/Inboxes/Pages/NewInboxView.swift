@@ -11,7 +11,7 @@ struct NewInboxView {
             .task(
                 kind == .payments ? .money : .inbox, .neutral, HTML(kind.title), kind.purpose,
                 action: .linkButton(
-                    PageURL.make(SourcesPage.path, [("vendor", kind.rawValue)]), tr("Create inbox"))
+                    .sources.with([("vendor", kind.rawValue)]), tr("Create inbox"))
             )
         }
         return .card(tr("Let your own systems send data"), .tasks(items))
@@ -44,13 +44,13 @@ struct NewInboxView {
             ]
         }
         return PortalPage(
-            kind.title, menu: SourcesPage.path, subtitle: kind.purpose,
+            kind.title, menu: .sources, subtitle: kind.purpose,
             hasProblems: form.hasProblems,
             body: .card(
                 tr("Create inbox"),
                 note: tr("You get an address and a secret to enter in the sending program."),
                 .form(
-                    SourcesPage.path, tr("Create inbox"),
+                    .sources, tr("Create inbox"),
                     .hidden("vendor", kind.rawValue) + form.html(fields))))
     }
 }

@@ -1,5 +1,4 @@
 import Client
-import GRDB
 import Gzip
 import HTTPTypes
 import Hummingbird
@@ -8,13 +7,6 @@ import Primitives
 
 /// InfluxDB's writes and queries.
 extension InboxRequest {
-    private struct Series: Sendable {
-        let code: String
-        let name: String
-        let samples: [CounterSample]
-        let latest: CounterSample
-    }
-
     private static let smallBodyBytes: Int = 65_536
     private static let databaseNameLimit: Int = 64
 
@@ -26,19 +18,18 @@ extension InboxRequest {
             return try await write(small)
         }
         // A large body takes many times its size once it is expanded and parsed.
-        return try await routes.parsing.run {
+        return try await parsing.run {
             try await write(expand(bytes, upTo: InfluxWrite.byteLimit))
         }
     }
 
     private func write(_ lines: [UInt8]) async throws -> InboxResponse {
-        let (batches, problem): ([[Series]], String?) = try parse(lines)
-        var dropped: Int = 0
-        for batch in batches { dropped += try await routes.writer.write { try store(batch, $0) } }
+        let parsed: (write: InfluxWrite, prefix: String) = try parse(lines)
+        let dropped: Int = try await storage.store(parsed.write, prefix: parsed.prefix)
         let full: String =
             "partial write: too many series: link them, or send only counters dropped=\(dropped)"
-        return (problem ?? (dropped > 0 ? full : nil)).map { InboxResponse(.badRequest, $0) }
-            ?? InboxResponse(status: .noContent)
+        if let problem = parsed.write.problem { return InboxResponse(.badRequest, problem) }
+        return dropped > 0 ? InboxResponse(.badRequest, full) : InboxResponse(status: .noContent)
     }
 
     func answerQuery() async throws -> InboxResponse {
@@ -82,7 +73,8 @@ extension InboxRequest {
         }
     }
 
-    private func parse(_ bytes: [UInt8]) throws -> ([[Series]], String?) {
+    /// - Returns: also the prefix of its series' names.
+    private func parse(_ bytes: [UInt8]) throws -> (write: InfluxWrite, prefix: String) {
         guard let precision = TimePrecision(query["precision"]) else {
             throw InboxResponse(.badRequest, "precision must be ns, us, ms, s, m or h")
         }
@@ -93,79 +85,6 @@ extension InboxRequest {
                 .badRequest, "the database's name is longer than \(Self.databaseNameLimit) bytes")
         }
         let prefix: String = database.isEmpty || database == Inbox.database ? "" : database + ": "
-        let write: InfluxWrite = InfluxWrite(bytes, precision: precision, now: Timestamp(now))
-        var (batches, rows): ([[Series]], Int) = ([], InboxWriter.rowsAtOnce)
-        for (name, hours) in write.series.sorted(by: { $0.key < $1.key }) {
-            guard let latest = hours.values.max(by: { $0.time < $1.time }) else { continue }
-            if rows >= InboxWriter.rowsAtOnce {
-                batches.append([])
-                rows = 0
-            }
-            rows += hours.count
-            batches[batches.count - 1].append(
-                Series(
-                    code: code(of: prefix + name), name: prefix + name,
-                    samples: Array(hours.values), latest: latest))
-        }
-        return (batches, write.problem)
-    }
-
-    /// - Returns: the number of new series for which the inbox has no room.
-    private func store(_ batch: [Series], _ db: Database) throws -> Int {
-        let codes: String = "[\"" + batch.map(\.code).joined(separator: "\",\"") + "\"]"
-        let known: [String: Row] = try db.cached(
-            """
-            SELECT code, site.id, latestTime, stage != 'unlinked', latestValue,
-                EXISTS (SELECT 1 FROM sample WHERE sample.site = site.id)
-            FROM json_each(\(codes))
-            CROSS JOIN site ON code = value AND connection = \(connection.id)
-            """
-        ).reduce(into: [:]) { $0[$1[0]] = $1 }
-        for series in batch {
-            guard let row = known[series.code] else { continue }
-            let (site, shown, hasDevice): (Int64, UInt64, Bool) = (row[1], row[2], row[3])
-            // The only value that was kept while the series had no device becomes its first sample.
-            if hasDevice, !(row[5] as Bool) {
-                try CounterSample(time: shown, text: row[4])?.store(for: site, db)
-            }
-            if hasDevice { try keep(series, of: site, previous: shown, db) }
-            guard series.latest.time.rawValue >= shown + Self.displaySeconds else { continue }
-            try db.cached(
-                """
-                UPDATE site SET latestValue = \(series.latest.value.description),
-                    latestTime = \(series.latest.time.rawValue) WHERE id = \(site)
-                """)
-        }
-        return try add(batch.filter { known[$0.code] == nil }, db)
-    }
-
-    private func keep(_ series: Series, of site: Int64, previous: UInt64, _ db: Database) throws {
-        for sample in series.samples { try sample.store(for: site, db) }
-        let oldest: UInt64 = series.samples.map(\.time.rawValue).reduce(previous, min)
-        // Days may have waited for this backlog. The delay lets the rest of it arrive.
-        guard oldest + CounterWindows.settlingSeconds < now else { return }
-        try db.cached("UPDATE site SET due = 0 WHERE id = \(site)")
-        try wake(at: now + Self.displaySeconds, db)
-    }
-
-    private func add(_ new: [Series], _ db: Database) throws -> Int {
-        guard !new.isEmpty else { return 0 }
-        let unlinked: Int = try siteCount(where: "stage = 'unlinked'", db)
-        var (added, total): (Int, Int?) = (0, nil)
-        for series in new
-        where unlinked + added < Inbox.unlinkedSeriesLimit
-            || (unlinked + added < Inbox.unlinkedCounterLimit && Inbox.suggestsEnergy(series.name))
-        {
-            total = try total ?? siteCount(where: "TRUE", db)
-            guard (total ?? 0) + added < Site.limit else { break }
-            added += 1
-            try db.cached(
-                """
-                INSERT INTO site (connection, code, title, latestValue, latestTime)
-                VALUES (\(connection.id), \(series.code), \(series.name.singleLine),
-                    \(series.latest.value.description), \(series.latest.time.rawValue))
-                """)
-        }
-        return new.count - added
+        return (InfluxWrite(bytes, precision: precision, now: Timestamp(storage.now)), prefix)
     }
 }

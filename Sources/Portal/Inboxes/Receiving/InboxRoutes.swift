@@ -14,10 +14,10 @@ final class InboxRoutes: Sendable {
     private static let requestLimit: Int = 256
     private static let requestLimitPerInbox: Int = 64
 
-    let context: PortalContext
-    let writer: InboxWriter
+    private let context: PortalContext
+    private let writer: InboxWriter
     /// Large bodies are parsed one at a time, so that they occupy only one core.
-    let parsing: AsyncLock = AsyncLock()
+    private let parsing: AsyncLock = AsyncLock()
     private let admitted: Mutex<[Int64]> = Mutex([])
 
     init(_ context: PortalContext) {
@@ -80,14 +80,14 @@ final class InboxRoutes: Sendable {
             }
         }
         let request: InboxRequest = InboxRequest(
-            http: http, query: query, connection: connection, routes: self,
-            now: context.clock.seconds)
+            http: http, query: query, storage: InboxStorage(connection, writer, context),
+            parsing: parsing)
         do {
             let response: InboxResponse = try await handle(request)
-            try await request.noteContact(response)
+            try await request.storage.noteContact(problem: response.problem)
             return response
         } catch let refusal as InboxResponse {
-            try await request.noteContact(refusal)
+            try await request.storage.noteContact(problem: refusal.problem)
             return refusal
         }
     }

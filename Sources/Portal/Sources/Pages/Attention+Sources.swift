@@ -36,7 +36,7 @@ extension Attention {
                 plural: "{count} readings from {source} differ from the ledger",
                 count: counts.findings, ["source": PhraseValue.user(connection.name)]),
             Phrase("The ledger has refused them, or their correction."), Phrase("View differences"),
-            to: connection.path + "/findings")
+            to: .sourceFindings(connection.id))
     }
 
     static func proposals(of connection: Connection, _ counts: SiteCounts) -> Attention? {
@@ -48,6 +48,6 @@ extension Attention {
                 plural: "{count} sites of {source} await your confirmation",
                 count: counts.proposed, ["source": PhraseValue.user(connection.name)]),
             Phrase("Nothing is recorded until you confirm."), ConfirmationPage.title,
-            to: connection.path + "/review")
+            to: .sourceReview(connection.id))
     }
 }

@@ -20,7 +20,7 @@ struct ConnectionView {
     let form: FormState
     let now: UInt64
 
-    private var path: String { connection.path }
+    private var path: PortalURL { connection.path }
     private var isRunning: Bool { connection.state == .active && connection.nextRun <= now }
 
     var page: PortalPage {
@@ -31,7 +31,7 @@ struct ConnectionView {
             isStopped ? .empty : settings,
         ]
         return PortalPage(
-            Phrase(value: .user(connection.name)), menu: SourcesPage.path,
+            Phrase(value: .user(connection.name)), menu: .sources,
             subtitle: .sentences([connector?.label ?? .empty, connection.badge(counts)]),
             actions: isRunning
                 ? .linkButton(path, tr("Refresh"))
@@ -97,7 +97,7 @@ struct ConnectionView {
                         "{count} site is not linked", plural: "{count} sites are not linked",
                         count: counts.unlinked),
                     Phrase("Only sites that you link to a device are recorded."),
-                    Phrase("Link sites"), to: path + "/link") : nil,
+                    Phrase("Link sites"), to: .sourceLinks(connection.id)) : nil,
         ]
         let shown: [HTML] = items.compactMap { $0?.html(for: nil) }
         return shown.isEmpty ? .empty : .card(tr("Needs attention"), .tasks(shown))

@@ -28,10 +28,10 @@ struct CredentialsForm {
         let main: HTML = .card(
             connector.label, note: tr("Nothing is recorded until you confirm."),
             .form(
-                SourcesPage.path, tr("Connect"),
+                .sources, tr("Connect"),
                 .hidden("vendor", connector.name) + form.html([name]) + fields(host: "")))
         return PortalPage(
-            Phrase("Connect a vendor’s cloud"), menu: SourcesPage.path, actions: Self.steps(0),
+            Phrase("Connect a vendor’s cloud"), menu: .sources, actions: Self.steps(0),
             hasProblems: form.hasProblems,
             body: .split(
                 main,

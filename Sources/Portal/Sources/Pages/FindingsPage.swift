@@ -1,21 +1,13 @@
 import Client
-import GRDB
 import Intake
 import Localization
 import Markup
 import Primitives
 
 /// Lists the periods in which the ledger differs from a source, overstated energy first.
-struct FindingsPage: VisitorPage {
-    private struct Totals: Decodable, FetchableRecord {
-        let count: Int
-        let latest: Int64?
-        let overstated: UInt64?
-        let missing: UInt64?
-    }
-
-    let routes: PortalRoutes
-    let visitor: Visitor
+struct FindingsPage: SourcePage {
+    let visit: Visit
+    let connections: ConnectionService
 
     static func columns(_ time: HTML) -> [HTML.Column] {
         [
@@ -26,14 +18,7 @@ struct FindingsPage: VisitorPage {
 
     func page(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
         try await withConnection(id) { connection in
-            let totals: Totals = try await routes.store.read(
-                """
-                SELECT count(*) AS count, max(id) AS latest,
-                    sum(max(0, recorded - wattHours)) AS overstated,
-                    sum(max(0, wattHours - coalesce(recorded, 0))) AS missing
-                FROM finding WHERE connection = \(connection.id)
-                """
-            ) { try Totals(row: $0) }[0]
+            let totals: FindingTotals = try await store.findingTotals(of: connection.id)
             guard let latest = totals.latest else { return .redirect(connection.path) }
             let stats: HTML = .stats([
                 .stat(
@@ -56,9 +41,9 @@ struct FindingsPage: VisitorPage {
                 try await table(of: connection, total: totals.count, values))
             return .page(
                 PortalPage(
-                    Phrase("Differences from the ledger"), menu: SourcesPage.path,
+                    Phrase("Differences from the ledger"), menu: .sources,
                     subtitle: .link(connection.path, HTML(user: connection.name)),
-                    actions: mayChangeSources ? acknowledge : .empty, body: stats + list))
+                    actions: visitor.mayChangeSources ? acknowledge : .empty, body: stats + list))
         }
     }
 
@@ -66,13 +51,9 @@ struct FindingsPage: VisitorPage {
         -> HTML
     {
         let location: SortedListing<SiteListing.Order> = SiteListing.location(
-            connection.path + "/findings", values)
-        let findings: [Finding] = try await routes.store.findings(
-            of: connection.id,
-            where: """
-                TRUE ORDER BY recorded > wattHours DESC, deviceNumber, start
-                LIMIT \(location.pageSize) OFFSET \(location.offset)
-                """)
+            .sourceFindings(connection.id), values)
+        let findings: [Finding] = try await store.findings(
+            of: connection.id, offset: location.offset, limit: location.pageSize)
         let names: LinkedNames = try await names(of: findings.map(\.device))
         let rows: [[HTML]] = findings.map { finding in
             [

@@ -1,5 +1,4 @@
 import Client
-import GRDB
 import Inboxes
 import Intake
 import Localization
@@ -8,20 +7,21 @@ import Primitives
 import Workflows
 
 /// Takes the user's choice of a device for each site: by hand, from suggestions or from a table.
-struct LinkPage: VisitorPage {
+struct LinkPage: SourcePage {
     /// Further problems of a table are only counted.
     private static let problemLimit: Int = 10
 
-    let routes: PortalRoutes
-    let visitor: Visitor
+    let visit: Visit
+    let connections: ConnectionService
+    let jobs: JobService
 
     func page(_ id: String, _ form: FormState) async throws -> PortalAnswer {
-        guard mayChangeSources else { return sourcesRefusal }
+        guard visitor.mayChangeSources else { return sourcesRefusal }
         return try await withConnection(id) { connection in
             if connection.inboxKind == .payments { return .redirect(connection.path) }
             let matcher: DeviceMatcher = try await linker(for: connection).matcher
             if let table = form.values.filled("table") {
-                let sites: [Site] = try await unlinkedSites(of: connection)
+                let sites: [Site] = try await store.unlinkedSites(of: connection.id)
                 let found: [Int64: DeviceID] = try await matcher.suggestions(
                     for: sites, areAll: true)
                 return table == "devices"
@@ -31,9 +31,9 @@ struct LinkPage: VisitorPage {
                     : .file(LinkTable.bytes(sites, suggestions: found), name: "sites.csv")
             }
             let listing: SiteListing = try await SiteListing(
-                .unlinked, of: connection, at: connection.path + "/link", form.values, routes.store)
+                .unlinked, of: connection, at: .sourceLinks(connection.id), form.values, store)
             if !connection.isListed, connection.state == .active,
-                connection.nextRun <= routes.context.clock.seconds
+                connection.nextRun <= context.clock.seconds
             {
                 return .page(LinkView.waiting(connection, found: listing.total))
             }
@@ -45,7 +45,7 @@ struct LinkPage: VisitorPage {
                 LinkView(
                     connection: connection, listing: listing,
                     suggestions: try await names(suggested),
-                    deviceNames: try await routes.store.suggestions(for: visitor.own), form: form
+                    deviceNames: try await store.suggestions(for: visitor.own), form: form
                 ).page)
         }
     }
@@ -73,7 +73,7 @@ struct LinkPage: VisitorPage {
                     throw ImportProblem(Phrase("Choose a device for at least one site."))
                 }
                 let problems: [Int64: Phrase] = try await linker.propose(requests, from: first)
-                guard !problems.isEmpty else { return .redirect(connection.path + "/review") }
+                guard !problems.isEmpty else { return .redirect(.sourceReview(connection.id)) }
                 for (site, problem) in problems {
                     form.problems["device-\(site)"] = problem.localized
                 }
@@ -110,15 +110,13 @@ struct LinkPage: VisitorPage {
         }
         guard values["do"] == "all" else {
             let ids: [Int64] = values.all("site").compactMap { Int64($0) }
-            return try await routes.store.sites(
-                of: connection.id, where: "stage = 'unlinked' AND id IN \(list: ids) ORDER BY id"
-            ).compactMap { site in
+            return try await store.unlinkedSites(of: connection.id, among: ids).compactMap { site in
                 values.filled("device-\(site.id)").map {
                     request(site, $0, zone: values["zone-\(site.id)"])
                 }
             }
         }
-        let sites: [Site] = try await unlinkedSites(of: connection)
+        let sites: [Site] = try await store.unlinkedSites(of: connection.id)
         guard let file = upload.files.first else {
             let found: [Int64: DeviceID] = try await linker.matcher.suggestions(
                 for: sites, areAll: true)
@@ -128,7 +126,7 @@ struct LinkPage: VisitorPage {
             throw FileForm.Rejected(limit: PhotoEncoder.byteLimit)
         }
         var open: [String: Site] = sites.reduce(into: [:]) { $0[$1.code] = $1 }
-        return try await LinkTable.rows(of: file.bytes, for: visitor.own, routes.jobs).map { row in
+        return try await LinkTable.rows(of: file.bytes, for: visitor.own, jobs).map { row in
             guard let site = open.removeValue(forKey: row.site) else {
                 throw ImportProblem(
                     Phrase(
@@ -139,14 +137,10 @@ struct LinkPage: VisitorPage {
         }
     }
 
-    private func unlinkedSites(of connection: Connection) async throws -> [Site] {
-        try await routes.store.sites(of: connection.id, where: "stage = 'unlinked' ORDER BY id")
-    }
-
     /// Own devices appear by name. Two clients can use the same one, so theirs appear by number.
     private func names(_ suggested: [Int64: DeviceID]) async throws -> [Int64: String] {
-        let devices: [DeviceID: V1.Device] = try await routes.client.devices(suggested.values)
-        let names: [Digest: String] = try await routes.store.deviceNames(
+        let devices: [DeviceID: V1.Device] = try await client.devices(suggested.values)
+        let names: [Digest: String] = try await store.deviceNames(
             devices.values.compactMap(\.externalIdHash).reduce(into: [:]) { $0[$1] = visitor.own })
         return suggested.mapValues { id in
             devices[id]?.externalIdHash.flatMap { names[$0] }

@@ -19,7 +19,7 @@ struct LinkReviewView {
     let isFetching: Bool
     let form: FormState
 
-    private var path: String { connection.path + "/review" }
+    private var path: PortalURL { .sourceReview(connection.id) }
 
     var page: PortalPage {
         let columns: [HTML.Column] = [
@@ -44,7 +44,7 @@ struct LinkReviewView {
             .table(title, columns, listing.sites.map(row), showsCaption: false) + listing.pager)
         let problem: HTML = connection.problem.map { .notice(HTML($0), .waiting) } ?? .empty
         var page: PortalPage = PortalPage(
-            ConfirmationPage.title, menu: SourcesPage.path,
+            ConfirmationPage.title, menu: .sources,
             subtitle: .link(connection.path, HTML(user: connection.name)),
             actions: CredentialsForm.steps(2), hasProblems: form.hasProblems,
             body: problem + table + confirmation)

@@ -10,7 +10,7 @@ struct LinkView {
     let deviceNames: [String]
     let form: FormState
 
-    private var path: String { connection.path + "/link" }
+    private var path: PortalURL { .sourceLinks(connection.id) }
 
     static func waiting(_ connection: Connection, found: Int) -> PortalPage {
         let text: HTML = tr(
@@ -24,7 +24,7 @@ struct LinkView {
         -> PortalPage
     {
         PortalPage(
-            Phrase("Link sites"), menu: SourcesPage.path,
+            Phrase("Link sites"), menu: .sources,
             subtitle: .link(connection.path, HTML(user: connection.name)),
             actions: CredentialsForm.steps(1), hasProblems: hasProblems, body: body)
     }
@@ -98,7 +98,7 @@ struct LinkView {
             tr("Link many at once"),
             note: tr(
                 "Download the <a>table of sites</a>, fill in the devices, and upload it.",
-                link: path + "?table=sites"),
+                link: path.with("table", "sites")),
             .form(
                 path, tr("Preview all"), files: true, isPrimary: false,
                 .hidden("do", "all") + .field(file) + choices(of: "all")))
@@ -110,10 +110,10 @@ struct LinkView {
             .paragraph(
                 tr(
                     "Download the sites without a suggestion as a <a>table of devices</a>.",
-                    link: path + "?table=devices"),
+                    link: path.with("table", "devices")),
                 tr(
                     "Complete it, upload it under <a>Devices</a>, and return here.",
-                    link: "/my/devices")))
+                    link: .devices)))
     }
 
     private func choices(of name: String) -> HTML {

@@ -1,4 +1,3 @@
-import GRDB
 import Localization
 import Markup
 import Primitives
@@ -13,7 +12,7 @@ struct SiteListing: Sendable {
     let sites: [Site]
     let total: Int
 
-    static func location(_ path: String, _ values: FormValues) -> SortedListing<Order> {
+    static func location(_ path: PortalURL, _ values: FormValues) -> SortedListing<Order> {
         SortedListing(path, values, filters: ["q"], pageSize: pageSize, order: (.listed, false))
     }
 
@@ -27,24 +26,16 @@ struct SiteListing: Sendable {
 }
 
 extension SiteListing {
-    /// Linked sites with a problem come first.
     init(
-        _ stage: Site.Stage, of connection: Connection, at path: String, _ values: FormValues,
+        _ stage: Site.Stage, of connection: Connection, at path: PortalURL, _ values: FormValues,
         _ store: PortalStore
     ) async throws {
         location = Self.location(path, values)
-        let condition: SQL = """
-            stage = \(stage) AND instr(
-                lower(title || ' ' || code || ' d' || coalesce(deviceNumber, '')),
-                lower(\(values["q"])))
-            """
-        let order: SQL = stage == .linked ? "problem IS NULL, NOT isSilent, id" : "id"
-        sites = try await store.sites(
-            of: connection.id,
-            where: "\(condition) ORDER BY \(order) LIMIT \(Self.pageSize) OFFSET \(location.offset)"
-        )
-        total =
-            try await store.count("site WHERE connection = \(connection.id) AND \(condition)")
+        let found: (sites: [Site], total: Int) = try await store.sites(
+            of: connection.id, stage, matching: values["q"], offset: location.offset,
+            limit: Self.pageSize)
+        sites = found.sites
+        total = found.total
     }
 }
 

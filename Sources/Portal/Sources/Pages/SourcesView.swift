@@ -13,7 +13,7 @@ struct SourcesView {
 
     var page: PortalPage {
         PortalPage(
-            Phrase("Sources"), menu: SourcesPage.path,
+            Phrase("Sources"), menu: .sources,
             subtitle: tr("Connect your monitoring once, and get certificates every day."),
             body: notice + list
                 + (mayAdd
@@ -46,7 +46,7 @@ struct SourcesView {
             .task(
                 .plug, .neutral, connector.label, .empty,
                 action: .linkButton(
-                    PageURL.make(SourcesPage.path, [("vendor", connector.name)]), tr("Connect")))
+                    .sources.with([("vendor", connector.name)]), tr("Connect")))
         }
         let hasUntried: Bool = catalogue.connectors.contains { !$0.isTried }
         return .card(

@@ -29,16 +29,6 @@ struct Finding: Codable, Sendable, FetchableRecord, PersistableRecord {
 }
 
 extension PortalStore {
-    static let findingTable: String = """
-        CREATE TABLE finding (
-            id INTEGER PRIMARY KEY AUTOINCREMENT,
-            connection INTEGER NOT NULL REFERENCES connection ON DELETE CASCADE,
-            device TEXT NOT NULL, deviceNumber INTEGER AS (json_extract(device, '$.number')) STORED,
-            start INTEGER NOT NULL, finish INTEGER NOT NULL, wattHours INTEGER NOT NULL,
-            recorded INTEGER, problem TEXT NOT NULL, found INTEGER NOT NULL, due INTEGER,
-            isFinal INTEGER NOT NULL DEFAULT 0, UNIQUE (connection, deviceNumber, start)) STRICT
-        """
-
     func findings(of connection: Int64, where condition: SQL) async throws -> [Finding] {
         try await read("SELECT * FROM finding WHERE connection = \(connection) AND \(condition)") {
             try Finding(row: $0)
