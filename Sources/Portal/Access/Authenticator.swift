@@ -201,9 +201,13 @@ package struct Authenticator: Sendable {
         else { return nil }
         // Never cached: a role may have been removed a second ago.
         guard let roles = try await client.validKey(own.publicKey)?.roles else { return nil }
-        let lent = try await self.roles(own.account, for: session.acting)
-        let account = lent == nil ? own.account : session.acting ?? own.account
-        let accounts = try await client.accounts([own.account, account])
+        let wanted: AccountID = session.acting ?? own.account
+        let accounts: [AccountID: V1.Account] = try await client.accounts([own.account, wanted])
+        var lent: KeyRoles?
+        if let delegate = accounts[own.account] {
+            lent = try await client.roles(of: delegate, for: wanted)
+        }
+        let account: AccountID = lent == nil ? own.account : wanted
         return Visitor(
             name: session.name, login: session.login, account: account,
             accountName: accounts[account]?.name ?? account.description,
@@ -214,16 +218,9 @@ package struct Authenticator: Sendable {
                 Seal.decrypt($0, box, at: Authenticator.sheet(session.login))
             },
             hasSecond: session.second != nil,
-            needsSecond: try await store.requiresCodes(own.account), since: Timestamp(session.since)
-        )
-    }
-
-    /// The roles that `other` has delegated to `own`; nil if there are none.
-    func roles(_ own: AccountID, for other: AccountID?) async throws -> KeyRoles? {
-        guard let other, other != own else { return nil }
-        return try await client.all(.delegations(of: other)).first {
-            $0.delegate == own && $0.validUntilEntry == nil
-        }?.roles
+            needsSecond: try await store.requiresCodes(own.account),
+            since: Timestamp(session.since),
+            isActive: accounts[own.account]?.status == .active)
     }
 
     /// Switches to a client's account, or back to the user's own.
@@ -233,7 +230,7 @@ package struct Authenticator: Sendable {
         guard let secret = [UInt8](hex: cookie) else { return false }
         if let account, account != visitor.own {
             guard try await client.find(.account(account)) != nil,
-                try await roles(visitor.own, for: account) != nil
+                try await client.roles(of: visitor.own, for: account) != nil
             else { return false }
         }
         try await store.act(

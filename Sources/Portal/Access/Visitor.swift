@@ -25,6 +25,8 @@ struct Visitor: Sendable {
     let needsSecond: Bool
     /// The time of the user's previous visit.
     let since: Timestamp
+    /// Whether the own account is approved and not suspended. Only then do its delegations count.
+    var isActive: Bool = true
     /// Whether the user votes for an account that runs an authority.
     var isMember: Bool = false
     var isNetworkStalled: Bool = false

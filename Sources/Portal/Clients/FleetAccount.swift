@@ -51,14 +51,17 @@ struct FleetLoader: VisitorPage {
     let visit: Visit
 
     /// A user who acts for a client does not see that client's own clients.
-    var scope: TotalsQuery { TotalsQuery(visitor.account, withClients: !visitor.isClient) }
+    var scope: TotalsQuery {
+        TotalsQuery(visitor.account, withClients: !visitor.isClient && visitor.isActive)
+    }
 
     /// The accounts that the user's own account has registered or may act for.
     func clients(year: UInt32? = nil) async throws -> [FleetAccount] {
         let invited = try await store.firstPersonKeys(sponsoredBy: visitor.own)
         var clients: [FleetAccount] = []
         for record in try await client.clients(TotalsQuery(visitor.own, year: year)) {
-            let roles = record.roles.isEmpty ? nil : record.roles.intersection(visitor.roles)
+            let mayAct: Bool = visitor.isActive && !record.roles.isEmpty
+            let roles: KeyRoles? = mayAct ? record.roles.intersection(visitor.roles) : nil
             var client = FleetAccount(record.account, roles: roles, totals: record.totals)
             if visitor.maySponsor {
                 client.invitation = record.account.keys.first(where: invited.contains)

@@ -43,7 +43,7 @@ struct DevicePage: VisitorPage {
     private func roles(for owner: AccountID) async throws -> KeyRoles? {
         if owner == visitor.account { return visitor.roles }
         guard !visitor.isClient else { return nil }
-        return try await pages.authenticator.roles(visitor.own, for: owner)?.intersection(
+        return try await client.roles(of: visitor.own, for: owner)?.intersection(
             visitor.roles)
     }
 

@@ -68,6 +68,7 @@ extension Authenticator {
     /// The token's roles for its own account, or for an account that has delegated to it.
     func roles(of caller: TokenClient, for account: AccountID) async throws -> KeyRoles {
         if account == caller.account { return caller.roles }
-        return try await roles(caller.account, for: account)?.intersection(caller.roles) ?? []
+        return try await client.roles(of: caller.account, for: account)?.intersection(caller.roles)
+            ?? []
     }
 }

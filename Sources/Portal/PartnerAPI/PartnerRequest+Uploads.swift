@@ -3,6 +3,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import Intake
+import Ledger
 import NIOCore
 import Primitives
 import Wire
@@ -43,8 +44,14 @@ extension PartnerRequest {
         }
     }
 
-    /// The job in the path.
-    func job() async throws -> Job { try await job(Int64(parameter("id"))) }
+    /// The job in the path. One for a client is shown only while the token may act for it.
+    func job() async throws -> Job {
+        let found: Job = try await job(Int64(parameter("id")))
+        guard try await !authenticator.roles(of: caller, for: found.account).isEmpty else {
+            throw PartnerProblem(.notFound, "This token has no such job.")
+        }
+        return found
+    }
 
     private func job(_ id: Int64?) async throws -> Job {
         guard let id, let job = try await context.store.job(id),

@@ -69,7 +69,12 @@ struct PlatformRequest: Sendable {
     func roles(for accounts: Set<AccountID>) async throws -> [AccountID: KeyRoles] {
         if accounts == [caller.account] { return [caller.account: caller.roles] }
         return try await chain.read { pages in
-            try accounts.reduce(into: [:]) { found, account in
+            let own: ProtoAccountValue? = try pages.message(
+                ProtoAccountValue.self, for: .account(caller.account))
+            // A delegation counts only while the delegate's account is active.
+            let candidates: Set<AccountID> =
+                own?.status == .active ? accounts : accounts.intersection([caller.account])
+            return try candidates.reduce(into: [:]) { found, account in
                 let delegation: ProtoDelegationValue? = try pages.message(
                     ProtoDelegationValue.self, for: .delegation(from: account, to: caller.account))
                 let lent: KeyRoles = KeyRoles(

@@ -18,9 +18,11 @@ struct DeviceMatcher: Sendable {
     let client: NodeClient
 
     init(_ account: AccountID, _ store: PortalStore, _ client: NodeClient) async throws {
-        (self.account, self.store, self.client) = (account, store, client)
-        let clients: [V1.ClientAccount] = try await client.clients(TotalsQuery(account))
-        owners = Set(clients.filter { $0.roles.contains(.metering) }.map(\.account.id) + [account])
+        self.account = account
+        self.store = store
+        self.client = client
+        let clients: [AccountID: KeyRoles] = try await client.clientRoles(of: account)
+        owners = Set(clients.filter { $0.value.contains(.metering) }.keys).union([account])
     }
 
     /// The names that belong to exactly one device. An own device's exact name comes first;

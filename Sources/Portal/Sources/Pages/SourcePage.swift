@@ -52,9 +52,15 @@ extension SourcePage {
             portalKey: context.keys.portalKey)
     }
 
+    /// A link outlasts the delegation behind it, but the name of the client's device is private.
     func names(of devices: [DeviceWindow.Device]) async throws -> LinkedNames {
         var owners: [Digest: AccountID] = [:]
-        for device in devices { owners[Digest(hex: device.nameHash) ?? .zero] = device.owner }
+        let hasClients: Bool = devices.contains { $0.owner != visitor.own }
+        let clients: [AccountID: KeyRoles] =
+            hasClients ? try await client.clientRoles(of: visitor.own) : [:]
+        for device in devices where device.owner == visitor.own || clients[device.owner] != nil {
+            owners[Digest(hex: device.nameHash) ?? .zero] = device.owner
+        }
         return LinkedNames(byHash: try await store.deviceNames(owners))
     }
 }
