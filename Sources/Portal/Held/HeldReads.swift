@@ -17,6 +17,20 @@ struct HeldReads: Sendable {
 }
 
 extension PortalContext {
+    /// Lets a key issue the held readings of the keys that it replaces.
+    func handOverHeldReads(from replaced: Set<PublicKey>, to key: SigningKey) async throws {
+        guard !replaced.isEmpty else { return }
+        for held in try await store.heldReads() {
+            let place: Seal.Place = HeldReads.place(held.entry)
+            guard let old = keys.open(held.seed, at: place), replaced.contains(old.publicKey) else {
+                continue
+            }
+            try await store.add(
+                HeldReads(entry: held.entry, account: held.account, seed: keys.seal(key, at: place))
+            )
+        }
+    }
+
     /// An administrator's key is not stored for that long. Its owner issues on the review's page.
     func issueOnRelease(_ entries: [LogIndex], of account: AccountID, with key: SigningKey)
         async throws

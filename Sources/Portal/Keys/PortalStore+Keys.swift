@@ -70,6 +70,12 @@ extension PortalStore {
 
     /// Forgets keys that were removed from the ledger, except for their names.
     func retire(_ keys: [PublicKey], of account: AccountID) async throws {
+        try await rememberNames(of: keys, in: account)
+        for key in keys { try await forget(key) }
+    }
+
+    /// Lets Activity name the holders of keys after their removal.
+    func rememberNames(of keys: [PublicKey], in account: AccountID) async throws {
         let holders = try await keyHolders(in: account)
         for key in keys {
             guard let holder = holders[key] else { continue }
@@ -79,6 +85,5 @@ extension PortalStore {
                     \(holder.kind.rawValue), \(holder.isUploadKey))
                 """)
         }
-        for key in keys { try await forget(key) }
     }
 }

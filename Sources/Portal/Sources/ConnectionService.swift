@@ -32,21 +32,24 @@ struct ConnectionService: Sendable {
         }
     }
 
-    /// Stores a connection and starts it. It gets a metering key unless it has a valid one.
+    /// Stores a connection and starts it with a new metering key, which replaces its earlier one.
+    ///
+    /// The user who enters credentials or creates an inbox's secret can feed the connection from
+    /// outside. The new key puts that on the ledger under the user's name, so administrators are
+    /// notified, and the connection ends with the user's access.
     func start(_ connection: Connection, by signer: Signer) async throws {
+        let stored: Connection? = try await store.connection(connection.id)
+        let earlier: [PublicKey] = try await context.client.get(.account(connection.account)).keys
+            .filter { connection.keys.contains($0.hex) }
+        try await store.rememberNames(of: earlier, in: connection.account)
         var started: Connection = connection
         started.state = .active
         started.problem = nil
         started.failures = 0
         started.nextRun = 0
-        if let key = connection.key, !connection.sealedSeed.isEmpty,
-            try await context.client.validKey(key) != nil
-        {
-            return try await save(started)
-        }
         do {
             _ = try await context.keys.issue(
-                .metering, at: { _ in connection.keyPlace }, by: signer
+                .metering, at: { _ in connection.keyPlace }, replacing: earlier, by: signer
             ) { key in
                 started.publicKey = Data(key.publicKey.bytes)
                 started.sealedSeed = Data(key.seed)
@@ -54,9 +57,17 @@ struct ConnectionService: Sendable {
                 started.keyCreated = context.clock.seconds
                 try await save(started)
             }
-        } catch let failure as ClientFailure where failure.isRefusal && connection.keys.isEmpty {
-            try await store.write("DELETE FROM connection WHERE id = \(connection.id)")
+        } catch let failure as ClientFailure {
+            // The key was refused or never sent, so the earlier one still holds.
+            if let stored {
+                try await save(stored)
+            } else if failure.isRefusal {
+                try await store.write("DELETE FROM connection WHERE id = \(connection.id)")
+            }
             throw failure
+        }
+        if let key = context.keys.open(Array(started.sealedSeed), at: started.keyPlace) {
+            try await context.handOverHeldReads(from: Set(earlier), to: key)
         }
     }
 
