@@ -3,6 +3,7 @@ import Client
 import Ledger
 import Primitives
 import Wire
+import Workflows
 
 struct YieldCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -34,13 +35,16 @@ struct YieldCommand: AsyncParsableCommand {
         @Option(help: .effective) var effective: Moment?
 
         func run() async throws {
-            var action = ProtoSetYield()
-            action.country = country.description
-            action.effective = effective?.timestamp.rawValue ?? 0
-            action.yield.kwhPerKwp = kwhPerKwp
-            action.yield.source = source
-            action.yield.monthFactorsPpm = try monthFactors()
-            try await signing.submit(.setYield(action)) { (event: V1.GovernanceChanged) in
+            let request: YieldRequest = YieldRequest(
+                country: country, kilowattHours: kwhPerKwp, source: source,
+                effective: effective?.timestamp, monthFactors: try monthFactors())
+            let preview: YieldRequest.Preview = try await request.preview(signing.client)
+            if preview.discardsMonthFactors {
+                Output.note(
+                    "drec: this discards the month factors of \(country). To keep them, set the "
+                        + "yield again with --month-factors-ppm; drec yield list --json has them.")
+            }
+            try await signing.submit(preview.action) { (event: V1.GovernanceChanged) in
                 "\(country) \(kwhPerKwp) kWh per kWp a year from \(event.effective)"
             }
         }

@@ -2,8 +2,10 @@ import ArgumentParser
 import Catalogue
 import Client
 import Ledger
+import Localization
 import Primitives
 import Wire
+import Workflows
 
 extension MarketCommand {
     struct SellAll: AsyncParsableCommand {
@@ -33,31 +35,56 @@ extension MarketCommand {
 
         func run() async throws {
             let signer = try await signing.signer().forManyTransactions()
-            let offers = try await offerable(signer).map { range in
-                var offer = ProtoOffer()
-                (offer.range, offer.price) = (ProtoRange(range), price.micro)
-                (offer.least, offer.until) = (1, until.timestamp.rawValue)
-                return (range: range, offer: offer)
-            }
-            if let (range, offer) = offers.first {
-                let band = try await OfferPreview(offer, of: range, typed: "", signer.client).band
-                if let band { Output.note("\(band)") }
+            let checked: CheckedOffers = try await check(offerable(signer), signer)
+            let offers: [(range: DRECRange, offer: ProtoOffer)] = checked.valid
+            if !offers.isEmpty {
+                if let band = checked.band { Output.note("\(band)") }
                 let amount = offers.reduce(0) { $0 + $1.range.count } / WattHours.drecsPerEAC
                 try question.show(
                     "You offer \(amount) MWh at \(price.micro.millionth) EDM per MWh, in "
                         + "\(offers.count.counted("offer")).")
-            } else {
+            } else if checked.refused.isEmpty {
                 Output.note(
                     "You have no certificates that the registry has issued and that are not on "
                         + "offer yet.")
             }
             var printer = BulkPrinter(
-                "offered", by: "eacs", of: offers.count, isJSON: signing.node.json)
+                "offered", by: "eacs", of: offers.count + checked.refused.count,
+                isJSON: signing.node.json)
+            for (name, reason) in checked.refused {
+                printer.show(.string(name), called: name, .refused(reason))
+            }
             try await signer.submit(
                 each: offers.map { ($0.range.shortName, .init(action: .offer($0.offer))) },
                 channel: .cli
             ) { printer.show(.string($0), called: $0, $1) }
             try printer.finish()
+        }
+
+        private struct CheckedOffers {
+            var valid: [(range: DRECRange, offer: ProtoOffer)] = []
+            var refused: [(name: String, reason: FailureReason)] = []
+            var band: Phrase?
+        }
+
+        /// Applies the checks of a single offer, so that the seller confirms only valid ones.
+        private func check(_ ranges: [DRECRange], _ signer: Signer) async throws -> CheckedOffers {
+            let trading: Trading = Trading(signer.account, signer.client)
+            var checked: CheckedOffers = CheckedOffers()
+            for range in ranges {
+                var offer: ProtoOffer = ProtoOffer()
+                offer.range = ProtoRange(range)
+                offer.price = price.micro
+                offer.least = 1
+                offer.until = until.timestamp.rawValue
+                do {
+                    checked.band = try await trading.preview(offer, typed: "").band
+                    checked.valid.append((range, offer))
+                } catch let invalid as InvalidRequest {
+                    checked.refused.append((range.shortName, FailureReason(invalid.phrase)))
+                }
+            }
+            return checked
         }
 
         /// The whole MWh that a registry has issued and that can be used.

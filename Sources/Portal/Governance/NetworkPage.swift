@@ -88,11 +88,11 @@ struct NetworkPage: VisitorPage {
         guard let request = YieldForm.request(values, &problems) else {
             return try await page(values, problems: problems)
         }
-        let (current, action) = try await request.preview(client)
+        let preview: YieldRequest.Preview = try await request.preview(client)
         guard ConfirmationPage.isConfirmed(values) else {
-            return NetworkView.confirm(request, replacing: current, values)
+            return NetworkView.confirm(request, replacing: preview.current, values)
         }
-        try await signed(action)
+        try await signed(preview.action)
         return try await yields(of: request.country, tr("The yield is set."))
     }
 
