@@ -1,10 +1,24 @@
 import ArgumentParser
 import CStorage
+package import Hummingbird
+package import Portal
 
 /// The entry point of the executable.
-public enum Program {
+package enum Program {
+    package typealias PortalPages =
+        @Sendable (Router<BasicRequestContext>, PortalServices, PortalSettings) -> Void
+
+    @TaskLocal static var portalPages: PortalPages?
+
     /// Reads the command line and runs the command that it names.
-    public static func main() async {
+    ///
+    /// - Parameter portalPages: adds the pages to a node's portal. They are handed in so that a
+    ///   changed page does not recompile the commands.
+    package static func main(portalPages: @escaping PortalPages) async {
+        await $portalPages.withValue(portalPages) { await run() }
+    }
+
+    private static func run() async {
         FirstProcess.hearSignals()
         drec_storage_stop_counting_memory()
         do {

@@ -1,9 +1,10 @@
 import Commands
+import Portal
 
-/// The program: everything is in `Commands`.
+/// The program: the commands, and the pages of the portal.
 @main
 enum Main {
     static func main() async {
-        await Program.main()
+        await Program.main(portalPages: PortalRoutes.add)
     }
 }

@@ -66,11 +66,14 @@ final class ClaimService: Routine {
         return found
     }
 
-    /// Starts a form's step, and waits a while for its end.
-    func start(_ form: ClaimForm, key: SigningKey, isFromToken: Bool) async throws {
-        let claim: StoredClaim = form.claim
+    /// Starts a claim's step, and waits a while for its end.
+    ///
+    /// - Parameter store: writes the step's files, once no other step can be running.
+    func start(_ claim: StoredClaim, key: SigningKey, isFromToken: Bool, store: () throws -> Void)
+        async throws
+    {
         try reserve(claim)
-        do { try form.store() } catch {
+        do { try store() } catch {
             release(claim)
             throw error
         }

@@ -51,7 +51,8 @@ struct ClaimsPage: VisitorPage {
                 return .redirect(.reports)
             }
             let form: ClaimForm = try ClaimForm(step, sent, of: visitor.account, service)
-            try await service.start(form, key: visitor.key, isFromToken: false)
+            try await service.start(
+                form.claim, key: visitor.key, isFromToken: false, store: form.store)
             let claim: StoredClaim = try service.find(form.claim.id, of: visitor.account).claim
             // A first upload that raises no question returns to its form, which has the year.
             guard sent.values["claim"].isEmpty, let problem = claim.record.problem,

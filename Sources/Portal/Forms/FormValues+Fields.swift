@@ -1,6 +1,8 @@
+import Catalogue
 import Client
 import Localization
 import Primitives
+import Workflows
 
 extension FormValues {
     /// A number in units of 10^−places; nil if the field has none.
@@ -40,6 +42,16 @@ extension FormValues {
     /// The values of a group of check boxes, separated by commas.
     func list(_ name: String) -> String? {
         all(name).isEmpty ? nil : all(name).joined(separator: ",")
+    }
+
+    /// Nil if the field was not sent. Several values are joined by semicolons.
+    func text(of field: RequestField) -> String? {
+        let sent: [String] = all(field.rawValue)
+        return switch field.control {
+        case .paragraphs, .flag: sent.first
+        case .line, .day, .choice:
+            sent.isEmpty ? nil : sent.map(\.singleLine).joined(separator: ";")
+        }
     }
 
     func checkLengths(_ limits: [String: Int], _ problems: inout [String: String]) {

@@ -92,15 +92,3 @@ extension HTML.FormField {
             isRequired: false)
     }
 }
-
-extension FormValues {
-    /// Nil if the field was not sent. Several values are joined by semicolons.
-    func text(of field: RequestField) -> String? {
-        let sent: [String] = all(field.rawValue)
-        return switch field.control {
-        case .paragraphs, .flag: sent.first
-        case .line, .day, .choice:
-            sent.isEmpty ? nil : sent.map(\.singleLine).joined(separator: ";")
-        }
-    }
-}

@@ -11,20 +11,3 @@ extension ReadChoices {
         path.with((fields + (replaces ? [("replace", "yes")] : [])).map { ($0, $1) })
     }
 }
-
-extension ReadChoice {
-    var label: Phrase {
-        switch self {
-        case .device: Phrase("Device")
-        case .timestamp: Phrase("What the time column marks")
-        case .interval: Phrase("Length of a row in seconds")
-        case .timeZone: Phrase("Time zone")
-        case .kind: Phrase("Values")
-        case .unit: Phrase("Unit")
-        case .dates: Phrase("Dates")
-        case .decimal: Phrase("Decimal mark")
-        case .column: Phrase("Column of solar generation")
-        case .only: Phrase("Rows to read")
-        }
-    }
-}

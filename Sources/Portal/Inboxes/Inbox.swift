@@ -18,6 +18,8 @@ struct Inbox: Codable, Equatable, Sendable {
     static let unlinkedDays: UInt64 = 35
     /// Series in other databases get that name in front of theirs.
     static let database: String = "drec"
+    /// The base of the routes for payments.
+    static let prospectPath: String = "/v1/in/"
 
     var secretHash: String = ""
     /// For payments that do not state their days.

@@ -211,3 +211,14 @@ extension ReadChoices {
         self = (try? JSONDecoder().decode(ReadChoices.self, from: Data(text.utf8))) ?? .init()
     }
 }
+
+extension ReadChoices {
+    /// The choices that hold for every file with the same columns.
+    var mapping: ReadChoices {
+        var choices = self
+        choices.device = nil
+        choices.interval = nil
+        choices.servesClients = nil
+        return choices
+    }
+}

@@ -18,6 +18,11 @@ struct TokenClient: Sendable {
         keyRoles == RoleChoice.clients.roles ? keyRoles.subtracting(.admin) : keyRoles
     }
     var registersClients: Bool { keyRoles.contains(.admin) }
+
+    /// The base of the routes with which a token acts for an account.
+    static func path(actingFor account: some CustomStringConvertible) -> String {
+        "/v1/acting/\(account)"
+    }
 }
 
 extension Authenticator {

@@ -21,14 +21,15 @@ extension PartnerRequest {
                     invalid.problems.sorted(by: <).map { "\($0): \($1)" }.joined(separator: " "),
                     fields: invalid.problems)
             }
-            try await claims.start(form, key: caller.key, isFromToken: true)
+            try await claims.start(
+                form.claim, key: caller.key, isFromToken: true, store: form.store)
             let (claim, stage) = try claims.find(form.claim.id, of: account)
             if let problem = claim.problemText {
                 throw PartnerProblem(step == .plan ? .unprocessableContent : .conflict, problem)
             }
             return ResultResponse(
                 json: try claim.json(stage), status: stage == .working ? .accepted : .ok,
-                location: "\(PartnerRoutes.path(actingFor: account))/claims/\(claim.id)")
+                location: "\(TokenClient.path(actingFor: account))/claims/\(claim.id)")
         }
     }
 

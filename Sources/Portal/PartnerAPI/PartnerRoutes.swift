@@ -28,10 +28,6 @@ struct PartnerRoutes: Sendable {
     /// The portal's URL.
     let address: String
 
-    static func path(actingFor account: some CustomStringConvertible) -> String {
-        "/v1/acting/\(account)"
-    }
-
     func add(to router: Router<some RequestContext>) {
         func route(
             _ method: HTTPRequest.Method, _ path: String,
@@ -43,7 +39,7 @@ struct PartnerRoutes: Sendable {
                 }
             }
         }
-        let acting = PartnerRoutes.path(actingFor: "{account}")
+        let acting = TokenClient.path(actingFor: "{account}")
         for (name, submission) in PartnerRoutes.submissions {
             route(.post, "\(acting)/\(name)") { request in
                 switch submission {

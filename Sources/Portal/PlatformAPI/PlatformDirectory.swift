@@ -4,14 +4,6 @@ import Intake
 import Primitives
 import Wire
 
-/// A device that was found by one of its names.
-struct NamedDevice: Equatable, Sendable {
-    let id: DeviceID
-    let owner: AccountID
-    /// The hash of its external id.
-    let hash: Digest
-}
-
 /// Finds and registers devices under the names that the platform's scripts use.
 ///
 /// The ledger has hashes of external ids and serial numbers, so the portal stores neither for this.

@@ -51,13 +51,6 @@ extension ReadChoices {
         }
     }
 
-    /// The choices that hold for every file with the same columns.
-    var mapping: ReadChoices {
-        var choices = self
-        (choices.device, choices.interval, choices.servesClients) = (nil, nil, nil)
-        return choices
-    }
-
     var fields: [(String, String)] {
         var fields = [(Self.completeName, "yes")]
         for choice in ReadChoice.allCases { fields += self[choice].map { (choice.rawValue, $0) } }

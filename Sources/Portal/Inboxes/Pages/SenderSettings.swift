@@ -20,7 +20,7 @@ struct SenderSettings {
         guard kind == .counters else {
             return .paragraph(tr("Enter these in MicroPowerManager’s Prospect plugin."))
                 + Self.block(
-                    "Base URL: \(address)\(InboxRoutes.prospectPath)\nAPI tokens: \(secret)")
+                    "Base URL: \(address)\(Inbox.prospectPath)\nAPI tokens: \(secret)")
         }
         return .paragraph(
             tr(

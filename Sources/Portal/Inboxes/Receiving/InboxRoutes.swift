@@ -9,7 +9,6 @@ import Synchronization
 
 /// The parts of InfluxDB's and Prospect's interfaces that senders of data need.
 final class InboxRoutes: Sendable {
-    static let prospectPath: String = "/v1/in/"
     /// Requests in progress.
     private static let requestLimit: Int = 256
     private static let requestLimitPerInbox: Int = 64
@@ -48,10 +47,10 @@ final class InboxRoutes: Sendable {
         on(.get, "/api/v2/buckets", .counters) { $0.lookUp("buckets", by: "name") }
         on(.get, "/api/v2/orgs", .counters) { $0.lookUp("orgs", by: "org") }
         for name in ["payments", "payments_ts"] {
-            on(.post, Self.prospectPath + name, .payments) { try await $0.storePayments() }
+            on(.post, Inbox.prospectPath + name, .payments) { try await $0.storePayments() }
         }
         for name in ["installations", "customers", "agents"] {
-            on(.post, Self.prospectPath + name, .payments) { try await $0.discard() }
+            on(.post, Inbox.prospectPath + name, .payments) { try await $0.discard() }
         }
     }
 
