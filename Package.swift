@@ -288,17 +288,80 @@ let package = Package(
                 "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client", "Claims",
                 "Intake", "Verifier", protobuf,
             ], swiftSettings: house),
+        // The portal's database, logins, keys and scheduler.
+        .target(
+            name: "Custody",
+            dependencies: [
+                "CPhotos", "CSodium", "CZxcvbn", "Catalogue", "Client", "Intake", "Ledger",
+                "Localization", "Primitives", "Wire", "Workflows", grdb, logging, metrics, nioPosix,
+                lifecycle, subprocess, protobuf, system,
+            ], swiftSettings: house),
+        // Uploads, vendors, inboxes and databases: the ways in which readings arrive.
+        .target(
+            name: "Recording",
+            dependencies: [
+                "Catalogue", "Client", "Connectors", "Custody", "Inboxes", "Intake", "Ledger",
+                "Localization", "Primitives", "Wire", grdb, logging, subprocess, system,
+            ], swiftSettings: house),
+        // Orders, reports, notifications and housekeeping.
+        .target(
+            name: "Routines",
+            dependencies: [
+                "Catalogue", "Claims", "Client", "Custody", "Intake", "Ledger", "Localization",
+                "Primitives", "Recording", "Wire", "Workflows", grdb, logging, lifecycle,
+                subprocess, system,
+            ], swiftSettings: house),
+        // Parses the requests that pages and endpoints share.
+        .target(
+            name: "FormData",
+            dependencies: [
+                "Catalogue", "Claims", "Client", "Custody", "Intake", "Localization", "Markup",
+                "Primitives", "Recording", "Routines", "Workflows", httpTypes, hummingbird, nioCore,
+            ], swiftSettings: house),
+        // The portal's interfaces for programs.
+        .target(
+            name: "Endpoints",
+            dependencies: [
+                "Catalogue", "Claims", "Client", "Custody", "FormData", "Gzip", "Inboxes", "Intake",
+                "Ledger", "Localization", "Primitives", "Recording", "Routines", "Wire",
+                "Workflows", httpTypes, hummingbird, nioCore, lifecycle, protobuf,
+            ], swiftSettings: house),
+        // Routing, layout, forms and lists of the portal's pages.
+        .target(
+            name: "PortalKit",
+            dependencies: [
+                "Catalogue", "Client", "Custody", "FormData", "Intake", "Ledger", "Localization",
+                "Markup", "Primitives", "Recording", "Wire", "Workflows", httpTypes, hummingbird,
+                nioCore, protobuf,
+            ], swiftSettings: house),
+        // The pages of the portal. These three do not import each other.
+        .target(
+            name: "FleetPages",
+            dependencies: [
+                "Catalogue", "Client", "Connectors", "Custody", "FormData", "Inboxes", "Intake",
+                "Ledger", "Localization", "Markup", "PortalKit", "Primitives", "Recording",
+                "Routines", "Wire", "Workflows", httpTypes, hummingbird,
+            ], swiftSettings: house),
+        .target(
+            name: "TradePages",
+            dependencies: [
+                "Catalogue", "Claims", "Client", "Custody", "FormData", "Intake", "Ledger",
+                "Localization", "MarketViews", "Markup", "PortalKit", "Primitives", "Recording",
+                "Routines", "Wire", "Workflows", httpTypes, hummingbird, protobuf,
+            ], swiftSettings: house),
+        .target(
+            name: "AccountPages",
+            dependencies: [
+                "Catalogue", "Client", "Custody", "FormData", "Ledger", "Localization", "Markup",
+                "PortalKit", "Primitives", "Routines", "Wire", "Workflows", httpTypes, hummingbird,
+            ], swiftSettings: house),
+        // The overview, the search, and the list of all pages.
         .target(
             name: "Portal",
             dependencies: [
-                "Connectors",
-                "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
-                "Workflows", "Claims",
-                "Markup",
-                "MarketViews", "CPhotos", "CSodium", "CZxcvbn", grdb, hummingbird,
-                httpTypes, lifecycle, logging,
-                nioCore,
-                nioPosix, protobuf, subprocess, system, "Inboxes", "Gzip",
+                "AccountPages", "Catalogue", "Client", "Custody", "FleetPages", "FormData",
+                "Intake", "Ledger", "Localization", "Markup", "PortalKit", "Primitives",
+                "Recording", "Routines", "TradePages", "Wire", httpTypes, hummingbird,
             ], swiftSettings: house),
         // The ledger as Parquet tables.
         .target(
@@ -322,7 +385,8 @@ let package = Package(
                 "Store",
                 "Registry", "Gateway", "Intake", "Client", "Workflows", "Peering", "Node", "API",
                 "Markup", "Claims",
-                "Pages", "Portal", "Webhooks", "CCommit", "CSodium", "CStorage", sqlite,
+                "Pages", "Custody", "Recording", "Routines", "Endpoints", "Webhooks", "CCommit",
+                "CSodium", "CStorage", sqlite,
                 hummingbird, httpTypes, lifecycle, logging, metrics, protobuf, nioCore, nioPosix,
                 nioSSL,
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -331,7 +395,8 @@ let package = Package(
                 .product(name: "Configuration", package: "swift-configuration"),
             ], swiftSettings: house),
         .executableTarget(
-            name: "drec", dependencies: ["Commands"], exclude: ["Manual"], swiftSettings: house),
+            name: "drec", dependencies: ["Commands", "Portal"], exclude: ["Manual"],
+            swiftSettings: house),
         // Not a part of drec: whole networks in one thread, from seeds.
         .target(
             name: "Simulator",
@@ -469,10 +534,10 @@ let package = Package(
         .testTarget(
             name: "PortalTests",
             dependencies: [
-                "Connectors",
-                "PageText", "Mutations", "Catalogue", "Ledger", "Markup", "Wire", httpTypes,
-                "Localization",
-                "Portal", "Client", "Workflows", "Intake", "Primitives", grdb, logging,
+                "AccountPages", "Catalogue", "Client", "Connectors", "Custody", "Endpoints",
+                "FleetPages", "FormData", "Intake", "Ledger", "Localization", "Markup", "Mutations",
+                "PageText", "Portal", "PortalKit", "Primitives", "Recording", "Routines",
+                "TradePages", "Wire", "Workflows", grdb, httpTypes, protobuf,
             ],
             swiftSettings: house),
         .testTarget(

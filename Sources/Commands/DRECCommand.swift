@@ -1,7 +1,8 @@
 import ArgumentParser
 import CStorage
+package import Custody
 package import Hummingbird
-package import Portal
+package import Routines
 
 /// The entry point of the executable.
 package enum Program {

@@ -1,7 +1,13 @@
+import AccountPages
+package import Custody
+import FleetPages
 import HTTPTypes
 package import Hummingbird
 import Localization
 import Markup
+import PortalKit
+package import Routines
+import TradePages
 
 /// The pages that people work on.
 package enum PortalRoutes {

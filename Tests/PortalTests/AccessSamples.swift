@@ -7,7 +7,8 @@ import Testing
 import Wire
 
 @testable import Client
-@testable import Portal
+@testable import FormData
+@testable import PortalKit
 
 /// Fixed records for the pages about accounts, access and oversight.
 enum AccessSamples {

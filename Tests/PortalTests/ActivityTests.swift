@@ -5,8 +5,11 @@ import Primitives
 import Testing
 import Wire
 
+@testable import AccountPages
 @testable import Client
-@testable import Portal
+@testable import Custody
+@testable import FormData
+@testable import PortalKit
 
 @Suite("Activity")
 struct ActivityTests {

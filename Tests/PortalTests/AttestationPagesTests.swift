@@ -7,7 +7,10 @@ import Testing
 import Wire
 
 @testable import Client
-@testable import Portal
+@testable import FleetPages
+@testable import FormData
+@testable import PortalKit
+@testable import Recording
 
 @Suite("Attestations")
 struct AttestationPagesTests {

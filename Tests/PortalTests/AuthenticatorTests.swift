@@ -7,7 +7,7 @@ import Primitives
 import Testing
 import Wire
 
-@testable import Portal
+@testable import Custody
 
 @Suite("Sessions and key holders")
 final class AuthenticatorTests {

@@ -1,8 +1,6 @@
 import Testing
 import Workflows
 
-@testable import Portal
-
 @Suite("Company names")
 struct CompanyNameTests {
     @Test(arguments: [

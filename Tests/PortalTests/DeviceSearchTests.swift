@@ -5,7 +5,7 @@ import Intake
 import Primitives
 import Testing
 
-@testable import Portal
+@testable import Custody
 
 @Suite("The index of device names")
 final class DeviceSearchTests {

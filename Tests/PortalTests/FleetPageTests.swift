@@ -6,6 +6,8 @@ import Primitives
 import Testing
 import Wire
 
+@testable import FleetPages
+@testable import FormData
 @testable import Portal
 
 @Suite("The pages of clients, devices and search")

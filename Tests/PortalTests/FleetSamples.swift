@@ -5,7 +5,9 @@ import Primitives
 import Testing
 import Wire
 
-@testable import Portal
+@testable import FleetPages
+@testable import FormData
+@testable import Recording
 
 /// Fixed accounts and devices for the overview and the fleet's pages.
 enum FleetSamples {

@@ -8,7 +8,11 @@ import Primitives
 import Testing
 import Wire
 
-@testable import Portal
+@testable import AccountPages
+@testable import Custody
+@testable import FleetPages
+@testable import FormData
+@testable import PortalKit
 
 @Suite("Login, applications, recovery, settings and help")
 struct LoginPagesTests {

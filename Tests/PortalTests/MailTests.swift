@@ -4,7 +4,7 @@ import Localization
 import Primitives
 import Testing
 
-@testable import Portal
+@testable import Routines
 
 @Suite("Mail")
 struct MailTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Portal
+@testable import FormData
 
 @Suite("Forms with files")
 struct MultipartReaderTests {

@@ -6,8 +6,10 @@ import Testing
 import Wire
 import Workflows
 
+@testable import AccountPages
 @testable import Client
-@testable import Portal
+@testable import FormData
+@testable import PortalKit
 
 @Suite("The initiative's page")
 struct NetworkPageTests {

@@ -8,7 +8,8 @@ import Primitives
 import Synchronization
 import Testing
 
-@testable import Portal
+@testable import Custody
+@testable import Routines
 
 private final class SwitchedLedger: HostLedger {
     let stalled = Mutex(false)

@@ -5,6 +5,7 @@ import Testing
 import Wire
 
 @testable import Portal
+@testable import Recording
 
 @Suite("The overview")
 struct OverviewTests {

@@ -3,7 +3,7 @@ import Markup
 import PageText
 import Testing
 
-@testable import Portal
+@testable import PortalKit
 
 extension PortalPage {
     /// The visible text from the heading on.

@@ -1,7 +1,7 @@
 import Localization
 import Testing
 
-@testable import Portal
+@testable import Custody
 
 @Suite("New passwords")
 struct PasswordRuleTests {

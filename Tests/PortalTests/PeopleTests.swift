@@ -4,8 +4,11 @@ import Markup
 import Primitives
 import Testing
 
+@testable import AccountPages
 @testable import Client
-@testable import Portal
+@testable import Custody
+@testable import FormData
+@testable import PortalKit
 
 @Suite("People")
 struct PeopleTests {

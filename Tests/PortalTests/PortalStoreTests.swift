@@ -5,7 +5,8 @@ import Intake
 import Primitives
 import Testing
 
-@testable import Portal
+@testable import Custody
+@testable import Recording
 
 @Suite("The portal's file")
 struct PortalStoreTests {

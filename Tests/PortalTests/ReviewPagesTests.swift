@@ -6,7 +6,8 @@ import Testing
 import Wire
 
 @testable import Client
-@testable import Portal
+@testable import FleetPages
+@testable import PortalKit
 
 @Suite("Reviews")
 struct ReviewPagesTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Portal
+@testable import Custody
 
 @Suite("What lies closed")
 struct SealTests {

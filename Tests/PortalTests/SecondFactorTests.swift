@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Portal
+@testable import Custody
 
 /// Codes as authenticator apps make them.
 @Suite struct SecondFactorTests {

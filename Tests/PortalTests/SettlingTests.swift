@@ -4,7 +4,7 @@ import Mutations
 import Primitives
 import Testing
 
-@testable import Portal
+@testable import Recording
 
 @Suite("Settling a vendor's days")
 struct SettlingTests {

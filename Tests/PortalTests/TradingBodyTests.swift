@@ -5,7 +5,8 @@ import Primitives
 import Testing
 import Workflows
 
-@testable import Portal
+@testable import Endpoints
+@testable import Recording
 
 @Suite("JSON bodies of token routes")
 struct TradingBodyTests {

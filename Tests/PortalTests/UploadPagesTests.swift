@@ -7,7 +7,11 @@ import Testing
 import Wire
 
 @testable import Client
-@testable import Portal
+@testable import Custody
+@testable import FleetPages
+@testable import FormData
+@testable import PortalKit
+@testable import Recording
 
 @Suite struct UploadPagesTests {
     private static let day = Timestamp(1_780_272_000)

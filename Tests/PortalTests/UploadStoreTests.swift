@@ -6,7 +6,9 @@ import Ledger
 import Primitives
 import Testing
 
-@testable import Portal
+@testable import Custody
+@testable import FleetPages
+@testable import Recording
 
 @Suite final class UploadStoreTests {
     private let path = NSTemporaryDirectory() + "drec-uploads-\(UUID().uuidString).sqlite"

@@ -42,134 +42,167 @@ struct ImportMatrix {
         let toThree = toTwo.union(["Ledger", "Verifier", "Intake"])
         let toFour = toThree.union(["Replica"])
         let shells: Set = ["Store", "Registry", "Peering", "Gateway"]
-        return ImportMatrix([
-            Row("CSodium", level: 0, own: []),
-            Row("CLibcrypto", level: 0, own: []),
-            Row("CQRCode", level: 0, own: []),
-            Row("CZxcvbn", level: 0, own: []),
-            Row("CMinizip", level: 0, own: []),
-            Row("CExpat", level: 0, own: []),
-            Row("CStorage", level: 0, own: []),
-            Row("CPhotos", level: 0, own: []),
-            Row("Wire", level: 0, own: [], others: ["SwiftProtobuf"]),
-            Row("CCountries", level: 0, own: []),
-            Row("CPageFiles", level: 0, own: []),
-            Row("Primitives", level: 1, own: zero.union(["CCountries", "CLibcrypto"])),
-            Row("CTranslations", level: 0, own: []),
-            Row(
-                "Localization", level: 2, own: ["CTranslations", "Primitives"],
-                others: ["Synchronization"]),
-            Row("Merkle", level: 2, own: ["Primitives"]),
-            // Reads and writes its own messages; knows no other.
-            Row("Consensus", level: 2, own: ["Primitives", "Wire"]),
-            Row("Ledger", level: 3, own: toOne.union(["Merkle"])),
-            // What a verifier shares with a node is formats and hashing, no rule and no vote.
-            Row("Verifier", level: 3, own: toOne.union(["Merkle"])),
-            Row(
-                "Intake", level: 3,
-                own: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat"],
-                others: ["OrderedCollections", "Synchronization", "Glibc"]),
-            Row(
-                "Claims", level: 4, own: ["Primitives", "Merkle", "Verifier"],
-                others: ["HeapModule"]),
-            Row("Outbound", level: 0, own: [], others: ["NIO", "AsyncHTTPClient", "Glibc"]),
-            Row(
-                "Connectors", level: 4, own: ["Primitives", "Intake", "Outbound"],
-                others: ["NIO", "NIOSSL", "NIOHTTPCompression", "AsyncHTTPClient"]),
-            Row("Inboxes", level: 4, own: ["Primitives", "Intake"]),
-            Row("Gzip", level: 1, own: ["CMinizip"]),
-            Row("Parquet", level: 2, own: ["Gzip"]),
-            Row(
-                "Archive", level: 7, own: toThree.union(["Catalogue", "API", "Client", "Parquet"])),
-            Row("Replica", level: 4, own: toThree),
-            // Describes what is in the ledger; knows no store, no node and no face.
-            Row("Catalogue", level: 4, own: toOne.union(["Localization", "Ledger"])),
-            Row("Simulator", level: 5, own: toFour),
-            Row(
-                "Store", level: 5, own: toThree.union(["Catalogue", "CStorage"]),
-                // Mutex comes with the toolchain.
-                others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
-            Row(
-                "Registry", level: 5, own: toOne,
-                // Mutex comes with the toolchain.
-                others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
-            Row(
-                "Peering", level: 5, own: toOne.union(["CLibcrypto"]),
-                // Mutex and atomics come with the toolchain.
-                others: [
-                    "NIO", "NIOSSL", "Logging", "ServiceLifecycle", "Metrics",
-                    "Synchronization",
-                ]),
-            Row("Gateway", level: 5, own: toThree.union(["Catalogue"])),
-            Row(
-                "Node", level: 6, own: toFour.union(shells).union(["Catalogue"]),
-                // Mutex and flock come with the toolchain.
-                others: ["ServiceLifecycle", "Logging", "Metrics", "Synchronization", "Glibc"]),
-            Row(
-                "API", level: 6,
-                own: toThree.union(["Localization", "Catalogue", "Gateway", "Outbound"]),
-                // Mutex and atomics come with the toolchain.
-                others: ["Hummingbird", "NIO", "Synchronization"]),
-            // Knows proof files, since a page may hold one.
-            Row("Markup", level: 4, own: ["Localization", "Primitives", "Verifier", "CQRCode"]),
-            Row(
-                "MarketViews", level: 5,
-                own: toOne.union(["Localization", "Ledger", "Catalogue", "Markup"])),
-            Row(
-                "Pages", level: 6,
-                own: toThree.union([
-                    "Localization", "Catalogue", "Gateway", "Markup", "MarketViews", "Claims",
-                    "CPageFiles",
-                ]),
-                others: ["Hummingbird", "Mustache"]),
-            Row(
-                "Webhooks", level: 7,
-                own: ["Primitives", "Catalogue", "Gateway", "API", "Outbound"],
-                // Mutex, rename and the system's look-up of names come with the toolchain.
-                others: [
-                    "NIO", "AsyncHTTPClient", "ServiceLifecycle", "Logging", "Synchronization",
-                    "Glibc",
-                ]),
-            Row(
-                "Client", level: 5,
-                own: ["Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake"],
-                // Mutex and flock come with the toolchain.
-                others: [
-                    "GRDB", "NIO", "NIOSSL", "AsyncHTTPClient", "Synchronization", "Glibc",
-                ]),
-            Row(
-                "Workflows", level: 6,
-                own: [
-                    "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client", "Claims",
-                    "Intake", "Verifier",
-                ]),
-            Row(
-                "Portal", level: 7,
-                own: [
-                    "Inboxes", "Gzip",
-                    "Localization", "CSodium", "Primitives", "Wire", "Ledger", "Catalogue",
-                    "Intake", "Client", "Connectors",
-                    "Workflows", "Markup", "MarketViews", "CPhotos", "CZxcvbn", "Claims",
-                ],
-                // Mutex and atomics come with the toolchain.
-                others: [
-                    "GRDB", "Hummingbird", "NIO", "ServiceLifecycle", "Logging",
-                    "Synchronization", "Subprocess", "SystemPackage",
-                ]),
-            Row(
-                "Commands", level: 8,
-                own: toFour.union(shells).union([
-                    "Localization", "Catalogue", "Client", "Node", "API", "Markup", "Pages",
-                    "Workflows", "Archive", "Portal", "Webhooks", "Claims", "Connectors",
-                    "Outbound",
-                    "CStorage",
-                ]),
-                others: nil),
-            Row("IndirectPackages", level: 0, own: []),
-            Row("drec", level: 9, own: ["Commands"]),
-            Row("simulate", level: 9, own: ["Simulator"], others: ["ArgumentParser"]),
-        ])
+        return ImportMatrix(
+            [
+                Row("CSodium", level: 0, own: []),
+                Row("CLibcrypto", level: 0, own: []),
+                Row("CQRCode", level: 0, own: []),
+                Row("CZxcvbn", level: 0, own: []),
+                Row("CMinizip", level: 0, own: []),
+                Row("CExpat", level: 0, own: []),
+                Row("CStorage", level: 0, own: []),
+                Row("CPhotos", level: 0, own: []),
+                Row("Wire", level: 0, own: [], others: ["SwiftProtobuf"]),
+                Row("CCountries", level: 0, own: []),
+                Row("CPageFiles", level: 0, own: []),
+                Row("Primitives", level: 1, own: zero.union(["CCountries", "CLibcrypto"])),
+                Row("CTranslations", level: 0, own: []),
+                Row(
+                    "Localization", level: 2, own: ["CTranslations", "Primitives"],
+                    others: ["Synchronization"]),
+                Row("Merkle", level: 2, own: ["Primitives"]),
+                // Reads and writes its own messages; knows no other.
+                Row("Consensus", level: 2, own: ["Primitives", "Wire"]),
+                Row("Ledger", level: 3, own: toOne.union(["Merkle"])),
+                // What a verifier shares with a node is formats and hashing, no rule and no vote.
+                Row("Verifier", level: 3, own: toOne.union(["Merkle"])),
+                Row(
+                    "Intake", level: 3,
+                    own: ["Localization", "Primitives", "Wire", "CMinizip", "CExpat"],
+                    others: ["OrderedCollections", "Synchronization", "Glibc"]),
+                Row(
+                    "Claims", level: 4, own: ["Primitives", "Merkle", "Verifier"],
+                    others: ["HeapModule"]),
+                Row("Outbound", level: 0, own: [], others: ["NIO", "AsyncHTTPClient", "Glibc"]),
+                Row(
+                    "Connectors", level: 4, own: ["Primitives", "Intake", "Outbound"],
+                    others: ["NIO", "NIOSSL", "NIOHTTPCompression", "AsyncHTTPClient"]),
+                Row("Inboxes", level: 4, own: ["Primitives", "Intake"]),
+                Row("Gzip", level: 1, own: ["CMinizip"]),
+                Row("Parquet", level: 2, own: ["Gzip"]),
+                Row(
+                    "Archive", level: 7,
+                    own: toThree.union(["Catalogue", "API", "Client", "Parquet"])),
+                Row("Replica", level: 4, own: toThree),
+                // Describes what is in the ledger; knows no store, no node and no face.
+                Row("Catalogue", level: 4, own: toOne.union(["Localization", "Ledger"])),
+                Row("Simulator", level: 5, own: toFour),
+                Row(
+                    "Store", level: 5, own: toThree.union(["Catalogue", "CStorage"]),
+                    // Mutex comes with the toolchain.
+                    others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
+                Row(
+                    "Registry", level: 5, own: toOne,
+                    // Mutex comes with the toolchain.
+                    others: ["GRDB", "GRDBSQLite", "Logging", "Synchronization"]),
+                Row(
+                    "Peering", level: 5, own: toOne.union(["CLibcrypto"]),
+                    // Mutex and atomics come with the toolchain.
+                    others: [
+                        "NIO", "NIOSSL", "Logging", "ServiceLifecycle", "Metrics",
+                        "Synchronization",
+                    ]),
+                Row("Gateway", level: 5, own: toThree.union(["Catalogue"])),
+                Row(
+                    "Node", level: 6, own: toFour.union(shells).union(["Catalogue"]),
+                    // Mutex and flock come with the toolchain.
+                    others: ["ServiceLifecycle", "Logging", "Metrics", "Synchronization", "Glibc"]),
+                Row(
+                    "API", level: 6,
+                    own: toThree.union(["Localization", "Catalogue", "Gateway", "Outbound"]),
+                    // Mutex and atomics come with the toolchain.
+                    others: ["Hummingbird", "NIO", "Synchronization"]),
+                // Knows proof files, since a page may hold one.
+                Row(
+                    "Markup", level: 4, own: ["Localization", "Primitives", "Verifier", "CQRCode"]),
+                Row(
+                    "MarketViews", level: 5,
+                    own: toOne.union(["Localization", "Ledger", "Catalogue", "Markup"])),
+                Row(
+                    "Pages", level: 6,
+                    own: toThree.union([
+                        "Localization", "Catalogue", "Gateway", "Markup", "MarketViews", "Claims",
+                        "CPageFiles",
+                    ]),
+                    others: ["Hummingbird", "Mustache"]),
+                Row(
+                    "Webhooks", level: 7,
+                    own: ["Primitives", "Catalogue", "Gateway", "API", "Outbound"],
+                    // Mutex, rename and the system's look-up of names come with the toolchain.
+                    others: [
+                        "NIO", "AsyncHTTPClient", "ServiceLifecycle", "Logging", "Synchronization",
+                        "Glibc",
+                    ]),
+                Row(
+                    "Client", level: 5,
+                    own: ["Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake"],
+                    // Mutex and flock come with the toolchain.
+                    others: [
+                        "GRDB", "NIO", "NIOSSL", "AsyncHTTPClient", "Synchronization", "Glibc",
+                    ]),
+                Row(
+                    "Workflows", level: 6,
+                    own: [
+                        "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Client",
+                        "Claims",
+                        "Intake", "Verifier",
+                    ]),
+                Row(
+                    "Commands", level: 12,
+                    own: toFour.union(shells).union([
+                        "Localization", "Catalogue", "Client", "Node", "API", "Markup", "Pages",
+                        "Workflows", "Archive", "Custody", "Recording", "Routines", "Endpoints",
+                        "Webhooks", "Claims", "Connectors",
+                        "Outbound",
+                        "CStorage",
+                    ]),
+                    others: nil),
+                Row("IndirectPackages", level: 0, own: []),
+                Row("drec", level: 14, own: ["Commands", "Portal"]),
+                Row("simulate", level: 9, own: ["Simulator"], others: ["ArgumentParser"]),
+            ] + portal)
     }()
+
+    /// Services know no pages and no HTTP server. Pages and endpoints know no SQL, and neither
+    /// knows the other.
+    private static let portal: [Row] = {
+        let common: Set = [
+            "Localization", "Primitives", "Wire", "Ledger", "Catalogue", "Intake", "Client",
+            "Workflows", "Claims",
+        ]
+        let services = common.union(["Custody", "Recording", "Routines"])
+        let pages = services.union(["FormData", "Markup", "PortalKit"])
+        // Mutex and atomics come with the toolchain.
+        let storage: Set = ["GRDB", "Logging", "Subprocess", "SystemPackage", "Synchronization"]
+        let http: Set = ["Hummingbird", "Synchronization"]
+        return [
+            Row(
+                "Custody", level: 7, own: common.union(["CPhotos", "CSodium", "CZxcvbn"]),
+                others: storage.union(["Metrics", "NIO", "ServiceLifecycle"])),
+            Row(
+                "Recording", level: 8, own: common.union(["Custody", "Connectors", "Inboxes"]),
+                others: storage),
+            Row(
+                "Routines", level: 9, own: common.union(["Custody", "Recording"]),
+                others: storage.union(["ServiceLifecycle"])),
+            Row("FormData", level: 10, own: services.union(["Markup"]), others: http),
+            Row(
+                "Endpoints", level: 11, own: services.union(["FormData", "Gzip", "Inboxes"]),
+                others: http.union(["ServiceLifecycle"])),
+            Row("PortalKit", level: 11, own: pages.subtracting(["PortalKit"]), others: http),
+            Row(
+                "FleetPages", level: 12, own: pages.union(["Connectors", "Inboxes"]), others: http),
+            Row("TradePages", level: 12, own: pages.union(["MarketViews"]), others: http),
+            Row("AccountPages", level: 12, own: pages, others: http),
+            Row(
+                "Portal", level: 13,
+                own: pages.union(["FleetPages", "TradePages", "AccountPages"]),
+                others: http),
+        ]
+    }()
+
+    /// The targets of the portal.
+    static let portalTargets = Set(portal.map(\.target))
 
     /// The imports of files that the table does not allow.
     func violations(in files: [SourceFile]) -> [Violation] {

@@ -34,6 +34,10 @@ import Testing
             ("API", "import Store"), ("API", "@preconcurrency package import GRDB"),
             ("Store", "import struct Node.Driver"), ("Node", "import Simulator"),
             ("Commands", "import Simulator"), ("drec", "import Node"),
+            ("Custody", "import Markup"), ("Recording", "import Hummingbird"),
+            ("Routines", "import HTTPTypes"), ("FleetPages", "import GRDB"),
+            ("Endpoints", "import GRDB"), ("TradePages", "import FleetPages"),
+            ("Endpoints", "import PortalKit"), ("Commands", "import Portal"),
         ])
     func findsForbidden(target: String, line: String) {
         #expect(check(target, line).count == 1)

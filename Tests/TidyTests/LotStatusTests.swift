@@ -3,7 +3,7 @@ import Testing
 /// A lot's status says nothing about frozen, doubted or withdrawn energy. Whatever people read
 /// must use `Standing`.
 @Suite struct LotStatusTests {
-    private static let targets: Set = ["Pages", "Portal", "Commands"]
+    private static let targets: Set = ImportMatrix.portalTargets.union(["Pages", "Commands"])
 
     private static let exempt = [
         // Benchmarks move lots and show none.

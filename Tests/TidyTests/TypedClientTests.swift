@@ -2,18 +2,21 @@ import Testing
 
 /// A misspelt key or path compiles, so clients of a node use typed resources only.
 @Suite struct TypedClientTests {
-    private static let targets: Set = ["Client", "Workflows", "Portal", "Commands"]
+    private static let targets: Set = ImportMatrix.portalTargets.union([
+        "Client", "Workflows", "Commands",
+    ])
 
     /// The folders that declare routes: the node's, and the portal's own for tokens and inboxes.
     private static let routeFolders = [
-        "Sources/Client/Resources/", "Sources/Portal/PartnerAPI/",
-        "Sources/Portal/Inboxes/Receiving/",
+        "Sources/Client/Resources/", "Sources/Endpoints/Tokens/",
+        "Sources/Endpoints/Inboxes/", "Sources/Custody/Keys/Authenticator+Tokens.swift",
+        "Sources/Recording/Inboxes/Inbox.swift",
     ]
 
     /// These read users' files, whose members are arbitrary and are checked one by one.
     private static let exempt = [
         "Sources/Commands/Node/NodeConfiguration.swift",
-        "Sources/Portal/PartnerAPI/JSONTable.swift",
+        "Sources/Recording/Files/JSONTable.swift",
     ]
 
     private static let untyped = [

@@ -1,6 +1,6 @@
 import Client
+import Custody
 import Node
-import Portal
 import Registry
 
 extension DocumentSettings {

@@ -10,7 +10,6 @@ import NIOCore
 import Node
 import Pages
 import Peering
-import Portal
 import Primitives
 import Registry
 import Replica

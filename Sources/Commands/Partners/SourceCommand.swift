@@ -1,9 +1,10 @@
 import ArgumentParser
 import Client
+import Custody
 import Foundation
 import Ledger
-import Portal
 import Primitives
+import Recording
 
 struct SourceCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -1,7 +1,7 @@
 import Catalogue
+import Custody
 import Gateway
 import Ledger
-import Portal
 import Primitives
 import Wire
 

@@ -1,7 +1,8 @@
 import ArgumentParser
 import Client
+import Custody
+import Endpoints
 import Intake
-import Portal
 import Primitives
 
 struct PlatformCommand: AsyncParsableCommand {

@@ -1,5 +1,5 @@
+import Endpoints
 import Intake
-import Portal
 import Primitives
 
 /// Prints the preview or the report of an import from the platform, one item a line.

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Client
+import Custody
 import Ledger
-import Portal
 import Primitives
 import Wire
 

@@ -1,6 +1,6 @@
 import API
 import Client
-import Portal
+import Routines
 import Webhooks
 
 /// Sends accounts' webhooks with the sender and the address check of the operator's own.

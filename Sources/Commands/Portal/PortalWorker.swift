@@ -1,5 +1,8 @@
+import Custody
+import Endpoints
 import Foundation
-import Portal
+import Recording
+import Routines
 
 /// The child process in which the portal reads one uploaded file.
 enum PortalWorker {

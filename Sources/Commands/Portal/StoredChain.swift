@@ -1,7 +1,7 @@
 import Catalogue
+import Custody
 import Foundation
 import Ledger
-import Portal
 import Primitives
 import Registry
 import Store

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Catalogue
 import Client
+import Custody
 import Localization
-import Portal
 import Primitives
 import Wire
 import Workflows

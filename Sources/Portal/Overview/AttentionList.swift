@@ -1,4 +1,7 @@
+import AccountPages
 import Catalogue
+import Custody
+import FleetPages
 import Localization
 import Markup
 import Primitives

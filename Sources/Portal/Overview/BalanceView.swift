@@ -1,6 +1,8 @@
 import Catalogue
+import Custody
 import Localization
 import Markup
+import PortalKit
 import Primitives
 
 /// An account's certificates by state, and by vintage.

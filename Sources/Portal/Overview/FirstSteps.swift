@@ -1,5 +1,8 @@
+import Custody
+import FleetPages
 import Localization
 import Markup
+import PortalKit
 import Primitives
 import Wire
 

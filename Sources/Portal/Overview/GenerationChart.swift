@@ -1,7 +1,10 @@
 import Catalogue
+import Custody
+import FleetPages
 import Intake
 import Localization
 import Markup
+import PortalKit
 import Primitives
 
 /// A year's generation by month, against the expectation.

@@ -1,8 +1,16 @@
+import AccountPages
 import Catalogue
 import Client
+import Custody
+import FleetPages
+import FormData
 import Ledger
 import Localization
+import PortalKit
 import Primitives
+import Recording
+import Routines
+import TradePages
 import Wire
 
 /// The state of an account and its clients, and the work that awaits the user.

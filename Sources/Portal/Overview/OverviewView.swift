@@ -1,7 +1,12 @@
+import AccountPages
 import Catalogue
+import Custody
+import FleetPages
+import FormData
 import Ledger
 import Localization
 import Markup
+import PortalKit
 import Primitives
 import Wire
 

@@ -1,8 +1,13 @@
 import Client
+import Custody
+import FleetPages
+import FormData
 import Ledger
 import Localization
 import Markup
+import PortalKit
 import Primitives
+import Recording
 
 /// The first devices, clients and files that match a text.
 struct SearchModel: Sendable {

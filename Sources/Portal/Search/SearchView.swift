@@ -1,8 +1,12 @@
 import Catalogue
 import Client
+import Custody
+import FleetPages
 import Localization
 import Markup
+import PortalKit
 import Primitives
+import Recording
 
 /// Search results by kind, each with its count and a way to the rest.
 struct SearchView {

@@ -8,7 +8,8 @@ import Testing
 import Wire
 import Workflows
 
-@testable import Portal
+@testable import FormData
+@testable import TradePages
 
 @Suite struct CertificatePagesTests {
     private typealias Samples = TradingSamples

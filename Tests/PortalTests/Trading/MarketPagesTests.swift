@@ -9,7 +9,8 @@ import Testing
 import Wire
 import Workflows
 
-@testable import Portal
+@testable import FormData
+@testable import TradePages
 
 @Suite struct MarketPagesTests {
     private typealias Samples = TradingSamples

@@ -6,7 +6,9 @@ import Primitives
 import Testing
 import Workflows
 
-@testable import Portal
+@testable import FormData
+@testable import Routines
+@testable import TradePages
 
 @Suite struct OrderTests {
     /// As version 0.6.0 stored them: countries and recipients as they were typed.

@@ -4,7 +4,9 @@ import Primitives
 import Testing
 import Workflows
 
-@testable import Portal
+@testable import Custody
+@testable import Routines
+@testable import TradePages
 
 @Suite struct RegistryDeadlineTests {
     private func node(_ lot: String, _ changes: TradingNode.Record = [:]) -> TradingNode {

@@ -6,7 +6,9 @@ import Primitives
 import Testing
 import Workflows
 
-@testable import Portal
+@testable import FormData
+@testable import PortalKit
+@testable import TradePages
 
 @Suite struct RegistryPagesTests {
     private typealias Samples = TradingSamples

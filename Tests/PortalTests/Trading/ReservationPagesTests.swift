@@ -7,7 +7,8 @@ import Primitives
 import Testing
 import Workflows
 
-@testable import Portal
+@testable import FormData
+@testable import TradePages
 
 @Suite struct ReservationPagesTests {
     private typealias Samples = TradingSamples

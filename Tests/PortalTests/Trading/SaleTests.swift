@@ -6,7 +6,8 @@ import Testing
 import Wire
 import Workflows
 
-@testable import Portal
+@testable import Routines
+@testable import TradePages
 
 @Suite struct SaleTests {
     private static let day: UInt64 = 86_400

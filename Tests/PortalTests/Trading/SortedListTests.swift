@@ -3,7 +3,7 @@ import Markup
 import Primitives
 import Testing
 
-@testable import Portal
+@testable import TradePages
 
 @Suite struct SortedListTests {
     /// Lots of 1 to `count` kWh, in an order that is not that of their sizes.

@@ -7,7 +7,7 @@ import Synchronization
 import Testing
 import Workflows
 
-@testable import Portal
+@testable import FormData
 
 /// A node with fixed records. It filters and pages its lists, and counts its requests.
 final class TradingNode: NodeTransport {

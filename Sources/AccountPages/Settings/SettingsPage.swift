@@ -1,0 +1,84 @@
+import Client
+import Custody
+import FormData
+import Localization
+import Markup
+import PortalKit
+import Primitives
+
+/// Handles the changes that users make to their own login.
+struct SettingsPage: Sendable {
+    let authenticator: Authenticator
+    let visitor: Visitor
+    let cookie: String
+
+    /// - Parameter secret: a secret that the user's app has already scanned.
+    func page(_ problems: [String: Phrase] = [:], notice: HTML = .empty, secret: [UInt8]? = nil)
+        async throws -> PortalAnswer
+    {
+        guard let (current, session, _) = try await authenticator.open(cookie) else {
+            return .redirect(.login)
+        }
+        let sessions = try await authenticator.store.sessions(
+            of: session.person, at: authenticator.context.clock.seconds)
+        let model = SettingsModel(
+            name: visitor.name, login: visitor.login,
+            newSecret: visitor.hasSecond ? nil : secret ?? Seal.random(SecondFactor.byteCount),
+            requiresCodes: visitor.needsSecond,
+            sessions: sessions.map {
+                .init(
+                    id: $0.id.hex, start: Timestamp($0.begun), lastActive: Timestamp($0.seen),
+                    isCurrent: $0.id == current)
+            })
+        return .page(
+            SettingsView(model: model, problems: problems.mapValues(\.localized), notice: notice)
+                .page)
+    }
+
+    func change(_ values: FormValues) async throws -> PortalAnswer {
+        switch values["do"] {
+        case "password":
+            return try await changePassword(values.exact("old"), to: values.exact("new"))
+        case "end": try await endSessions(only: values.filled("session"))
+        case "off":
+            guard !visitor.needsSecond else { break }
+            let proof = try await authenticator.disableCodes(values.exact("password"), cookie)
+            if let problem = proof.problem(ifWrong: CredentialFields.wrongPassword) {
+                return try await page(["password": problem])
+            }
+        default:
+            let secret = [UInt8](hex: values["secret"]).flatMap {
+                $0.count == SecondFactor.byteCount ? $0 : nil
+            }
+            guard let secret, try await authenticator.enableCodes(secret, values["code"], cookie)
+            else {
+                return try await page(["code": CredentialFields.wrongCode], secret: secret)
+            }
+        }
+        return .redirect(.settings)
+    }
+
+    /// Ends one of the user's sessions, or all others if none is named.
+    private func endSessions(only chosen: String?) async throws {
+        guard let (current, session, _) = try await authenticator.open(cookie) else { return }
+        guard let chosen else {
+            return try await authenticator.store.endSessions(of: session.person, except: current)
+        }
+        let sessions = try await authenticator.store.sessions(
+            of: session.person, at: authenticator.context.clock.seconds)
+        for other in sessions where other.id.hex == chosen {
+            try await authenticator.store.end(other.id)
+        }
+    }
+
+    private func changePassword(_ old: String, to new: String) async throws -> PortalAnswer {
+        if let problem = PasswordRule.problem(in: new, of: [visitor.login, visitor.name]) {
+            return try await page(["new": problem])
+        }
+        let proof = try await authenticator.change(old, to: new, cookie)
+        if let problem = proof.problem(ifWrong: CredentialFields.wrongPassword) {
+            return try await page(["old": problem])
+        }
+        return try await page(notice: .done(tr("Your password is changed.")))
+    }
+}

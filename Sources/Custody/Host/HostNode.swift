@@ -1,0 +1,42 @@
+package import Primitives
+
+/// The parts of its own node that the portal uses without HTTP.
+package struct HostNode: Sendable {
+    /// A device, as the portal's file knows it.
+    package typealias Device = (owner: AccountID, externalIDHash: Digest)
+
+    private static let pause = Duration.milliseconds(200)
+
+    package let ledger: any HostLedger
+    private let catchUp: @Sendable () async throws -> Void
+    /// The roots of all erased profiles; nil if there are still as many as the argument says.
+    package let erasedProfiles: @Sendable (Int?) async throws -> [Digest]?
+    package let devicesWithProfiles: @Sendable (Set<Digest>) async throws -> [Device]
+    /// An owner's devices, each with the fields of its profile that prefill a project page.
+    package var deviceProfiles: @Sendable (AccountID) async throws -> [DeviceID: [String: String]] =
+        { _ in [:] }
+
+    /// - Parameter catchUp: returns when the node has every block that was final at the call, and
+    ///   throws if too few authorities answer.
+    package init(
+        ledger: any HostLedger, catchUp: @escaping @Sendable () async throws -> Void,
+        erasedProfiles: @escaping @Sendable (Int?) async throws -> [Digest]?,
+        devicesWithProfiles: @escaping @Sendable (Set<Digest>) async throws -> [Device]
+    ) {
+        self.ledger = ledger
+        self.catchUp = catchUp
+        self.erasedProfiles = erasedProfiles
+        self.devicesWithProfiles = devicesWithProfiles
+    }
+
+    /// Background work calls this first: on an old state it would skip or repeat things.
+    package func waitUntilCaughtUp() async throws {
+        while true {
+            do {
+                return try await catchUp()
+            } catch {
+                try await Task.sleep(for: HostNode.pause)
+            }
+        }
+    }
+}

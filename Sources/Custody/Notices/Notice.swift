@@ -1,0 +1,80 @@
+package import Localization
+package import Primitives
+
+/// News for the users of one account. Pages, mail and webhooks all show the same notices.
+///
+/// It holds no private data, such as the name of a device, a file or an applicant.
+package struct Notice: Equatable, Sendable {
+    package var kind: NoticeKind
+    package var account: AccountID
+    /// Identifies the cause, so that a repeated one is stored once.
+    package var source: String
+    package var time: Timestamp
+    /// In the kind's unit.
+    package var amount: UInt64
+    /// The other account, such as the sender of certificates.
+    package var party: AccountID?
+    /// The name of ``party``, or of the user, token or webhook concerned.
+    package var name: Phrase?
+    /// The client that it concerns, if ``account`` acts for others.
+    package var client: AccountID?
+    package var clientName: String
+    /// Set if only the holder of this key is notified.
+    var user: PublicKey?
+    /// The latest ledger entry that contributed.
+    package var entry: LogIndex?
+    /// Replaces the kind's page.
+    package var page: PortalURL?
+
+    package init(
+        kind: NoticeKind, account: AccountID, source: String, time: Timestamp, amount: UInt64 = 0,
+        party: AccountID? = nil, name: Phrase? = nil, client: AccountID? = nil,
+        clientName: String = "", user: PublicKey? = nil, entry: LogIndex? = nil,
+        page: PortalURL? = nil
+    ) {
+        self.kind = kind
+        self.account = account
+        self.source = source
+        self.time = time
+        self.amount = amount
+        self.party = party
+        self.name = name
+        self.client = client
+        self.clientName = clientName
+        self.user = user
+        self.entry = entry
+        self.page = page
+    }
+
+    package var path: PortalURL { page ?? kind.rule.path }
+
+    /// A client's page opens only after switching to the client, which the list offers.
+    var outsidePath: PortalURL { client == nil ? path : .notifications }
+
+    /// The same in every channel and attempt.
+    package var id: String {
+        let numbers: [UInt64] = [account, party, client].map { $0?.rawValue ?? 0 } + [amount]
+        let text: String = "\(kind.rawValue) \(source) \(time.rawValue) \(numbers)"
+        return "notice_" + Digest.sha256(Array(text.utf8)).hex.prefix(32)
+    }
+
+    package var title: Phrase {
+        let sentence: Phrase = kind.sentence(amount: amount, name: name ?? Phrase(verbatim: ""))
+        guard client != nil else { return sentence }
+        return Phrase(
+            "{client}: {news}", ["client": PhraseValue.user(clientName), "news": sentence])
+    }
+
+    /// For webhooks and tokens.
+    package func json(portal address: String) -> CanonicalJSON {
+        func text(_ id: AccountID?) -> CanonicalJSON { id.map { .string("\($0)") } ?? .null }
+        return [
+            "id": .string(id), "kind": .string(kind.rawValue), "account": text(account),
+            "topic": .string(kind.rule.topic.rawValue), "party": text(party),
+            "client": text(client), "amount": .string(String(amount)),
+            "entry": entry.map { .unsigned($0.rawValue) } ?? .null,
+            "time": .string(time.description), "text": .string(title.description),
+            "url": .string(address + outsidePath.text),
+        ]
+    }
+}

@@ -1,0 +1,143 @@
+package import Ledger
+package import Localization
+
+/// The kinds of notices. Their names are stored, and sent to webhooks.
+package enum NoticeKind: String, CaseIterable, Sendable {
+    case accessGranted, accessEnded, accountRecovered, accountSuspended, accountApproved
+    case passwordChanged, codesTurnedOn, codesTurnedOff, webhookAdded
+    case certificatesFrozen, certificatesWithdrawn, registryCancelled
+
+    case certificatesReceived, certificatesSold, unitsReceived, orderDone, orderFailed
+    case reservationRequested, reservationAccepted, reservationDeclined, reservationChanged
+    case registryIssued, registryRefused, registryDeadline
+
+    case importDone, importRefusedRows, importStopped, sourceFailed
+    case sourceStopped, sourceNewSites, sourceSilent, sourceRefused, sourceDiffers
+    case sourceReset, sourceUnknownDevices
+    case readingsHeld, readingsReleased, readingsRejected, readingsAttested, attestationRevoked
+
+    case issued, issuedToClients
+
+    case reviewsWaiting, attestationsWaiting, registryRequestsWaiting
+
+    case applicationReceived, applicationAccepted, applicationDeclined, accountPending
+    case tokenExpiring, webhookStopped, authorityChangeProposed, networkStalled, networkResumed
+
+    case requestReceived, saleMessage, saleOpened, salePaid, saleDelivered, saleCancelled
+    case paymentDue, paymentOverdue, invoiceDue
+    case papersReceived, papersApproved, approvalRevoked, caseMessage, reportReceived
+    case pageWithdrawn, deviceSuspended, deviceReinstated, recoveryPending, recoveryChanged
+
+    /// When a notice is sent. It appears on the pages immediately.
+    enum Pace: Sendable {
+        case single
+        /// The first one immediately. Those that follow are added up, and sent after a pause.
+        case summed
+        /// Added up until midnight.
+        case daily
+    }
+
+    /// Who gets a notice, when, and the page that it leads to.
+    package struct Rule: Sendable {
+        package let topic: NoticeTopic
+        /// A user needs one of these.
+        package let roles: KeyRoles
+        let pace: Pace
+        let path: PortalURL
+
+        init(_ topic: NoticeTopic, _ roles: KeyRoles, _ pace: Pace, _ path: PortalURL) {
+            self.topic = topic
+            self.roles = roles
+            self.pace = pace
+            self.path = path
+        }
+    }
+
+    package var rule: Rule {
+        switch self {
+        case .accessGranted, .accessEnded: Rule(.security, .admin, .single, .people)
+        case .accountRecovered, .accountSuspended: Rule(.security, .all, .single, .help)
+        case .accountApproved: Rule(.security, .all, .single, .overview)
+        case .passwordChanged, .codesTurnedOn, .codesTurnedOff:
+            Rule(.security, .all, .single, .settings)
+        case .recoveryPending, .recoveryChanged: Rule(.security, .admin, .single, .keys)
+        case .pageWithdrawn, .deviceSuspended, .deviceReinstated:
+            Rule(.security, [.admin, .devices], .single, .projects)
+        case .requestReceived, .saleMessage, .saleOpened, .salePaid, .saleDelivered, .saleCancelled,
+            .paymentDue, .paymentOverdue, .invoiceDue:
+            Rule(.trading, .trading, .single, .sales)
+        case .papersReceived, .papersApproved, .approvalRevoked:
+            Rule(.administration, [.devices, .attesting], .single, .papers)
+        case .caseMessage: Rule(.administration, .admin, .single, .cases)
+        case .reportReceived: Rule(.administration, .admin, .summed, .cases)
+        case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
+        case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
+            Rule(.security, .trading, .summed, .certificates)
+        case .certificatesReceived, .registryIssued, .registryRefused:
+            Rule(.trading, .trading, .summed, .certificates)
+        case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)
+        case .certificatesSold, .unitsReceived: Rule(.trading, .trading, .summed, .market)
+        case .orderDone, .orderFailed: Rule(.trading, .trading, .single, .orders)
+        case .reservationRequested, .reservationAccepted, .reservationDeclined, .reservationChanged:
+            Rule(.trading, .trading, .summed, .reservations)
+        case .importDone, .importRefusedRows, .importStopped, .sourceFailed:
+            Rule(.readings, [.devices, .metering], .single, .overview)
+        case .sourceStopped, .sourceReset, .sourceUnknownDevices, .sourceNewSites, .sourceSilent,
+            .sourceRefused, .sourceDiffers:
+            Rule(.readings, [.admin, .devices, .metering], .single, .sources)
+        case .readingsHeld, .readingsReleased, .readingsRejected:
+            Rule(.readings, .metering, .summed, .reviews)
+        case .readingsAttested, .attestationRevoked:
+            Rule(.readings, .metering, .summed, .market)
+        case .issued: Rule(.issuance, [.metering, .trading], .daily, .certificates)
+        case .issuedToClients: Rule(.issuance, [.metering, .trading], .daily, .clients)
+        case .reviewsWaiting: Rule(.oversight, .attesting, .single, .reviews)
+        case .attestationsWaiting: Rule(.oversight, .attesting, .single, .attestations)
+        case .registryRequestsWaiting: Rule(.oversight, .attesting, .single, .registry)
+        case .applicationReceived: Rule(.administration, .admin, .summed, .clients)
+        case .applicationAccepted, .applicationDeclined:
+            Rule(.administration, .all, .single, .overview)
+        case .accountPending: Rule(.administration, .admin, .summed, .network)
+        case .tokenExpiring: Rule(.administration, .admin, .single, .people)
+        case .webhookStopped: Rule(.administration, .admin, .single, .webhooks)
+        case .authorityChangeProposed, .networkStalled, .networkResumed:
+            Rule(.administration, .admin, .single, .network)
+        }
+    }
+
+    /// Whether it concerns one user's login, and so stays out of the account's webhooks.
+    package var isAboutLogin: Bool { rule.path == .settings }
+
+    /// Whether users hear of it although the same entry has ended their access.
+    var endsAccess: Bool { self == .accessEnded || self == .accountRecovered }
+
+    package var isBadNews: Bool {
+        switch self {
+        case .accountRecovered, .accountSuspended, .certificatesFrozen, .certificatesWithdrawn,
+            .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
+            .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
+            .deviceSuspended, .pageWithdrawn, .approvalRevoked, .paymentOverdue, .sourceStopped,
+            .sourceSilent, .sourceRefused, .sourceDiffers:
+            true
+        default: false
+        }
+    }
+}
+
+/// A group of notices whose mail a user can turn off together. The names are stored.
+package enum NoticeTopic: String, CaseIterable, Sendable {
+    case security, trading, readings, issuance, oversight, administration
+
+    package var isOptional: Bool { self != .security }
+
+    package var label: Phrase {
+        switch self {
+        case .security: Phrase("Security: access, suspensions and frozen certificates")
+        case .trading: Phrase("Transfers, sales, reservations and orders")
+        case .readings: Phrase("Imports, and decisions on your readings")
+        case .issuance: Phrase("Issued certificates, once a day")
+        case .oversight: Phrase("Work that awaits you, once a day")
+        case .administration: Phrase("Applications, cases, papers, tokens and the network")
+        }
+    }
+}

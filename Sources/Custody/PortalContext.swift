@@ -1,0 +1,34 @@
+package import Client
+import Foundation
+import Ledger
+package import Logging
+package import Primitives
+
+/// The files, keys and node connection that every part of the portal uses.
+package struct PortalContext: Sendable {
+    package let folder: String
+    package let store: PortalStore
+    package let client: NodeClient
+    package let keys: Keyring
+    package let outbox: Outbox
+    package let logger: Logger
+
+    /// The portal's only source of time.
+    package var clock: WallClock { client.clock }
+
+    /// Opens `portal.sqlite` and `portal.key` in a folder, and creates them if they are missing.
+    package init(folder: String, client: NodeClient, logger: Logger = Logger(label: "drec")) throws
+    {
+        self.folder = folder
+        self.client = client
+        self.logger = logger
+        store = try PortalStore(path: folder + "/portal.sqlite", clock: client.clock)
+        keys = try Keyring(path: folder + "/portal.key", store, client)
+        outbox = Outbox(store, client)
+    }
+
+    /// Signs for an account. Its imports keep their fractions and profiles in the portal's folder.
+    package func signer(_ account: AccountID, _ keys: SigningKey...) -> Signer {
+        Signer(client: client, account: account, keys: keys, path: "\(folder)/\(account)")
+    }
+}

@@ -1,0 +1,63 @@
+import GRDB
+
+/// The migrations of `portal.sqlite`. A released one never changes.
+package enum PortalSchema {
+    static var migrator: DatabaseMigrator {
+        var migrator = DatabaseMigrator()
+        migrator.registerMigration("1: people, sessions, invitations, jobs") { db in
+            for table in tables { try db.execute(sql: table) }
+        }
+        migrator.registerMigration("2: applications, recovery, acting for others") { db in
+            for change in applicationTables { try db.execute(sql: change) }
+        }
+        migrator.registerMigration("3: tokens") { db in try db.execute(sql: tokenTable) }
+        migrator.registerMigration("4: codes of apps") { db in
+            for change in secondFactorColumns { try db.execute(sql: change) }
+        }
+        migrator.registerMigration("5: standing orders") { db in try db.execute(sql: orderTable) }
+        migrator.registerMigration("6: partners' databases") { db in
+            try db.execute(sql: sourceTable)
+        }
+        migrator.registerMigration("7: readings that wait for a review") { db in
+            try db.execute(sql: heldTable)
+        }
+        migrator.registerMigration("8: attestors' own readings") { db in
+            // The entry that a file is compared with; null for files that are recorded.
+            try db.execute(sql: "ALTER TABLE job ADD COLUMN evidence INTEGER")
+        }
+        migrator.registerMigration("9: outbox, upload keys, erasures, required codes") { db in
+            for table in outboxTables + keyTables + erasureTables + [codeRuleTable] {
+                try db.execute(sql: table)
+            }
+        }
+        migrator.registerMigration("10: users' languages, kinds of former keys") { db in
+            for change in [languageColumn] + formerKeyColumns { try db.execute(sql: change) }
+        }
+        migrator.registerMigration("11: column mappings, results of jobs and sources") { db in
+            for change in uploadTables + sourceResultColumns { try db.execute(sql: change) }
+        }
+        migrator.registerMigration("12: devices by name") { db in
+            for change in deviceNameIndexes { try db.execute(sql: change) }
+        }
+        migrator.registerMigration("13: notices, mailboxes, webhooks") { db in
+            for change in noticeTables + mailboxTables + [webhookTable] + deliveryTables {
+                try db.execute(sql: change)
+            }
+        }
+        migrator.registerMigration("14: papers, reports, basket") { db in
+            for change in paperTables + [reportTable, basketTable] { try db.execute(sql: change) }
+        }
+        migrator.registerMigration("15: the D-REC platform's ids") { db in
+            for table in platformTables { try db.execute(sql: table) }
+        }
+        migrator.registerMigration("16: connections and their sites") { db in
+            for change in connectionTables + siteTables + [findingTable] {
+                try db.execute(sql: change)
+            }
+        }
+        migrator.registerMigration("17: inboxes, samples, payments") { db in
+            for change in inboxTables { try db.execute(sql: change) }
+        }
+        return migrator
+    }
+}

@@ -1,0 +1,49 @@
+import Client
+import Intake
+import Primitives
+import Recording
+import Wire
+
+/// A reading of one of the platform's three types.
+struct PlatformReading: Sendable {
+    /// The effect of a reading on the ledger.
+    enum Outcome: Sendable {
+        /// The entry is set while it awaits a reviewer or attestors.
+        case recorded(heldIn: LogIndex?, ReadEvent.Status)
+        case known(heldIn: LogIndex?)
+        case refused(ImportProblem)
+    }
+
+    let device: NamedDevice
+    let kind: ProtoReadKind
+    /// Only history states its start.
+    let start: Timestamp?
+    let end: Timestamp
+    let energy: NanoWattHours
+}
+
+extension PlatformReading {
+    /// - Parameters:
+    ///   - names: the fields of the times, which differ between requests and tables.
+    ///   - boundary: the device's. It was rounded up, so a time that touches it is too.
+    init(
+        _ fields: PlatformFields, times names: (start: String, end: String), of device: NamedDevice,
+        boundary: Timestamp? = nil
+    )
+        throws(RowProblem)
+    {
+        func time(_ name: String) throws(RowProblem) -> Timestamp {
+            let time: Timestamp = try fields.time(name)
+            return time.rawValue + 1 == boundary?.rawValue
+                ? try fields.time(name, roundingUp: true) : time
+        }
+        self.device = device
+        kind = try fields.kind()
+        start = kind == .history ? try time(names.start) : nil
+        end = try time(names.end)
+        energy = try fields.energy("value")
+        guard start ?? Timestamp(0) < end else {
+            throw fields.problem(names.end, "must be after the start")
+        }
+    }
+}

@@ -1,0 +1,112 @@
+import Client
+import Foundation
+import Intake
+package import Primitives
+import Recording
+import Wire
+
+/// A device of the platform, with the energy that was certified there.
+package struct ExportedDevice: Sendable {
+    /// The place of a reading in relation to the boundary.
+    enum Verdict {
+        case certified, forfeited
+        case window(Range<Timestamp>)
+        case refused(String)
+    }
+
+    package let name: String
+    package let organization: UInt64
+    let former: FormerDevice
+    let row: Result<DeviceRow, RowProblem>
+    /// The end of the latest certified energy.
+    package private(set) var boundary: Timestamp?
+    /// The end of the latest reading, from which the next delta counts.
+    private(set) var lastEnd: Timestamp?
+    /// The ends of all readings, ascending and rounded up; only if one of them lacks its start.
+    var ends: [Timestamp] = []
+    /// The issued periods, joined where they touch.
+    private var issued: [ClosedRange<UInt64>] = []
+    /// In 10⁻⁹ Wh.
+    private(set) var certified: UInt128 = 0
+
+    package var id: UInt64 { former.id }
+
+    init(_ fields: PlatformFields, id: UInt64) throws {
+        var fields: PlatformFields = fields
+        var uuid: String? = fields["internalexternalId"]
+        guard uuid.map({ UUID(uuidString: $0) != nil }) ?? true else {
+            throw fields.problem("internalexternalId", "not a UUID")
+        }
+        // The platform's database has the UUID under `externalId`, and the name in another column.
+        if let name = fields["developerExternalId"] {
+            uuid = uuid ?? fields["externalId"].flatMap { UUID(uuidString: $0)?.uuidString }
+            fields.cells["externalId"] = name
+        }
+        name = try fields["externalId"] ?? fields["serialNumber"] ?? fields.text("externalId")
+        organization = try fields.number("organizationId")
+        former = FormerDevice(
+            id: id, uuid: uuid?.lowercased(),
+            created: fields["createdAt"] == nil ? nil : try fields.time("createdAt"))
+        row = Result { () throws(RowProblem) in try fields.device() }
+        if case .success(let row) = row, row.countsFrom > 0 { boundary = Timestamp(row.countsFrom) }
+    }
+
+    mutating func noteIssued(_ energy: NanoWattHours, from start: Timestamp, to end: Timestamp) {
+        var (first, last): (UInt64, UInt64) = (min(start, end).rawValue, max(start, end).rawValue)
+        // The platform starts a period one second after the end of the one before.
+        issued.removeAll { other in
+            guard other.lowerBound <= last + 1, first <= other.upperBound + 1 else { return false }
+            (first, last) = (min(first, other.lowerBound), max(last, other.upperBound))
+            return true
+        }
+        issued.append(first...last)
+        certified += energy.rawValue
+        boundary = max(boundary ?? end, Timestamp(last))
+    }
+
+    /// Call it after all issued rows are noted.
+    mutating func noteReading(_ fields: PlatformFields, at now: Timestamp) throws {
+        let (end, energy): (Timestamp, NanoWattHours) = (
+            try fields.time("endDate"), try fields.energy("value")
+        )
+        if fields["startDate"] != nil { _ = try fields.time("startDate") }
+        if end <= now { lastEnd = max(lastEnd ?? end, end) }
+        guard try fields.flag("certified") else { return }
+        boundary = max(boundary ?? end, try fields.time("endDate", roundingUp: true))
+        if !wasIssued(end) { certified += energy.rawValue }
+    }
+
+    func verdict(on fields: PlatformFields) throws -> Verdict {
+        let (end, boundary): (Timestamp, Timestamp) = (
+            try fields.time("endDate"), boundary ?? Timestamp(0)
+        )
+        guard end > boundary else {
+            return try fields.flag("certified") || wasIssued(end) ? .certified : .forfeited
+        }
+        var start: Timestamp
+        if fields["startDate"] != nil {
+            start = try fields.time("startDate")
+            // The boundary is rounded up, so a reading that touches it may start just before.
+            if start < boundary { start = try fields.time("startDate", roundingUp: true) }
+        } else if (try? fields.kind()) == .delta, let previous = self.end(before: end) {
+            start = previous
+        } else {
+            return .refused("It has no startDate, and is not a delta that follows another reading.")
+        }
+        guard start >= boundary else { return .refused("It crosses the boundary, \(boundary).") }
+        return start < end ? .window(start..<end) : .refused("It does not end after its start.")
+    }
+
+    private func wasIssued(_ end: Timestamp) -> Bool {
+        issued.contains { $0.lowerBound < end.rawValue && end.rawValue <= $0.upperBound }
+    }
+
+    private func end(before time: Timestamp) -> Timestamp? {
+        var (low, high): (Int, Int) = (0, ends.count)
+        while low < high {
+            let middle: Int = (low + high) / 2
+            if ends[middle] < time { low = middle + 1 } else { high = middle }
+        }
+        return ends[..<low].last
+    }
+}

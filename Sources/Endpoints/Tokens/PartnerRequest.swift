@@ -1,0 +1,108 @@
+import Catalogue
+import Client
+import Custody
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Intake
+import Ledger
+import NIOCore
+import Primitives
+import Recording
+import Routines
+import Wire
+import Workflows
+
+/// A request with a valid token.
+struct PartnerRequest {
+    let http: Request
+    let parameters: Parameters
+    let caller: TokenClient
+    let authenticator: Authenticator
+    let jobs: JobService
+    let claims: ClaimService
+
+    var context: PortalContext { authenticator.context }
+
+    func parameter(_ name: String) -> String { parameters.get(name)?.removingPercentEncoding ?? "" }
+
+    /// The account in the path, if the token has at least one of the roles for it.
+    func account(requiringAnyOf roles: KeyRoles) async throws -> AccountID {
+        let text = parameter("account")
+        guard let account = AccountID(argument: text) else {
+            throw PartnerProblem(.notFound, "\(text) is not an account number. Example: A17")
+        }
+        // Where administrators may do more, the node would take any admin key for one.
+        guard caller.roles == caller.keyRoles || !roles.contains(.admin),
+            try await !authenticator.roles(of: caller, for: account).isDisjoint(with: roles)
+        else {
+            throw PartnerProblem(.forbidden, "This token may not do that for \(account).")
+        }
+        return account
+    }
+
+    func findDevice() async throws -> DeviceResponse {
+        let owner = try await account(requiringAnyOf: [.devices, .metering])
+        let text = parameter("externalId")
+        guard let hash = ExternalID(written: text).map({ DeviceNaming.hash(of: $0, owner: owner) }),
+            let device = try await context.client.first(
+                ListResource.devices(externalIdHash: hash).withJSON),
+            // The ledger cannot check a hash, so another account may have registered this one.
+            device.owner == owner
+        else { throw PartnerProblem(.notFound, "\(owner) has no device with the id \(text).") }
+        return DeviceResponse(device: device)
+    }
+
+    func sign(_ kind: TradingBody.Kind) async throws -> TransactionResponse {
+        let account = try await account(requiringAnyOf: .trading)
+        let bytes = Array(
+            try await http.body.collect(upTo: TradingBody.byteLimit).readableBytesView)
+        let body = try TradingBody(kind, parsing: bytes)
+        let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.action)
+        do {
+            let created: CreatedResource = try await once(bytes, scope: scope) {
+                let action = try await body.action(Trading(account, context.client))
+                let receipt = try await context.signer(account, caller.key).submit(
+                    action, channel: .api)
+                return CreatedResource(path: Resource.entry(receipt.index).path)
+            }
+            return TransactionResponse(url: created.path)
+        } catch ClientFailure.unsettled(let transaction, _) {
+            return TransactionResponse(url: "\(TransactionRecord.list.path)/\(transaction)")
+        }
+    }
+
+    /// Runs `work` once for each Idempotency-Key.
+    ///
+    /// - Parameters:
+    ///   - content: the body or its hash. A key must not be reused with other content.
+    ///   - scope: where the ledger shows the operation, if it signs one transaction.
+    /// - Returns: the resource that `work` returned, now or for an earlier request.
+    func once(
+        _ content: [UInt8], scope: Outbox.Scope? = nil, _ work: () async throws -> CreatedResource
+    ) async throws -> CreatedResource {
+        guard let name = HTTPField.Name("Idempotency-Key"), let key = http.headers[name] else {
+            return try await work()
+        }
+        let number = Digest.sha256(caller.token + Array(key.utf8)).bytes
+        let fingerprint = Digest.sha256(Array(http.uri.description.utf8) + content).hex
+        let reused = PartnerProblem(
+            .unprocessableContent,
+            "This Idempotency-Key was already used for a different request; nothing was done.")
+        let outcome: Outbox.Outcome<CreatedResource>
+        do {
+            outcome = try await context.outbox.once(
+                Outbox.Operation(number: number, request: fingerprint, scope: scope),
+                recovered: { CreatedResource(path: Resource.entry($0).path) }, work: work)
+        } catch is Outbox.OtherRequest {
+            throw reused
+        }
+        switch outcome {
+        case .done(let created), .doneBefore(let created, isSameInput: true): return created
+        case .doneBefore(_, isSameInput: false): throw reused
+        case .running:
+            throw PartnerProblem(
+                .conflict, "A request with this Idempotency-Key is running. Try again.")
+        }
+    }
+}

@@ -1,0 +1,146 @@
+import Catalogue
+import Client
+import Custody
+import FormData
+import Foundation
+import HTTPTypes
+import Hummingbird
+import Intake
+import Ledger
+import Localization
+import Primitives
+import Recording
+import Routines
+import Workflows
+
+/// The routes for API tokens. The target `API` describes them in `OpenAPI+Tokens.swift`.
+struct PartnerRoutes: Sendable {
+    private enum Submission {
+        case upload(Job.Kind)
+        case trading(TradingBody.Kind)
+    }
+
+    private static let submissions: [String: Submission] = [
+        "devices": .upload(.devices), "readings": .upload(.reads), "reads": .upload(.reads),
+        "transfers": .trading(.transfer), "trades": .trading(.transfer),
+        "redemptions": .trading(.redemption), "reservations": .trading(.reservation),
+    ]
+
+    let authenticator: Authenticator
+    let jobs: JobService
+    let claims: ClaimService
+    /// The portal's URL.
+    let address: String
+
+    func add(to router: Router<some RequestContext>) {
+        func route(
+            _ method: HTTPRequest.Method, _ path: String,
+            _ handle: @escaping @Sendable (PartnerRequest) async throws -> any PartnerResponse
+        ) {
+            router.on(RouterPath(path), method: method) { request, context in
+                try await respond {
+                    try await handle(authenticate(request, context.parameters)).response
+                }
+            }
+        }
+        let acting = TokenClient.path(actingFor: "{account}")
+        for (name, submission) in PartnerRoutes.submissions {
+            route(.post, "\(acting)/\(name)") { request in
+                switch submission {
+                case .upload(let kind): try await request.upload(kind)
+                case .trading(let kind): try await request.sign(kind)
+                }
+            }
+        }
+        for procedure in Procedure.allCases {
+            route(.post, "\(acting)/\(procedure.rawValue)") { try await $0.perform(procedure) }
+        }
+        route(.get, "\(acting)/sales") { try await $0.sales() }
+        route(.get, "\(acting)/sales/{id}") {
+            ResultResponse(json: .object(try await $0.business(.trading).report($0.number)))
+        }
+        route(.get, "\(acting)/earnings") {
+            ResultResponse(json: try await $0.business(.trading).earnings().json)
+        }
+        route(.get, "\(acting)/documents/{id}") {
+            ResultResponse(json: try await $0.business(.all).document($0.number).json)
+        }
+        router.get(RouterPath("\(acting)/documents/{id}/{hash}")) { request, context in
+            try await respond { try await authenticate(request, context.parameters).file() }
+        }
+        for step in ClaimOperation.allCases {
+            route(.post, "\(acting)/\(step.rawValue)") { try await $0.perform(step) }
+        }
+        route(.get, "\(acting)/claims") { try await $0.listClaims() }
+        route(.get, "\(acting)/claims/{id}") { try await $0.claim() }
+        router.get(RouterPath("\(acting)/claims/{id}/{file}")) { request, context in
+            try await respond { try await authenticate(request, context.parameters).claimFile() }
+        }
+        route(.post, "\(acting)/{other}") {
+            PartnerProblem(
+                .notFound, unknown: $0.parameter("other"),
+                among: Array(PartnerRoutes.submissions.keys) + Procedure.allCases.map(\.rawValue)
+                    + ClaimOperation.allCases.map(\.rawValue))
+        }
+        route(.get, "\(acting)/devices/{externalId}") { try await $0.findDevice() }
+        route(.get, "\(acting)/notifications") { try await NoticesResponse($0, portal: address) }
+        route(.get, JobResponse.path("{id}")) { try JobResponse(await $0.job(), files: jobs.files) }
+        router.get(RouterPath(JobResponse.refusedRowsPath("{id}"))) { request, context in
+            try await refusedRows(request, context.parameters)
+        }
+    }
+
+    private func refusedRows(_ request: Request, _ parameters: Parameters) async throws -> Response
+    {
+        let missing = PartnerProblem(.notFound, "There are no such rows.").response
+        do {
+            let job = try await authenticate(request, parameters).job()
+            guard
+                let bytes = try? KeyFile.readFile(
+                    jobs.files.refusals(job.id), limit: 2 * UploadFiles.byteLimit)
+            else { return missing }
+            return Download(bytes, name: "refused-\(job.id).csv").response()
+        } catch is PartnerProblem {
+            return missing
+        }
+    }
+
+    private func authenticate(_ request: Request, _ parameters: Parameters) async throws
+        -> PartnerRequest
+    {
+        let words = (request.headers[.authorization] ?? "").split(separator: " ")
+        guard words.count == 2, words[0].lowercased() == "bearer",
+            let caller = try await authenticator.tokenClient(String(words[1]))
+        else {
+            throw PartnerProblem(
+                .unauthorized,
+                """
+                Send a token: Authorization: Bearer drec_…. An administrator creates one under \
+                People; a revoked token no longer works.
+                """)
+        }
+        return PartnerRequest(
+            http: request, parameters: parameters, caller: caller, authenticator: authenticator,
+            jobs: jobs, claims: claims)
+    }
+
+    private func respond(_ handle: () async throws -> Response) async throws -> Response {
+        do {
+            return try await handle()
+        } catch let problem as PartnerProblem {
+            return problem.response
+        } catch let failure as ClientFailure {
+            return PartnerProblem(
+                failure.isRefusal ? .conflict : .serviceUnavailable, "\(failure.reason.phrase)"
+            ).response
+        } catch let error as UnreadableDocument {
+            return PartnerProblem(error.httpStatus, "\(error.phrase)").response
+        } catch let form as FileForm.Rejected {
+            return PartnerProblem(.contentTooLarge, "\(form.phrase)").response
+        } catch let full as UploadQuota.Exceeded {
+            return PartnerProblem(.tooManyRequests, full.description).response
+        } catch let error where FullDisk.isCause(of: error) {
+            return PartnerProblem(.serviceUnavailable, FullDisk.phrase.description).response
+        }
+    }
+}

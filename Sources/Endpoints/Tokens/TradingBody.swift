@@ -1,0 +1,106 @@
+import Catalogue
+import Custody
+import Foundation
+import HTTPTypes
+import Ledger
+import Localization
+import Wire
+import Workflows
+
+/// The JSON body of a transfer, a redemption or a reservation.
+struct TradingBody {
+    enum Kind {
+        case transfer, redemption, reservation
+
+        var action: ActionName {
+            switch self {
+            case .transfer: .trade
+            case .redemption: .redeem
+            case .reservation: .reserve
+            }
+        }
+
+        /// The request's fields by their names in JSON.
+        fileprivate var fields: [String: RequestField] {
+            let selection: [String: RequestField] = [
+                "kilowattHours": .amount, "vintage": .vintage, "country": .country,
+                "offTaker": .offTaker, "kind": .deviceKind, "madeIn": .country,
+                "madeFor": .offTaker, "madeBy": .deviceKind,
+            ]
+            let own: [String: RequestField] =
+                switch self {
+                case .transfer: ["to": .recipient]
+                case .redemption:
+                    [
+                        "beneficiary": .beneficiary, "location": .location, "purpose": .purpose,
+                        "period": .period,
+                    ]
+                case .reservation:
+                    ["kilowattHours": .amount, "frequency": .frequency, "allBy": .answerBy]
+                }
+            return own.merging(self == .reservation ? ReservationRequest.searchFields : selection) {
+                own, _ in own
+            }
+        }
+    }
+
+    /// Every field accepts both a string and a number.
+    struct Scalar: Decodable {
+        /// Nil for any other value.
+        let text: String?
+        let flag: Bool?
+
+        init(from decoder: any Decoder) throws {
+            let value = try decoder.singleValueContainer()
+            flag = try? value.decode(Bool.self)
+            text =
+                (try? value.decode(String.self)) ?? (try? value.decode(Decimal.self))?.description
+        }
+    }
+
+    static let byteLimit = 64 * 1_024
+
+    private let kind: Kind
+    private var members: [RequestField: (name: String, text: String)] = [:]
+
+    init(_ kind: Kind, parsing bytes: [UInt8]) throws(PartnerProblem) {
+        self.kind = kind
+        guard let object = try? JSONDecoder().decode([String: Scalar].self, from: Data(bytes))
+        else {
+            throw PartnerProblem(.badRequest, "The body is not a JSON object.")
+        }
+        let fields = kind.fields
+        for (name, value) in object.sorted(by: { $0.key < $1.key }) {
+            guard let field = fields[name] else {
+                throw PartnerProblem(.badRequest, unknown: name, among: fields.keys)
+            }
+            guard let text = value.text?.singleLine else {
+                throw PartnerProblem(.badRequest, "\(name) must be a string or a number.")
+            }
+            if !text.isEmpty, let other = members.updateValue((name, text), forKey: field) {
+                throw PartnerProblem(.badRequest, "Send either \(other.name) or \(name), not both.")
+            }
+        }
+    }
+
+    func text(of field: RequestField) -> String? { members[field]?.text }
+
+    /// Checks the request with the workflow that forms and commands use.
+    func action(_ trading: Trading) async throws -> ProtoTransactionBody.OneOf_Action {
+        do {
+            return switch kind {
+            case .transfer: try await trading.preview(TransferRequest(parsing: text)).action
+            case .redemption: try await trading.preview(RedemptionRequest(parsing: text)).action
+            case .reservation: try await trading.preview(ReservationRequest(parsing: text)).action
+            }
+        } catch let invalid as InvalidRequest {
+            var reasons: [String: String] = [:]
+            // A field with two names is reported under the name that the client used.
+            for (name, field) in kind.fields where members[field]?.name ?? name == name {
+                reasons[name] = invalid.problems[field]?.description
+            }
+            throw PartnerProblem(
+                .unprocessableContent, "The request is invalid; nothing was done.", fields: reasons)
+        }
+    }
+}

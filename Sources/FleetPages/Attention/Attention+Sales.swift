@@ -1,0 +1,48 @@
+import Catalogue
+import Custody
+import Localization
+import Markup
+
+/// The entries about sales, reports and recovery.
+extension Attention {
+    static func sales(_ kind: OpenWork, _ count: UInt64) -> Attention? {
+        let (title, stage): (Phrase?, String) =
+            switch kind {
+            case .requestsToAnswer: (Phrase("A buyer asks for your certificates"), "requested")
+            case .salesToInvoice: (Phrase("A sale has no invoice yet"), "unpaid")
+            case .salesToPay: (Phrase("Certificates are held for you until you pay"), "unpaid")
+            case .salesToDeliver: (Phrase("A buyer reports a payment"), "paid")
+            default: (nil, "")
+            }
+        return title.map {
+            Attention(
+                .money, .good, $0,
+                Phrase(
+                    "{count} sale is waiting for you.",
+                    plural: "{count} sales are waiting for you.", count: count),
+                Phrase("View sales"), to: .sales.with("stage", "\(stage)"))
+        }
+    }
+
+    static func papers(_ count: UInt64) -> Attention {
+        Attention(
+            .scales, .waiting, Phrase("Device papers are awaiting your review"),
+            Phrase("{count} document", plural: "{count} documents", count: count),
+            Phrase("Device papers"), to: .papers)
+    }
+
+    package static let reports: Attention = Attention(
+        .warning, .waiting, Phrase("Somebody has reported a problem"),
+        Phrase("Forward the report, or delete it."),
+        Phrase("Cases"), to: .cases)
+
+    package static let unsentRequests: Attention = Attention(
+        .tag, .waiting, Phrase("Some requests are not sent yet"),
+        Phrase("They are still in your basket."),
+        Phrase("Your basket"), to: .basket)
+
+    package static let pendingRecovery: Attention = Attention(
+        .warning, .waiting, Phrase("A new recovery sheet is pending"),
+        Phrase("Cancel it unless you know who has it: it can take the account over."),
+        Phrase("Keys and recovery"), to: .keys)
+}

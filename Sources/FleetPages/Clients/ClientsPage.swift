@@ -1,0 +1,177 @@
+import Client
+import Custody
+import FormData
+import HTTPTypes
+import Ledger
+import Localization
+import Markup
+package import PortalKit
+import Primitives
+import Wire
+
+/// An account's clients, and the applications that the user decides.
+struct ClientsModel: Sendable {
+    struct Applicant: Sendable {
+        let id: Int64
+        let company: String
+        let person: String
+        let kind: ProtoAccountKind
+        let country: String
+        let applied: Timestamp
+        var details: [String: String] = [:]
+        var papers: [String] = []
+    }
+
+    let own: AccountID
+    let maySponsor: Bool
+    var clients: [FleetAccount] = []
+    var applicants: [Applicant] = []
+}
+
+/// Lists and registers clients, and answers applications.
+package struct ClientsPage: VisitorPage {
+    package let visit: Visit
+
+    package init(visit: Visit) { self.visit = visit }
+
+    package var decidesApplications: Bool {
+        visitor.maySponsor && visitor.own == pages.settings.sponsor
+    }
+
+    /// - Parameter values: the list's filters, or a form that is shown again.
+    func page(
+        _ values: FormValues = FormValues(), problems: [String: String] = [:],
+        notice: HTML = .empty
+    ) async throws -> PortalAnswer {
+        var model = ClientsModel(
+            own: visitor.own, maySponsor: visitor.maySponsor, clients: try await clients(values))
+        if decidesApplications {
+            let papers: [Int64: [String]] = try await store.paperNames()
+            model.applicants = try await store.applications().map {
+                .init(
+                    id: $0.id, company: $0.name, person: $0.applicant, kind: $0.kind,
+                    country: $0.country, applied: Timestamp($0.made), details: $0.details,
+                    papers: papers[$0.id] ?? [])
+            }
+        }
+        return .page(
+            ClientsView(model: model, values: values, problems: problems, notice: notice).page)
+    }
+
+    func export(_ query: FormValues) async throws -> PortalAnswer {
+        .file(ClientTable(try await clients(query), query).csv, name: "clients.csv")
+    }
+
+    private func clients(_ query: FormValues) async throws -> [FleetAccount] {
+        let loader = FleetLoader(visit: visit)
+        return try await loader.withUploads(
+            loader.clients(year: query.totalsYear), at: context.clock.now)
+    }
+
+    // MARK: Changes
+
+    func change(_ values: FormValues) async throws -> PortalAnswer {
+        guard visitor.maySponsor else {
+            return .problem(
+                Phrase("Your account cannot register others"),
+                "<p>\(tr("Ask the member who runs this portal."))</p>", .forbidden)
+        }
+        if let id = Int64(values["application"]) { return try await answer(id, values) }
+        guard let key = PublicKey(hex: values["link"]) else { return try await register(values) }
+        guard let (name, code) = try await pages.authenticator.newLink(key, for: visitor.own)
+        else {
+            return try await page(notice: .notice(tr("That person has already joined."), .neutral))
+        }
+        return try await page(notice: invitation(name, code))
+    }
+
+    private func register(_ values: FormValues) async throws -> PortalAnswer {
+        var problems: [String: String] = [:]
+        if values["person"].isEmpty {
+            problems["person"] = Phrase("Enter the name of the person to invite.").localized
+        }
+        guard let request = AccountForm.request(values, &problems), problems.isEmpty else {
+            return try await page(values, problems: problems)
+        }
+        let roles = ClientMandate(rawValue: values["lent"])?.roles ?? []
+        let name = String(values["person"].prefix(100))
+        do {
+            let notice = try await once(values) {
+                let (account, code) = try await pages.authenticator.register(
+                    request, for: name, lending: roles, by: ownSigner)
+                return .done(tr("{name} is registered.", ["name": account.description]))
+                    + invitation(name, code)
+            }
+            return try await page(notice: notice)
+        } catch ClientFailure.refused(let reason) {
+            return try await page(values, problems: ["legalName": reason.localized])
+        }
+    }
+
+    private func invitation(_ name: String, _ code: String) -> HTML {
+        InvitationView(name: name, code: code, address: pages.settings.address).notice
+    }
+
+    /// Asks before admitting a second company of the same name.
+    private func warning(about application: Application, _ values: FormValues) async throws
+        -> PortalAnswer?
+    {
+        guard !ConfirmationPage.isConfirmed(values) else { return nil }
+        let namesakes: [Phrase] = try await application.namesakes(store, client)
+        guard !namesakes.isEmpty else { return nil }
+        let advice: Phrase = Phrase(
+            "Admit {name} only if you have checked that the applicant may use this name.",
+            ["name": PhraseValue.user(application.name)])
+        return ConfirmationPage.page(
+            HTML(Phrase(sentences: namesakes + [advice])), values, to: .clients,
+            tr("Admit anyway"), place: .clients, title: Phrase("This name is already in use"),
+            isGrave: true)
+    }
+
+    private func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
+        guard decidesApplications, let application = try await store.application(of: id),
+            application.declined == nil, !application.isMove
+        else {
+            return .problem(
+                Phrase("This application is already answered"),
+                "<p>\(HTML.link(.clients, tr("Review applications")))</p>", .conflict)
+        }
+        if values["answer"] == "accept" {
+            if let warning = try await warning(about: application, values) { return warning }
+            let account = try await Admission(visit: visit).admit(
+                application, verifies: values["verified"] == "yes")
+            let text = tr(
+                "{name} can now start working, as {account}.",
+                ["name": HTML(user: application.name), "account": account.description])
+            return try await page(notice: .done(text))
+        }
+        guard values["answer"] == "decline", let reason = values.filled("reason") else {
+            return try await page(
+                notice: .notice(tr("Give a reason: the applicant will see it."), .bad))
+        }
+        try await store.decline(id, because: String(reason.prefix(500)))
+        return try await page(notice: .done(tr("The application is declined.")))
+    }
+}
+
+/// The rights that a new client grants its sponsor. The raw values are those of the form.
+enum ClientMandate: String, CaseIterable {
+    case site, all
+    case independent = "none"
+
+    var roles: KeyRoles {
+        switch self {
+        case .site: [.devices, .metering]
+        case .all: [.devices, .metering, .trading]
+        case .independent: []
+        }
+    }
+
+    var phrase: Phrase {
+        switch self {
+        case .site: Phrase("Devices and readings")
+        case .all: Phrase("Devices, readings and certificates")
+        case .independent: Phrase("Nothing: the client manages its own account")
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import Catalogue
+import Custody
+import FormData
+import Localization
+import Markup
+import PortalKit
+import Primitives
+
+/// Applications, the list of clients, and the forms that add a client or switch to one.
+struct ClientsView {
+    let model: ClientsModel
+    var values = FormValues()
+    var problems: [String: String] = [:]
+    var notice = HTML.empty
+
+    var page: PortalPage {
+        let forms = model.maySponsor ? .split(registration, aside: switching) : switching
+        let add = HTML.linkButton("#register", tr("Add client"), icon: .plus)
+        return PortalPage(
+            Phrase("Clients"), menu: .clients,
+            subtitle: model.clients.contains { $0.roles != nil }
+                ? tr("Select a client’s name to act for it.") : .empty,
+            actions: model.maySponsor
+                ? .linkButton(.keys, tr("Request files and recovery"))
+                    + (model.clients.isEmpty ? .empty : add) : .empty,
+            hasProblems: !problems.isEmpty,
+            body: notice + applications + ClientTable(model.clients, values).card + forms)
+    }
+
+    private var registration: HTML {
+        let mandates = ClientMandate.allCases.map { ($0.rawValue, $0.phrase.localized) }
+        let fields: [HTML.FormField] = [
+            .init(
+                "person", tr("Name of the first user"),
+                hint: tr("You get an invitation link to pass on.")),
+            .init("lent", tr("You manage"), .choice(mandates), isRequired: false),
+        ]
+        return .card(
+            tr("Register a client"), id: "register",
+            .form(
+                .clients, tr("Register client"),
+                HTML.formNumber + AccountForm.fields(values, problems, isOwn: false)
+                    + values.html(fields, problems)))
+    }
+
+    private var switching: HTML {
+        .card(
+            tr("Act for another account"),
+            note: tr(
+                "The account must have authorised {account} to act for it.",
+                ["account": model.own.description]),
+            .form(
+                .switchAccount, tr("Act for it"), isPrimary: false,
+                values.html([.account()], problems)))
+    }
+
+    private var applications: HTML {
+        guard !model.applicants.isEmpty else { return .empty }
+        return .card(
+            tr("Applications"), note: tr("You are responsible for the accounts that you admit."),
+            "<ul class=\"thread\">\(model.applicants.map(application))</ul>")
+    }
+
+    private func application(_ applicant: ClientsModel.Applicant) -> HTML {
+        func form(_ answer: String, _ label: HTML, _ fields: HTML = .empty) -> HTML {
+            let id = HTML.hidden("application", "\(applicant.id)")
+            return .form(
+                .clients, label, isPrimary: false, id + .hidden("answer", answer) + fields)
+        }
+        let facts: [HTML] = [
+            HTML(user: applicant.person), HTML(applicant.kind.phrase),
+            HTML(Language.current.country(applicant.country)), .date(applicant.applied),
+        ]
+        let reason = HTML.fields(
+            [.init("reason", tr("Reason, for the applicant"))], of: "a\(applicant.id)")
+        let decline = form("decline", tr("Decline"), reason)
+        let papers: [HTML] = applicant.papers.enumerated().map {
+            .link(.application(applicant.id).with("file", "\($0)"), HTML(user: $1))
+        }
+        let check: HTML = .check(
+            "verified", "yes",
+            tr("I have checked these papers: show the account as verified by us"), isOn: false)
+        return """
+            <li><b>\(user: applicant.company)</b>\(HTML.small(facts.joined(by: " · ")))
+            \(HTML.documentFields(applicant.details))\
+            \(HTML.paragraph(papers.isEmpty ? tr("No papers.") : papers.joined(by: ", ")))\
+            \(form("accept", tr("Admit"), papers.isEmpty ? .empty : check))\
+            \(HTML.folded(tr("Decline"), decline))</li>
+            """
+    }
+}

@@ -1,0 +1,77 @@
+import Client
+import Foundation
+package import HTTPTypes
+package import Hummingbird
+import Localization
+import Markup
+import NIOCore
+package import Workflows
+
+/// A file that a page or a token route sends to be saved.
+package struct Download: Sendable {
+    private enum Content {
+        case bytes([UInt8])
+        case file(FileHandle)
+    }
+
+    private let content: Content
+    private let name: String
+
+    package init(_ bytes: [UInt8], name: String) {
+        content = .bytes(bytes)
+        self.name = name
+    }
+
+    /// Streams a file of any size from the disk.
+    init(_ file: FileHandle, name: String) {
+        content = .file(file)
+        self.name = name
+    }
+
+    private var contentType: String {
+        if name.hasSuffix(".xlsx") {
+            return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+        }
+        return name.hasSuffix(".csv") ? "text/csv; charset=utf-8" : "application/octet-stream"
+    }
+
+    package func response(headers common: HTTPFields = .portal) -> Response {
+        var headers: HTTPFields = common
+        headers[.contentType] = contentType
+        headers[.contentDisposition] = "attachment; filename=\"\(name)\""
+        return Response(status: .ok, headers: headers, body: body)
+    }
+
+    private var body: ResponseBody {
+        switch content {
+        case .bytes(let bytes): ResponseBody(byteBuffer: ByteBuffer(bytes: bytes))
+        case .file(let file):
+            ResponseBody { writer in
+                while let chunk = try file.read(upToCount: 64 * 1_024), !chunk.isEmpty {
+                    try await writer.write(ByteBuffer(bytes: chunk))
+                }
+                try await writer.finish(nil)
+            }
+        }
+    }
+}
+
+extension HTTPFields {
+    /// The headers of every page and download.
+    package static var portal: HTTPFields {
+        var headers: HTTPFields = HTTPFields()
+        headers[.contentSecurityPolicy] = PageScript.contentSecurityPolicy
+        headers[.xContentTypeOptions] = "nosniff"
+        headers[.cacheControl] = "no-store"
+        headers[.setCookie] = LanguageChoice.current.cookie
+        // With `no-referrer` browsers would say `Origin: null` of a form.
+        if let name = HTTPField.Name("Referrer-Policy") { headers[name] = "same-origin" }
+        return headers
+    }
+}
+
+extension UnreadableDocument {
+    package var httpStatus: HTTPResponse.Status {
+        status == .forbidden ? .forbidden : status == .unavailable ? .serviceUnavailable : .notFound
+    }
+}

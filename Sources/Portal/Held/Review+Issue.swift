@@ -1,6 +1,0 @@
-import Client
-import Wire
-
-extension V1.Review {
-    var awaitsIssue: Bool { status == .released && mintedByEntry == nil }
-}

@@ -1,0 +1,117 @@
+package import Catalogue
+import Client
+package import Custody
+package import FormData
+import HTTPTypes
+package import Ledger
+import Localization
+package import Markup
+package import Primitives
+import Wire
+package import Workflows
+
+extension FieldNames {
+    static let procedures: FieldNames = FieldNames(
+        Dictionary(uniqueKeysWithValues: RequestField.allCases.map { ($0, $0.rawValue) }))
+}
+
+extension VisitorPage {
+    package var business: Business {
+        Business(signer, channel: .web, preparePhoto: PhotoEncoder.prepare)
+    }
+
+    package func require(_ roles: KeyRoles) throws {
+        if visitor.roles.isDisjoint(with: roles) { throw UnreadableDocument(.forbidden) }
+    }
+
+    /// Shows a notice above a page that is loaded afresh, so that reloading shows later replies.
+    package func redirect(to path: PortalURL, saying notice: HTML) -> PortalAnswer {
+        .redirect(pages.answers.keep(notice: notice, at: path, for: visitor))
+    }
+
+    /// Runs the procedure that a form names, once, after a confirmation if it cannot be undone.
+    ///
+    /// - Parameters:
+    ///   - next: the page after a success, if that is not `path`.
+    ///   - again: shows the form with its problems.
+    package func perform(
+        _ form: FileForm, at path: PortalURL,
+        next: (Procedure, LogIndex?) -> PortalURL? = { _, _ in nil },
+        again: (FormState) async throws -> PortalAnswer
+    ) async throws -> PortalAnswer {
+        let values: FormValues = form.values
+        guard let procedure = Procedure(rawValue: values["do"]) else { return .redirect(path) }
+        try require(procedure.roles)
+        if let (question, yes) = procedure.confirmation(of: values),
+            !ConfirmationPage.isConfirmed(values)
+        {
+            return ConfirmationPage.page(
+                question, values, to: path, yes, place: path,
+                isGrave: procedure != .deliver && procedure != .accept)
+        }
+        var number: LogIndex?
+        let state: FormState = try await submit(values, .procedures) {
+            let outcome: Business.Outcome = try await business.perform(
+                procedure, { procedure.allFields.contains($0) ? values.text(of: $0) : nil },
+                files: form.files)
+            number = outcome.number
+            return HTML(outcome.message)
+        }
+        guard state.values["do"].isEmpty else {
+            let answer: PortalAnswer = try await again(state)
+            guard case .page(var page, _, _) = answer else { return answer }
+            page.status = .unprocessableContent
+            return .page(page)
+        }
+        return redirect(to: next(procedure, number) ?? path, saying: state.notice)
+    }
+
+    /// Runs one transaction of a longer task once, also after a kill.
+    package func once(_ name: String, _ work: () async throws -> LogIndex) async throws -> LogIndex
+    {
+        let operation: Outbox.Operation = Outbox.Operation(
+            number: Digest.sha256(Array(name.utf8)).bytes, seconds: PortalStore.applicationSeconds)
+        let outcome: Outbox.Outcome<LogIndex> = try await context.outbox.once(
+            operation, recovered: { $0 }, work: work)
+        guard let entry = outcome.result else {
+            throw ClientFailure.failed(Phrase("This form is already being sent."))
+        }
+        return entry
+    }
+}
+
+extension Procedure {
+    fileprivate func confirmation(of values: FormValues) -> (question: HTML, yes: HTML)? {
+        switch self {
+        // Only a forward sale is accepted without an invoice.
+        case .accept where values.text(of: .invoiceNumber) == nil:
+            (
+                tr(
+                    """
+                    All energy of the committed devices goes to this buyer until the order is \
+                    filled or its period ends. You cannot take them back yourself.
+                    """
+                ), tr("Accept the terms")
+            )
+        case .deliver:
+            (tr("Has the money arrived? A delivery cannot be undone."), tr("Yes, deliver"))
+        case .cancel:
+            (
+                tr(
+                    """
+                    The sale ends, and the seller keeps the certificates. No money is refunded \
+                    here.
+                    """
+                ), tr("Yes, cancel the sale")
+            )
+        case .withdraw:
+            (
+                tr("Every member will erase its copy. This cannot be undone."),
+                tr("Erase")
+            )
+        case .release:
+            (tr("The buyer gets no further energy from these devices."), tr("Yes, release them"))
+        default: nil
+        }
+    }
+}

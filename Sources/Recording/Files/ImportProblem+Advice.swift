@@ -1,0 +1,47 @@
+package import Intake
+package import Localization
+
+extension ImportProblem {
+    /// The message for a page, which names the forms that settle it.
+    package var formPhrase: Phrase { phrase(advising: remedy?.formAdvice) }
+
+    /// The message for a token's client, which names the query parameters that settle it.
+    package var parameterText: String {
+        var parameters = answers.map { "?\($0.choice.rawValue)=\($0.value ?? "…")" }
+        if remedy == .replace || remedy?.isConfirmation == true { parameters = ["?replace=yes"] }
+        guard !parameters.isEmpty else { return description }
+        return phrase(advising: Phrase(verbatim: "Use \(parameters.joined(separator: " or "))."))
+            .description
+    }
+}
+
+extension Remedy {
+    fileprivate var formAdvice: Phrase? {
+        switch self {
+        case .choose(let answers):
+            answers.first.map { Phrase("Check the setting “{field}”.", ["field": $0.choice.label]) }
+        case .replace: Phrase("To replace it, review the file as a correction.")
+        case .correct: Phrase("Attested readings are corrected under Attestations.")
+        case .withdraw: Phrase("Correct a shorter period at a time.")
+        case .handOver: Phrase("You can record a new meter on the device's page.")
+        case .acceptDoubts, .takeOver, .update: nil
+        }
+    }
+}
+
+extension ReadChoice {
+    package var label: Phrase {
+        switch self {
+        case .device: Phrase("Device")
+        case .timestamp: Phrase("What the time column marks")
+        case .interval: Phrase("Length of a row in seconds")
+        case .timeZone: Phrase("Time zone")
+        case .kind: Phrase("Values")
+        case .unit: Phrase("Unit")
+        case .dates: Phrase("Dates")
+        case .decimal: Phrase("Decimal mark")
+        case .column: Phrase("Column of solar generation")
+        case .only: Phrase("Rows to read")
+        }
+    }
+}

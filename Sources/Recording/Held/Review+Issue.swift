@@ -1,0 +1,6 @@
+package import Client
+import Wire
+
+extension V1.Review {
+    package var awaitsIssue: Bool { status == .released && mintedByEntry == nil }
+}

@@ -1,0 +1,214 @@
+import Client
+import Custody
+import Foundation
+import GRDB
+package import Inboxes
+package import Intake
+package import Localization
+import Primitives
+import Wire
+
+/// Checks and stores the links between a connection's sites and devices.
+package struct SiteLinker: Sendable {
+    /// A link as the user has typed it.
+    package struct Request: Sendable {
+        package let site: Site
+        /// The owner's name for it, or its number.
+        package let device: String
+        package let zone: String
+
+        package init(site: Site, device: String, zone: String) {
+            self.site = site
+            self.device = device
+            self.zone = zone
+        }
+    }
+
+    /// A preview costs a request, so a large fleet gets one only for its first sites.
+    package static let previewLimit: Int = 50
+    /// The longest history that a network accepts by default.
+    private static let historyDays: Int = 3_650
+
+    package let connection: Connection
+    package let matcher: DeviceMatcher
+    package let portalKey: [UInt8]
+    /// The unit of an inbox's series.
+    package var scale: CounterScale?
+
+    package init(connection: Connection, matcher: DeviceMatcher, portalKey: [UInt8]) {
+        self.connection = connection
+        self.matcher = matcher
+        self.portalKey = portalKey
+    }
+    private var store: PortalStore { matcher.store }
+
+    /// Stores the links for review, unless one of them has a problem.
+    ///
+    /// - Parameter first: nil to continue after each device's latest reading.
+    /// - Returns: the problems by site.
+    package func propose(_ requests: [Request], from first: LocalDay?) async throws -> [Int64:
+        Phrase]
+    {
+        var ids: [String: DeviceID] = try await matcher.devices(
+            named: requests.map(\.device).filter { DeviceNaming.number(in: $0) == nil })
+        for request in requests where ids[request.device] == nil {
+            ids[request.device] = DeviceNaming.number(in: request.device)
+        }
+        let devices: [DeviceID: V1.Device] = try await matcher.client.devices(ids.values)
+        let taken: [DeviceID: Int64] = try await store.connectedDevices(of: connection.account)
+        let elsewhere: [String: DeviceID] = try await store.queue.read { try otherLinks($0) }
+        var zones: [DeviceID?: String] = try await store.sites(
+            of: connection.id, where: "deviceNumber IN \(list: ids.values.map(\.rawValue))"
+        ).reduce(into: [:]) { $0[$1.device?.id] = $1.zoneName }
+        var (sites, problems): ([Site], [Int64: Phrase]) = ([], [:])
+        for request in requests {
+            var site: Site = request.site.unlinked
+            guard let device = ids[request.device].flatMap({ devices[$0] }),
+                matcher.owners.contains(device.owner), let hash = device.externalIdHash
+            else {
+                problems[site.id] = Phrase(
+                    "Enter the name or number of one of your devices, such as D5.")
+                continue
+            }
+            (site.stage, site.zoneName) = (.proposed, request.zone)
+            site.counter = scale.map(CounterLink.init)
+            site.device = DeviceWindow.Device(device.id, owner: device.owner, nameHash: hash)
+            site.due = sites.count < Self.previewLimit ? 0 : nil
+            problems[site.id] =
+                if Zone.cached(request.zone) == nil {
+                    Phrase("Enter a time zone, such as Africa/Nairobi.")
+                } else if zones.updateValue(request.zone, forKey: device.id) ?? request.zone
+                    != request.zone
+                {
+                    Phrase("All sites of a device need the same time zone.")
+                } else if taken[device.id] ?? connection.id != connection.id {
+                    Phrase("This device already gets its readings from another source.")
+                } else if elsewhere[site.code] ?? device.id != device.id {
+                    Self.linkedElsewhere
+                } else {
+                    Self.problem(with: device)
+                }
+            sites.append(site)
+        }
+        if problems.isEmpty {
+            try await store.save(try await starting(sites, devices, from: first))
+        }
+        return problems
+    }
+
+    /// Starts recording for all proposed sites.
+    package func confirm() async throws {
+        var sites: [Site] = try await store.sites(of: connection.id, where: "stage = 'proposed'")
+        // Other links may have recorded since the proposal.
+        let earliest: [Int] = try await earliestDays(of: sites)
+        for index in sites.indices {
+            let first: Int = max(sites[index].firstDay, earliest[index])
+            (sites[index].stage, sites[index].due) = (.linked, 0)
+            (sites[index].firstDay, sites[index].cursor) = (first, first)
+            (sites[index].failures, sites[index].problem) = (0, nil)
+        }
+        try await store.queue.write { [sites] db in
+            let elsewhere: [String: DeviceID] = try otherLinks(db)
+            let insert: Statement = try db.cachedStatement(
+                sql: "INSERT OR IGNORE INTO site_history VALUES (?, ?)")
+            for site in sites {
+                guard elsewhere[site.code] ?? site.device?.id == site.device?.id else {
+                    throw ClientFailure.refused(Self.linkedElsewhere)
+                }
+                try site.update(db, columns: PortalStore.linkColumns)
+                try insert.execute(arguments: [fingerprint(site), site.device?.number])
+            }
+        }
+    }
+
+    private static var linkedElsewhere: Phrase {
+        Phrase("Another source at this portal already records this site.")
+    }
+
+    private static func problem(with device: V1.Device) -> Phrase? {
+        if device.status != .active { return Phrase("This device is closed.") }
+        if device.dataSource == .paymentEvent {
+            return Phrase("This device’s energy is derived from payments.")
+        }
+        return device.meterKey.map { _ in Phrase("This device’s meter has to sign its readings.") }
+    }
+
+    private func starting(_ sites: [Site], _ devices: [DeviceID: V1.Device], from first: LocalDay?)
+        async throws -> [Site]
+    {
+        let ends: [DeviceID: Timestamp] =
+            first == nil ? try await matcher.client.recordedUntil(Array(devices.keys)) : [:]
+        let history: Int = scale == nil ? Self.historyDays : Int(CounterSample.keptDays)
+        let oldest: Int = LocalDay(store.clock.now, in: .utc).number - history
+        return zip(sites, try await earliestDays(of: sites)).map { site, earliest in
+            guard let device = site.device.flatMap({ devices[$0.id] }) else { return site }
+            // A date without a zone was stored as midnight in UTC.
+            let commissioned: [Int] = [site.zone, .utc].map {
+                LocalDay(device.commissioned, in: $0).number
+            }
+            let claimed: [Int] = [device.countsFrom, ends[device.id]].map {
+                site.firstDay(from: $0)
+            }
+            var site: Site = site
+            site.firstDay = (commissioned + claimed).reduce(
+                max(earliest, oldest, first?.number ?? 0), max)
+            site.cursor = site.firstDay
+            return site
+        }
+    }
+
+    /// A site starts after the readings of other devices that it has fed, or its energy would be
+    /// issued twice. It also starts after the days that its device's other sites have recorded.
+    private func earliestDays(of sites: [Site]) async throws -> [Int] {
+        let found: [(former: [DeviceID], cursor: Int?)] = try await store.queue.read { db in
+            let history: Statement = try db.cachedStatement(
+                sql: "SELECT device FROM site_history WHERE fingerprint = ? AND device != ?")
+            let cursor: Statement = try db.cachedStatement(
+                sql: """
+                    SELECT min(cursor) FROM site
+                    WHERE deviceNumber = ? AND connection = ? AND stage = 'linked'
+                    """)
+            return try sites.map { site in
+                (
+                    try UInt64.fetchAll(
+                        history, arguments: [fingerprint(site), site.device?.number]
+                    )
+                    .map { DeviceID($0) },
+                    try Int.fetchOne(cursor, arguments: [site.device?.number, connection.id])
+                )
+            }
+        }
+        let ends: [DeviceID: Timestamp] = try await matcher.client.recordedUntil(
+            Array(Set(found.flatMap(\.former))))
+        return zip(sites, found).map { site, found in
+            max(site.firstDay(from: found.former.compactMap { ends[$0] }.max()), found.cursor ?? 0)
+        }
+    }
+
+    /// The same for a site in every connection to its vendor.
+    private func fingerprint(_ site: Site) -> Data {
+        let text: String = "site \(connection.kind) \(connection.host) \(site.code)"
+        return Data(Digest.keyed(portalKey, over: Array(text.utf8)).bytes)
+    }
+
+    /// The devices that this vendor's sites feed in other connections. Two accounts may link a site
+    /// to the same device, as when a client leaves an aggregator: the ledger takes each day once.
+    private func otherLinks(_ db: Database) throws -> [String: DeviceID] {
+        let request: SQLRequest<Row> = """
+            SELECT code, deviceNumber FROM site WHERE stage = 'linked' AND connection IN (
+                SELECT id FROM connection WHERE kind = \(connection.kind)
+                    AND host = \(connection.host) AND id != \(connection.id))
+            """
+        return try request.fetchAll(db).reduce(into: [:]) {
+            $0[$1["code"]] = DeviceID($1.unsigned("deviceNumber"))
+        }
+    }
+}
+
+extension Site {
+    /// The first day that starts at or after a time.
+    fileprivate func firstDay(from time: Timestamp?) -> Int {
+        guard let time, time.rawValue > 0 else { return 0 }
+        return LocalDay(Timestamp(time.rawValue - 1), in: zone).number + 1
+    }
+}

@@ -1,0 +1,80 @@
+package import Catalogue
+import Claims
+package import Client
+package import Custody
+import Foundation
+package import Intake
+package import Primitives
+package import Workflows
+
+/// An account's claim for one beneficiary and period, in files of the portal's folder.
+package struct StoredClaim: Codable, Sendable {
+    /// The user's choices, and the latest step.
+    package struct Record: Codable, Sendable {
+        package var request: ClaimRequest
+        package var choices: ReadChoices = ReadChoices()
+        package var country: String?
+        package var contribute: UInt64 = 0
+        package var step: ClaimOperation = .plan
+        package var isDone: Bool = false
+        package var problem: ImportProblem?
+    }
+
+    package static let limit: Int = 100
+    private static let recordName: String = "record.json"
+
+    let account: AccountID
+    package let id: String
+    private let directory: String
+    package var record: Record
+
+    private var name: String { "claim-\(account)-\(id)." }
+    package var folder: ClaimFolder { ClaimFolder(prefix: "\(directory)/\(name)") }
+    package var path: PortalURL { .report(id) }
+    package var hasReport: Bool {
+        FileManager.default.fileExists(atPath: folder.prefix + ReportFiles.report)
+    }
+
+    /// A second upload for the same beneficiary and period gets this id too, and restates it.
+    package init(_ request: ClaimRequest, of account: AccountID, in directory: String) {
+        id = String(
+            Digest.sha256(Array("\(request.period) \(request.beneficiary)".utf8)).hex.prefix(16))
+        (self.account, self.directory, record) = (account, directory, Record(request: request))
+    }
+
+    /// The latest period first.
+    static func all(of account: AccountID, in directory: String) throws -> [StoredClaim] {
+        try FileManager.default.contentsOfDirectory(atPath: directory).filter {
+            $0.hasPrefix("claim-\(account)-") && $0.hasSuffix(recordName)
+        }.compactMap { name in
+            guard let record: Record = try ClaimFolder(prefix: directory + "/").load(name) else {
+                return nil
+            }
+            var claim: StoredClaim = StoredClaim(record.request, of: account, in: directory)
+            claim.record = record
+            return claim
+        }.sorted {
+            ($1.record.request.period.lowerBound, $0.id) < (
+                $0.record.request.period.lowerBound, $1.id
+            )
+        }
+    }
+
+    package func save() throws { try folder.save(record, as: Self.recordName) }
+
+    /// The paths of its files whose own names have a prefix.
+    package func files(_ prefix: String) throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: directory).filter {
+            $0.hasPrefix(name + prefix)
+        }.sorted().map { "\(directory)/\($0)" }
+    }
+
+    /// The record goes last, so that an interrupted deletion can be repeated.
+    func delete() throws {
+        for path in try files("") where !path.hasSuffix(Self.recordName) { unlink(path) }
+        unlink(folder.prefix + Self.recordName)
+    }
+
+    /// Nil while the latest upload has none.
+    package func plan() throws -> ClaimPlan? { try folder.load(ClaimPlan.fileName) }
+}

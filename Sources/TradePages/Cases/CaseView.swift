@@ -1,0 +1,134 @@
+import Catalogue
+import Client
+import Custody
+import Ledger
+import Localization
+import Markup
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// One case or one set of device papers, with the decisions that the user can take on it.
+struct CaseView {
+    let thread: DocumentThread
+    /// The sale that a dispute encloses.
+    let deal: Deal?
+    let accounts: [AccountID: V1.Account]
+    let visitor: Visitor
+    let form: FormState
+    let now: Timestamp
+    var devices: (approved: Int, total: Int)?
+    var warnings: [Phrase] = []
+
+    private var header: V1.DocumentHeader { thread.first.header }
+    private var path: PortalURL { .document(header.kind, thread.number) }
+    private var names: AccountNames { AccountNames(accounts.compactMapValues(\.legalName)) }
+
+    var page: PortalPage {
+        let reply: ProcedureForm = ProcedureForm(
+            .send, at: path, form, fixed: [.thread: thread.number.urlText])
+        let messages: HTML = .card(
+            tr("Messages"),
+            ThreadView(thread: thread, names: names, author: visitor.account, path: path).html
+                + reply.folded(
+                    tr("Write a message"), tr("Send"), reply.required(.note), reply.files()))
+        let subject: ReportSubject? = thread.first.fields["about"].flatMap(ReportSubject.init)
+        let measures: HTML? = subject.map {
+            OversightForms(visitor: visitor, path: path, form: form, subject: $0).card
+        }
+        return PortalPage(
+            thread.subject, menu: .documents(header.kind),
+            subtitle: .enumeration(thread.parties.map { .account($0, names) }),
+            body: form.notice + messages + (deal.map(dispute) ?? measures ?? review))
+    }
+
+    private var review: HTML {
+        let other: V1.Account? = thread.parties.first { $0 != visitor.account }.flatMap {
+            accounts[$0]
+        }
+        let isReviewer: Bool =
+            visitor.isReviewer && other.flatMap { accounts[visitor.account]?.mayReview($0) } == true
+        let isSponsor: Bool = header.kind == .case && other?.sponsor == visitor.account
+        let isApproved: Bool =
+            devices.map { $0.approved > 0 }
+            ?? accounts.values.contains { $0.review?.document == thread.number }
+        var body: HTML =
+            devices.map {
+                .paragraph(
+                    tr(
+                        "Independently reviewed devices: {reviewed} of {total}.",
+                        ["reviewed": $0.approved, "total": $0.total]))
+            }
+            ?? (isApproved ? .paragraph(.status(tr("Verified company"), .good)) : .empty)
+        if isReviewer || isSponsor, isApproved || thread.first.contents != nil, let other {
+            let approve: ProcedureForm = ProcedureForm(
+                .approve, at: path, form,
+                fixed: [
+                    .document: thread.number.urlText, .commitment: header.commitment.hex,
+                    .revoke: isApproved ? "yes" : "no",
+                ])
+            let label: HTML =
+                header.kind == .case
+                ? tr("Confirm the identity of {name}", ["name": HTML(user: other.name)])
+                : tr("Approve the devices")
+            body +=
+                isApproved
+                ? approve.html(tr("Revoke the approval"), isGrave: true)
+                : approve.html(
+                    label, isPrimary: true,
+                    .paragraph(
+                        tr("An approval is public, with your name. To reject, write a message.")))
+        }
+        return body.isEmpty ? .empty : .card(tr("Review of papers"), body)
+    }
+
+    private func dispute(_ deal: Deal) -> HTML {
+        func decision(_ step: Procedure, _ number: LogIndex, _ label: HTML) -> HTML {
+            let decide: ProcedureForm = ProcedureForm(
+                step, at: path, form,
+                fixed: [step.subject ?? .sale: number.urlText, .thread: thread.number.urlText])
+            return decide.folded(
+                label, label,
+                .field(
+                    decide.field(
+                        .note, isRequired: true,
+                        hint: tr("Your reason, which both parties can read."))))
+        }
+        var decisions: HTML = .linkButton(
+            .sale(deal.thread.number), tr("Back to the sale"))
+        if visitor.isInitiative, let sale = deal.sale {
+            decisions =
+                sale.status.isOpen
+                ? decision(.deliver, sale.entry, tr("Deliver the certificates"))
+                    + decision(.cancel, sale.entry, tr("Cancel the sale")) : .empty
+        } else if visitor.isInitiative {
+            decisions =
+                deal.terms?.reservation.map {
+                    decision(.release, $0, tr("End reservation {number}", ["number": $0.urlText]))
+                } ?? .empty
+        }
+        func party(_ id: AccountID) -> HTML {
+            .account(id, names)
+                + (accounts[id]?.status == .suspended
+                    ? " " + .status(tr("Suspended"), .bad) : .empty)
+        }
+        let alerts: HTML = "\(warnings.map { HTML.notice(HTML($0), .bad) })"
+        let parties: HTML = .facts([
+            (tr("Seller"), party(deal.seller)),
+            (tr("Buyer"), party(deal.buyer)),
+            (
+                tr("Invoices, with tax"),
+                .lines(
+                    deal.invoices.map {
+                        "\(user: $0.number): \(HTML.money($0.total)) "
+                            + $0.badge(in: deal, at: now)
+                    })
+            ),
+        ])
+        return .card(
+            tr("Enclosed documents"), note: tr("Each one was checked against the ledger."),
+            actions: deal.badge,
+            parties + ThreadView(thread: deal.thread, names: names).html + alerts + decisions)
+    }
+}

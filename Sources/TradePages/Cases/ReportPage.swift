@@ -1,0 +1,82 @@
+import Client
+import Custody
+import FormData
+import HTTPTypes
+import Hummingbird
+import Localization
+import Markup
+import PortalKit
+import Primitives
+import Synchronization
+
+/// The form for abuse reports, which needs no login.
+final class ReportPage: Sendable {
+    private static let perHour: Int = 5
+    private static let lengths: [String: Int] = ["about": 200, "text": 5_000, "contact": 200]
+
+    private let pages: PageContext
+    /// The last hour's reports. Addresses stay in memory, so that no file identifies a reporter.
+    private let recent: Mutex<[(address: String, time: UInt64)]> = Mutex([])
+
+    init(pages: PageContext) { self.pages = pages }
+
+    func page(_ form: FormState) -> PortalAnswer {
+        let fields: [HTML.FormField] = [
+            .init(
+                "about", tr("About"),
+                hint: tr("A device such as D5, an account such as A17, or a project page’s URL.")),
+            .init("text", tr("What is wrong?"), .paragraphs(rows: 6)),
+            .init(
+                "contact", tr("Contact"),
+                hint: tr("Optional. Only the operator of this portal sees it."), isRequired: false),
+        ]
+        return .page(
+            PortalPage(
+                Phrase("Report a problem"), hasProblems: form.hasProblems,
+                body: .narrow(.form(.abuseReport, tr("Send the report"), form.html(fields)))))
+    }
+
+    func receive(_ values: FormValues, _ request: Request) async throws -> PortalAnswer {
+        var form: FormState = FormState(values: values)
+        if try await ReportSubject(values["about"])?.owner(pages.context.client) == nil {
+            form.problems["about"] = Phrase("This was not found on the ledger.").localized
+        }
+        if values["text"].isEmpty {
+            form.problems["text"] = Phrase("Please fill this in.").localized
+        }
+        values.checkLengths(Self.lengths, &form.problems)
+        guard !form.hasProblems else { return page(form) }
+        let report: AbuseReport = AbuseReport(
+            about: values["about"], text: values.exact("text"), contact: values["contact"],
+            time: pages.context.clock.now)
+        let members: Set<AccountID> = try await pages.node.ledger.members().union([
+            .initiative
+        ])
+        // The port sets this header, and overwrites a client's own.
+        let address: String = HTTPField.Name("Drec-Client").flatMap { request.headers[$0] } ?? ""
+        guard admits(address),
+            try await pages.context.store.add(
+                report, notifying: pages.settings.sponsor.map { [$0] } ?? members)
+        else {
+            return .problem(
+                Phrase("Too many reports"), tr("Try again in an hour."), .tooManyRequests)
+        }
+        return .page(
+            PortalPage(
+                Phrase("Report a problem"),
+                body: .narrow(.done(tr("Thank you. The operator of this portal will look at it."))))
+        )
+    }
+
+    private func admits(_ address: String) -> Bool {
+        let now: UInt64 = pages.context.clock.seconds
+        return recent.withLock { recent in
+            recent.removeAll { $0.time + 3_600 <= now }
+            guard recent.count < 1_000,
+                recent.count(where: { $0.address == address }) < Self.perHour
+            else { return false }
+            recent.append((address, now))
+            return true
+        }
+    }
+}

@@ -1,0 +1,61 @@
+import Client
+import Custody
+import FormData
+import HTTPTypes
+import Localization
+import Markup
+import PortalKit
+import Primitives
+import Workflows
+
+/// Handles the three steps of moving certificates: the form, its review and the signature.
+struct CertificatesPage: VisitorPage {
+    let visit: Visit
+
+    func page(_ form: FormState = FormState()) async throws -> PortalAnswer {
+        let model = try await CertificatesModel(trading, form.values)
+        return .page(CertificatesView(model: model, mayTrade: isTrader, form: form).page)
+    }
+
+    func review(_ values: FormValues) async throws -> PortalAnswer {
+        guard isTrader else { return try await page() }
+        do {
+            let review = try await CertificateForm.preview(values, trading)
+            return CertificateReviewView(model: review, holder: visitor.accountName, values: values)
+                .answer
+        } catch let invalid as InvalidRequest {
+            let form = CertificateForm.names.state(values, invalid)
+            // Only the forms for registry certificates name ranges.
+            return values.filled("drecs") == nil
+                ? try await page(form)
+                : try await RegistryCertificatesPage(visit: visit).page(form)
+        }
+    }
+
+    /// Signs a reviewed form once, however often it is sent.
+    func sign(_ values: FormValues) async throws -> PortalAnswer {
+        guard let number = [UInt8](hex: values["number"]), number.count == 16 else {
+            return try await page()
+        }
+        // A user who goes back to the review sees other certificates under the same form number.
+        let request = String(Digest.sha256(Array(values["drecs"].utf8)).hex.prefix(16))
+        func submit() async throws -> ReceiptResult {
+            let review = try await CertificateForm.preview(values, trading)
+            return ReceiptResult(entry: try await signed(review.action).index)
+        }
+        do {
+            switch try await context.outbox.once(
+                Outbox.Operation(number: number, request: request),
+                recovered: { ReceiptResult(entry: $0) }, work: submit)
+            {
+            case .done(let receipt), .doneBefore(let receipt, isSameInput: true):
+                return .redirect(.receipt(receipt.entry))
+            case .doneBefore(let receipt, isSameInput: false):
+                return .redirect(.receipt(receipt.entry).with("before", "yes"))
+            case .running: return .page(ReceiptView.inProgress.page)
+            }
+        } catch let invalid as InvalidRequest {
+            return try await page(CertificateForm.names.state(values, invalid))
+        }
+    }
+}

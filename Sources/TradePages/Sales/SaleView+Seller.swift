@@ -1,0 +1,165 @@
+import Catalogue
+import Client
+import Custody
+import FormData
+import Ledger
+import Localization
+import Markup
+import PortalKit
+import Primitives
+import Wire
+import Workflows
+
+/// The seller's next step.
+extension SaleView {
+    var sellerStep: HTML {
+        switch deal.stage {
+        case .requested: answer
+        case .countered:
+            .paragraph(tr("The buyer has yet to answer your counter-offer."))
+                + counterForm(isMain: false) + decline
+        case .expired: counterForm(isMain: false)
+        case .unpaid, .paid: invoiceForm + settlement
+        case .delivered: invoiceForm + .linkButton(.earnings, tr("Earnings"), icon: .money)
+        case .agreed: forwardStep
+        case .declined, .withdrawn, .cancelled: .empty
+        }
+    }
+
+    private var decline: HTML {
+        let cancel: ProcedureForm = form(.cancel)
+        return .folded(
+            tr("Decline"),
+            cancel.html(tr("Decline the request"), isGrave: true, cancel.optional(.note)))
+    }
+
+    private var answer: HTML {
+        guard let terms = deal.terms else { return decline }
+        if deal.isForward, model.forward.map({ $0.open.count == 0 && $0.committed == 0 }) ?? true {
+            return .notice(tr("No device is left to commit for this period."), .waiting) + decline
+        }
+        let quote: Phrase? =
+            terms.total == nil
+            ? Phrase("The buyer asks for your price. Send a counter-offer.") : nil
+        if let obstacle = model.allocation?.obstacle ?? quote {
+            let isSoldOut: Bool = model.allocation?.ranges.isEmpty == true
+            return .notice(HTML(obstacle), .waiting)
+                + (isSoldOut ? .empty : counterForm(isMain: true)) + decline
+        }
+        let accept: ProcedureForm = prefilled(form(.accept, about: deal.request))
+        let main: HTML =
+            deal.isForward
+            ? accept.html(
+                tr("Accept the terms"), isPrimary: true,
+                .paragraph(
+                    tr("The buyer gets this energy before paying for it. You invoice it monthly."),
+                    tr("Not committed yet: {devices}.", ["devices": model.forward?.open.text ?? ""])
+                ),
+                accept.optional(.afterDeposit, .note))
+            : accept.html(
+                tr("Accept and send the invoice"), isPrimary: true,
+                .paragraph(tr("The certificates are held for this buyer until you deliver them.")),
+                invoiceFields(accept))
+        let prices: [HTML] = model.unmetPrices.map {
+            .notice(
+                tr(
+                    "The buyer proposes its own price. You ask {price} per MWh for {project}.",
+                    ["price": $0.price, "project": HTML(user: $0.project)]), .waiting)
+        }
+        return terms.html + "\(prices)" + main + counterForm(isMain: false) + decline
+    }
+
+    private func counterForm(isMain: Bool) -> HTML {
+        guard let terms = deal.terms else { return .empty }
+        let counter: ProcedureForm = form(.counter)
+        let lines: [HTML] = terms.lines.enumerated().map { index, line in
+            let price: String =
+                line.price.map { LocalNumber.text(decimal: Money($0, terms.currency).decimal) }
+                ?? ""
+            let amount: String = "\(model.allocation?.possible[index] ?? line.kilowattHours)"
+            let shown: [(RequestField, String)] =
+                [(.price, price)] + (deal.isForward ? [] : [(.kilowattHours, amount)])
+            let fields: [HTML.FormField] = shown.map { name, value in
+                var field: HTML.FormField = counter.field(
+                    name, isRequired: true, hint: name == .price ? HTML(terms.currency.code) : nil)
+                field.value =
+                    counter.state.values.all(name.rawValue).dropFirst(index).first ?? value
+                return field
+            }
+            return (terms.lines.count > 1 ? "<b>\(terms.title(of: line))</b>" : .empty)
+                + .fields(fields, of: "line\(index)")
+        }
+        let html: HTML = counter.html(
+            tr("Send the counter-offer"), isPrimary: isMain, "\(lines)", counter.optional(.note))
+        return isMain ? html : .folded(tr("Make a counter-offer"), isOpen: counter.wasSent, html)
+    }
+
+    /// Continues from the seller's last invoice.
+    private func prefilled(_ form: ProcedureForm) -> ProcedureForm {
+        var form: ProcedureForm = form
+        let last: Invoice? = model.lastInvoice
+        form.defaults = [
+            .invoiceNumber: last.map { Self.number(after: $0.number) }
+                ?? "\(CivilDay(model.now).year)-001",
+            .address: last?.document.fields["address"] ?? "",
+            .bank: last?.bank ?? "", .paymentDays: "30",
+            .taxRate: LocalNumber.text(last?.taxRate ?? 0, places: 2),
+        ]
+        return form
+    }
+
+    /// `2027-009` is followed by `2027-010`.
+    static func number(after last: String) -> String {
+        let length: Int = last.reversed().prefix { $0.isASCII && $0.isNumber }.count
+        guard let value = UInt32(last.suffix(length)) else { return "" }
+        let next: String = String(UInt64(value) + 1)
+        return last.dropLast(length) + String(repeating: "0", count: max(0, length - next.count))
+            + next
+    }
+
+    private func invoiceFields(_ form: ProcedureForm) -> HTML {
+        form.required(.invoiceNumber, .address, .bank) + form.optional(.taxRate)
+            + (deal.sale == nil ? form.optional(.paymentDays) : .empty)
+            + form.files(tr("Official tax invoice, if any"))
+    }
+
+    private var invoiceForm: HTML {
+        guard let draft = model.draft else { return .empty }
+        let invoice: ProcedureForm = prefilled(form(.invoice))
+        return .paragraph(tr("This energy has no invoice yet.")) + draft.html
+            + invoice.html(tr("Send the invoice"), isPrimary: true, invoiceFields(invoice))
+    }
+
+    private var settlement: HTML {
+        guard let sale = deal.sale else { return .empty }
+        let mayCancel: Bool = sale.sellerBoundUntil < model.now && !model.isAfterOutage
+        let wait: HTML =
+            model.isAfterOutage
+            ? tr("The network was interrupted, so the buyer gets one more day.")
+            : tr(
+                "If no money arrives, you can cancel after {day}.",
+                ["day": CivilDay(sale.sellerBoundUntil)])
+        let lead: HTML =
+            sale.status == .paid
+            ? tr("The buyer reports that it has paid. Check your bank account, then deliver.")
+            : tr("Deliver when the money has arrived.")
+        return .paragraph(lead, mayCancel ? .empty : wait)
+            + .row(
+                form(.deliver).html(tr("Deliver the certificates"), isPrimary: sale.status == .paid)
+                    + (mayCancel
+                        ? form(.cancel).html(tr("Cancel the sale"), isGrave: true) : .empty))
+    }
+
+    private var forwardStep: HTML {
+        var commit: HTML = .empty
+        if let state = model.forward, state.open.count > 0 {
+            commit = form(.accept, about: deal.request).html(
+                tr("Commit the devices"), isPrimary: true,
+                .paragraph(tr("Not committed yet: {devices}.", ["devices": state.open.text])))
+        }
+        return commit
+            + (model.draft == nil
+                ? .paragraph(tr("An invoice is drafted here after each month with energy."))
+                : invoiceForm)
+    }
+}

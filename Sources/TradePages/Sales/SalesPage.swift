@@ -1,0 +1,162 @@
+import Catalogue
+import Client
+import Custody
+import FormData
+import Intake
+import Ledger
+import Localization
+import Markup
+import PortalKit
+import Primitives
+import Routines
+import Wire
+import Workflows
+
+/// A sale with the ledger's facts that its page needs.
+struct SaleModel: Sendable {
+    let deal: Deal
+    let account: AccountID
+    let parties: [AccountID: V1.Account]
+    let now: Timestamp
+    var warnings: [Phrase] = []
+    var forward: ForwardState?
+    var deliveries: [V1.Delivery] = []
+    /// For a seller who has yet to answer.
+    var allocation: Allocation?
+    /// The asking prices that a request does not meet, in their currency or at all.
+    var unmetPrices: [(project: String, price: Money)] = []
+    var draft: SaleTerms?
+    var lastInvoice: Invoice?
+    /// The delivered D-RECs, while the buyer has yet to redeem them.
+    var redeemable: [DRECRange] = []
+    var isAfterOutage: Bool = false
+
+    var isSeller: Bool { deal.seller == account }
+    var names: AccountNames { AccountNames(parties.compactMapValues(\.legalName)) }
+    var path: PortalURL { .sale(deal.thread.number) }
+}
+
+/// Handles purchases and sales, their invoices, and earnings.
+struct SalesPage: VisitorPage {
+    private static let pageSize: Int = 25
+
+    let visit: Visit
+
+    func list(_ form: FormState) async throws -> PortalAnswer {
+        try require(.trading)
+        let deals: [Deal]
+        var links: PageLinks = PageLinks()
+        if let stage = Deal.Stage(rawValue: form.values["stage"]) {
+            deals = try await business.deals().filter { $0.stage == stage }
+        } else {
+            let page = try await business.threads(
+                of: .request, after: form.values.filled("cursor"), limit: Self.pageSize)
+            deals = page.threads.compactMap { Deal($0, at: context.clock.now) }
+            links = PageLinks(.sales, form.values, next: page.next)
+        }
+        let names: AccountNames = try await client.names(
+            of: deals.flatMap { [$0.buyer, $0.seller] })
+        return .page(
+            SalesView(
+                deals: deals, links: links, account: visitor.account, names: names, form: form,
+                now: context.clock.now
+            ).page)
+    }
+
+    func request(_ form: FileForm) async throws -> PortalAnswer {
+        try await perform(
+            form, at: .sales, next: { $1.map { .sale($0) } }, again: list
+        )
+    }
+
+    func page(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
+        .page(
+            SaleView(
+                model: try await model(number), mayDispute: visitor.roles.contains(.admin),
+                form: form
+            ).page)
+    }
+
+    func change(_ number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
+        try await perform(
+            form, at: .sale(number),
+            next: { $0 == .dispute ? $1.map { .caseThread($0) } : nil },
+            again: { try await page(number, $0) })
+    }
+
+    func invoice(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
+        let model: SaleModel = try await model(number)
+        guard
+            let invoice = model.deal.invoices.first(where: {
+                $0.document.header.number == number || $0.creditNote?.header.number == number
+            })
+        else { return .redirect(model.path) }
+        let credit: OpenedDocument? =
+            invoice.document.header.number == number ? nil : invoice.creditNote
+        return .page(InvoiceView(invoice: invoice, credit: credit, model: model, form: form).page)
+    }
+
+    func change(invoice number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
+        try await perform(
+            form, at: InvoiceView.path(number),
+            next: { _, _ in .sale(number) },
+            again: { try await invoice(number, $0) })
+    }
+
+    func earnings(asFile: Bool) async throws -> PortalAnswer {
+        try require(.trading)
+        let earnings: Earnings = try await business.earnings()
+        guard asFile else { return .page(EarningsView(earnings: earnings).page) }
+        let rows: [[String]] = earnings.rows.map { $0.cells.map(SpreadsheetCell.guarded) }
+        return .file(DelimitedText.bytes(of: [Earnings.columns] + rows), name: "earnings.csv")
+    }
+
+    private func model(_ number: LogIndex) async throws -> SaleModel {
+        try require(.trading)
+        let business: Business = business
+        let deal: Deal = try await business.deal(number)
+        var model: SaleModel = SaleModel(
+            deal: deal, account: visitor.account,
+            parties: try await client.accounts(deal.thread.parties),
+            now: context.clock.now)
+        model.forward = try await business.forwardState(of: deal)
+        model.deliveries = try await business.deliveries(of: deal)
+        model.warnings = try await business.warnings(
+            about: deal, seller: model.parties[deal.seller], model.deliveries)
+        guard model.isSeller else {
+            if deal.stage == .delivered { model.redeemable = try await redeemable(deal) }
+            return model
+        }
+        model.draft = business.draft(for: deal, model.deliveries)
+        if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
+            model.allocation = try await business.allocate(terms, of: deal.seller)
+        }
+        if deal.stage == .requested, let terms = deal.terms {
+            for line in terms.lines {
+                guard let page = line.page, let offered = line.price,
+                    let asked = try await pages.node.ledger.page(page)?.price,
+                    asked.currency != terms.currency || asked.minor > offered
+                else { continue }
+                model.unmetPrices.append((line.name, asked))
+            }
+        }
+        if model.draft != nil || model.allocation != nil {
+            model.lastInvoice = try await business.recentInvoices(of: deal.seller).first
+        }
+        // The buyer could not mark the sale as paid during an outage.
+        if let sale = deal.sale, sale.status.isOpen, sale.sellerBoundUntil < model.now {
+            model.isAfterOutage = try await store.hadOutage(
+                since: model.now.rawValue - Timestamp.secondsPerDay)
+        }
+        return model
+    }
+
+    private func redeemable(_ deal: Deal) async throws -> [DRECRange] {
+        guard let sale = deal.sale,
+            case .openSale(let opening) = try await client.find(.entry(sale.entry))?.action
+        else { return [] }
+        let held: V1.Supply = try await client.get(
+            .supply(SupplyQuery(of: deal.buyer, page: nil, OriginFilter())))
+        return opening.ranges.intersecting(held.ranges.sorted())
+    }
+}

@@ -1,0 +1,113 @@
+import Catalogue
+import Client
+import Custody
+import FormData
+import Localization
+import Markup
+import PortalKit
+import Primitives
+import Workflows
+
+/// The list of an account's purchases and sales.
+struct SalesView {
+    let deals: [Deal]
+    let links: PageLinks
+    let account: AccountID
+    let names: AccountNames
+    let form: FormState
+    let now: Timestamp
+
+    var page: PortalPage {
+        let stages: [(String, String)] =
+            [("", Phrase("Any status").localized)]
+            + Deal.Stage.allCases.map { ($0.rawValue, $0.phrase.localized) }
+        let filter: HTML = .filterBar(
+            .sales,
+            [.init("stage", tr("Status"), .choice(stages), value: form.values["stage"])])
+        let table: HTML = .table(
+            tr("Purchases and sales"),
+            [
+                .text(tr("Sale")), .text(tr("Date")), .number("kWh"),
+                .number(tr("Total before tax")), .text(tr("Status")),
+            ],
+            deals.map(row), showsCaption: false,
+            empty: tr("Nothing yet. Purchases start on the <a>market</a>.", link: .market))
+        return PortalPage(
+            Phrase("Purchases and sales"), menu: .sales,
+            actions: .linkButton(.earnings, tr("Earnings"), icon: .money),
+            body: "\(form.notice)<section>\(filter)\(table)\(links.html)</section>\(direct)")
+    }
+
+    private func row(_ deal: Deal) -> [HTML] {
+        let terms: SaleTerms? = deal.counterOffer ?? deal.terms
+        let projects: [HTML] = Set(terms?.lines.map(\.name) ?? []).subtracting([""]).sorted().map {
+            HTML(user: $0)
+        }
+        return [
+            .cell(
+                .link(
+                    .sale(deal.thread.number),
+                    HTML(deal.title(for: account, names))), detail: projects.joined(by: ", ")),
+            .date(deal.thread.first.header.time),
+            (deal.sale?.kilowattHours ?? terms?.kilowattHours).map { "\(grouped: $0)" } ?? .empty,
+            terms.map { .money($0.total) } ?? tr("Unavailable"),
+            (deal.isForward ? deal.invoices.first(where: \.isOpen) : nil)?.badge(
+                in: deal, at: now) ?? deal.badge,
+        ]
+    }
+
+    private var direct: HTML {
+        let request: ProcedureForm = ProcedureForm(.request, at: .sales, form)
+        return .card(
+            tr("Ask a holder without a project page"),
+            request.folded(
+                tr("New request"), tr("Send the request"),
+                request.required(.seller, .kilowattHours, .currency),
+                request.optional(.price, .vintage), request.required(.billing),
+                request.optional(.note)))
+    }
+}
+
+extension Deal {
+    func title(for account: AccountID, _ names: AccountNames) -> Phrase {
+        account == seller
+            ? Phrase("Sale to {name}", ["name": PhraseValue.user(names[buyer])])
+            : Phrase("Purchase from {name}", ["name": PhraseValue.user(names[seller])])
+    }
+
+    var badge: HTML {
+        let tone: Tone =
+            switch stage {
+            case .requested, .countered, .unpaid, .paid: .waiting
+            case .delivered, .agreed: .good
+            case .declined, .withdrawn, .expired, .cancelled: .neutral
+            }
+        return .status(HTML(stage.phrase), tone)
+    }
+}
+
+extension HTML {
+    static func money(_ amount: Money?) -> HTML {
+        amount.map { HTML(value: $0.phraseValue) } ?? tr("Price on request")
+    }
+}
+
+extension SaleTerms {
+    func title(of line: Line) -> HTML {
+        let name: HTML = line.name.isEmpty ? tr("Certificates") : HTML(user: line.name)
+        return line.page.map { .link("/pages/\($0.rawValue)", name) } ?? name
+    }
+
+    /// `5,000 kWh × EUR 24.50/MWh`
+    func amount(of line: Line) -> HTML {
+        let energy: HTML = "\(decimal: line.wattHours.thousandth)\u{A0}kWh"
+        return line.price.map { "\(energy) × \(HTML.money(Money($0, currency)))/MWh" } ?? energy
+    }
+
+    /// The lines and their total.
+    var html: HTML {
+        .amounts(
+            lines.map { (.cell(title(of: $0), detail: HTML($0.origin.summary)), amount(of: $0)) },
+            total: (tr("Total before tax"), .money(total)))
+    }
+}
