@@ -26,7 +26,8 @@ package struct ClaimForm {
         throws
     {
         let values: FormValues = form.values
-        (uploads, fingerprint) = (try Self.uploads(of: form, for: step), values["fingerprint"])
+        uploads = try Self.uploads(of: form, for: step)
+        fingerprint = values["fingerprint"]
         if step != .plan || values.filled("claim") != nil {
             claim = try service.find(values["claim"], of: account).claim
         } else {
@@ -47,7 +48,9 @@ package struct ClaimForm {
             }
             claim = new
         }
-        (claim.record.step, claim.record.isDone, claim.record.problem) = (step, false, nil)
+        claim.record.step = step
+        claim.record.isDone = false
+        claim.record.problem = nil
         if step == .plan { try takeChoices(values) }
     }
 

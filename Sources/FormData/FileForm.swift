@@ -60,7 +60,9 @@ package struct FileForm {
 
     private mutating func take(_ piece: MultipartReader.Piece) throws {
         switch piece {
-        case .part(let name, let file): (part, partCount) = ((name, file, []), partCount + 1)
+        case .part(let name, let file):
+            part = (name, file, [])
+            partCount += 1
         case .bytes(let bytes):
             part.bytes += bytes.prefix(PhotoEncoder.byteLimit + 1 - part.bytes.count)
         case .end:

@@ -82,7 +82,8 @@ struct MembersView {
         guard let seat = change.to else {
             return .paragraph(tr("The node {node} loses its seat.", ["node": old]))
         }
-        let (new, owner) = (HTML(user: seat.name), HTML.account(seat.account, model.names))
+        let new = HTML(user: seat.name)
+        let owner = HTML.account(seat.account, model.names)
         let sentence: HTML =
             change.seat == nil
             ? tr("The node {node} of {name} gets a seat.", ["node": new, "name": owner])

@@ -73,7 +73,8 @@ struct KeysView {
     }
 
     private var clientRecovery: HTML {
-        let (recover, veto) = (form(.recover), form(.veto))
+        let recover = form(.recover)
+        let veto = form(.veto)
         return .card(
             tr("Recover a client’s account"),
             note: tr(

@@ -7,7 +7,8 @@ import Primitives
 
 /// Lists a user's notices.
 package struct NotificationsPage: VisitorPage {
-    private static let (pageSize, excerptSize): (Int, Int) = (40, 5)
+    private static let pageSize: Int = 40
+    private static let excerptSize: Int = 5
 
     package let visit: Visit
 

@@ -69,7 +69,8 @@ extension Authenticator {
     )
         async throws -> String
     {
-        let (key, takeover) = (try KeyFile.random(), try KeyFile.random())
+        let key = try KeyFile.random()
+        let takeover = try KeyFile.random()
         let (person, box) = try await newcomer(credentials, AccountID(0), key, sheet: takeover)
         let takesConsent: Bool = try await client.hasRules8()
         var application = Application(
@@ -139,7 +140,8 @@ extension Authenticator {
     package func register(
         _ request: AccountRequest, for name: String, lending roles: KeyRoles, by signer: Signer
     ) async throws -> (account: AccountID, code: String) {
-        let (key, takeover) = (try KeyFile.random(), try KeyFile.random())
+        let key = try KeyFile.random()
+        let takeover = try KeyFile.random()
         let action = ProtoRegisterAccount.with {
             $0.kind = request.kind
             $0.legalName = request.legalName
@@ -196,7 +198,8 @@ extension Authenticator {
         guard let takeover = SigningKey(seed: code),
             try await client.find(.account(account))?.takeoverKey == takeover.publicKey
         else { throw Refusal.codeUnknown }
-        let (key, next) = (try KeyFile.random(), try KeyFile.random())
+        let key = try KeyFile.random()
+        let next = try KeyFile.random()
         // Stored before signing, so that a crash in between loses no key.
         let (person, box) = try await newcomer(credentials, account, key, sheet: next)
         guard let id = try await store.takeOver(person, at: context.clock.seconds) else {

@@ -31,7 +31,9 @@ package struct Application: Sendable {
 
     var registration: ProtoRegisterAccount {
         var action: ProtoRegisterAccount = ProtoRegisterAccount()
-        (action.kind, action.legalName, action.country) = (kind, legalName, country)
+        action.kind = kind
+        action.legalName = legalName
+        action.country = country
         action.keys = [ProtoKeyGrant(publicKey, .all)]
         action.takeoverKey = Data(takeoverKey.bytes)
         return action

@@ -14,7 +14,8 @@ extension Keyring {
         guard let record = try await client.validKey(key.publicKey),
             Self.needsUploadKey(record.roles)
         else { return key }
-        let (account, roles) = (record.account, record.roles)
+        let account = record.account
+        let roles = record.roles
         let least = try await storedUploadKey(of: key)
         guard try await client.find(.key(least.publicKey)) == nil else {
             if try await client.validKey(least.publicKey) != nil { return least }

@@ -76,7 +76,8 @@ extension PortalStore {
 
     /// - Returns: the user's number.
     static func add(_ newcomer: Newcomer, _ db: Database, at now: UInt64) throws -> Int64 {
-        let (cost, key) = (newcomer.cost, newcomer.key)
+        let cost = newcomer.cost
+        let key = newcomer.key
         try db.execute(
             literal: """
                 INSERT INTO person (

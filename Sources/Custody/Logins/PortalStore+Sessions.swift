@@ -57,7 +57,8 @@ extension PortalStore {
                 AND begun > \(now) - \(PortalStore.wholeSeconds)
             """
         ) { row -> (session: Session, seen: UInt64)? in
-            let (sheet, second): (Data?, Data?) = (row["sheet"], row["second"])
+            let sheet: Data? = row["sheet"]
+            let second: Data? = row["second"]
             let session = Session(
                 person: row["person"], login: row["login"], name: row["name"],
                 box: row.bytes("box"), sheet: sheet.map { Array($0) },

@@ -31,7 +31,9 @@ package enum SecondFactor {
     /// As people type it into an app that reads no QR codes (RFC 4648).
     package static func text(of secret: [UInt8]) -> String {
         let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567")
-        var (text, bits, count) = ("", UInt32(0), 0)
+        var text = ""
+        var bits = UInt32(0)
+        var count = 0
         for byte in secret {
             bits = bits << 8 | UInt32(byte)
             count += 8

@@ -45,7 +45,8 @@ extension PortalStore {
     private static func requestConfirmation(
         of address: String, for key: PublicKey, _ db: Database, at now: UInt64
     ) throws -> Bool {
-        let (code, day) = (Seal.random(16).hex, Timestamp.secondsPerDay)
+        let code = Seal.random(16).hex
+        let day = Timestamp.secondsPerDay
         let earlier: SQL = "requests * (requested / \(day) = \(now / day))"
         try db.execute(
             literal: """

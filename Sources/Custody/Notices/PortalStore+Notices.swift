@@ -57,8 +57,10 @@ extension PortalStore {
     }
 
     package static func add(_ notice: Notice, _ db: Database) throws {
-        let (party, client) = (notice.party ?? AccountID(0), notice.client ?? AccountID(0))
-        let (time, pace) = (notice.time.rawValue, notice.kind.rule.pace)
+        let party = notice.party ?? AccountID(0)
+        let client = notice.client ?? AccountID(0)
+        let time = notice.time.rawValue
+        let pace = notice.kind.rule.pace
         let day: UInt64 = Timestamp.secondsPerDay
         var due: UInt64 = pace == .daily ? (time / day + 1) * day : 0
         var amount: UInt64 = min(notice.amount, UInt64(Int64.max))
@@ -72,7 +74,8 @@ extension PortalStore {
             if last["sent"] as Bool {
                 if pace == .summed { due = lastDue + noticePauseSeconds }
             } else if pace == .summed || lastDue == due {
-                (due, amount) = (lastDue, amount + last.unsigned("amount"))
+                due = lastDue
+                amount = amount + last.unsigned("amount")
                 // A new row moves the sum to the top of the list.
                 try db.execute(literal: "DELETE FROM notice WHERE id = \(last["id"] as Int64)")
             }

@@ -44,7 +44,8 @@ extension PortalStore {
             else { return }
             try db.execute(literal: "DELETE \(rows)")
             for item in new {
-                let (purchase, period) = (item.purchase, item.purchase.period)
+                let purchase = item.purchase
+                let period = item.purchase.period
                 try db.execute(
                     literal: """
                         INSERT INTO basket VALUES (\(account), \(item.id), \(purchase.seller),

@@ -9,8 +9,12 @@ import Recording
 extension InboxRequest {
     /// A bad row does not fail the request, since the sender would repeat it for ever.
     func storePayments() async throws -> InboxResponse {
-        var (body, batch): (ProspectBody, [ProspectPayment]) = (ProspectBody(), [])
-        var (rows, refused, dropped, problem): (Int, Int, Int, String?) = (0, 0, 0, nil)
+        var body: ProspectBody = ProspectBody()
+        var batch: [ProspectPayment] = []
+        var rows: Int = 0
+        var refused: Int = 0
+        var dropped: Int = 0
+        var problem: String?
         do {
             try await readBody(upTo: ProspectBody.byteLimit) { chunk in
                 for row in try await parsing.run({ try body.feed(chunk) }) {
@@ -18,9 +22,8 @@ extension InboxRequest {
                     switch row {
                     case .success(let payment): batch.append(payment)
                     case .failure(let reason):
-                        (refused, problem) = (
-                            refused + 1, problem ?? "row \(rows): \(reason.rawValue)"
-                        )
+                        refused = refused + 1
+                        problem = problem ?? "row \(rows): \(reason.rawValue)"
                     }
                     if batch.count == InboxWriter.rowsAtOnce {
                         dropped += try await storage.store(batch)

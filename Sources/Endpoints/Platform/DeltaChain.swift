@@ -46,6 +46,6 @@ struct DeltaChain {
         }
         // An earlier delta than the first one would lose its energy without a word.
         let first: Timestamp? = [remembered, recorded.first?.lowerBound].compactMap(\.self).min()
-        return first ?? end == end ? .first : .refused(.startMissing)
+        return first == nil || first == end ? .first : .refused(.startMissing)
     }
 }

@@ -54,8 +54,11 @@ struct PlatformBody: Sendable {
     {
         var reader: MultipartReader = reader
         var texts: [String: [UInt8]] = [:]
-        var (field, file): (String?, FileHandle?) = (nil, nil)
-        var (parts, received, fileBytes): (Int, Int, Int) = (0, 0, 0)
+        var field: String?
+        var file: FileHandle?
+        var parts: Int = 0
+        var received: Int = 0
+        var fileBytes: Int = 0
         for try await buffer in request.body {
             received += buffer.readableBytes
             for piece in try reader.take(buffer.readableBytesView) {
@@ -71,12 +74,15 @@ struct PlatformBody: Sendable {
                     } else if let fileName, !Self.jsonParts.contains(name) {
                         ignoredFiles.append(fileName)
                     } else {
-                        (field, texts[name]) = (name, [])
+                        field = name
+                        texts[name] = []
                     }
                 case .bytes(let bytes):
                     try file?.write(contentsOf: bytes)
                     if let field { texts[field]? += bytes } else { fileBytes += bytes.count }
-                case .end: (field, file) = (nil, nil)
+                case .end:
+                    field = nil
+                    file = nil
                 }
             }
             guard parts <= Self.partLimit, received - fileBytes <= limit,

@@ -103,7 +103,8 @@ extension PlatformRequest {
         }
         let roles: [AccountID: KeyRoles] = try await roles(
             for: Set(records.map { AccountID($0.value.owner) }))
-        var (hashes, roots): ([Digest: AccountID], [DeviceID: Digest]) = ([:], [:])
+        var hashes: [Digest: AccountID] = [:]
+        var roots: [DeviceID: Digest] = [:]
         for record in records {
             let owner: AccountID = AccountID(record.value.owner)
             guard let own = roles[owner], !own.isDisjoint(with: [.devices, .metering]) else {
@@ -119,7 +120,8 @@ extension PlatformRequest {
         let profiles: [Digest: [String: String]] = try await chain.profiles(
             Array(roots.values), for: caller.key.publicKey)
         return records.map { record in
-            let (old, number): (FormerDevice?, UInt64) = (former[record.id], record.id.rawValue)
+            let old: FormerDevice? = former[record.id]
+            let number: UInt64 = record.id.rawValue
             let uuid: String = old?.uuid ?? PlatformID.uuid(number, network: chain.network)
             let profile: [String: String]? = roots[record.id].flatMap { profiles[$0] }
             let name: String? = Digest(bytes: record.value.externalIDHash).flatMap { names[$0] }

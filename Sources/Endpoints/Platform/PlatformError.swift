@@ -19,7 +19,9 @@ struct PlatformError: Error {
     static let unknownDevice: PlatformError = PlatformError(.conflict, "Invalid device id")
 
     init(_ status: HTTPResponse.Status, _ message: String, refusal: Int? = nil) {
-        (self.status, self.message, self.refusal) = (status, message, refusal)
+        self.status = status
+        self.message = message
+        self.refusal = refusal
     }
 
     /// Nil for a fault of the server.

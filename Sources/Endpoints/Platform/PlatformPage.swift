@@ -13,7 +13,8 @@ struct PlatformPage: Sendable {
         guard (1...Self.numberLimit).contains(number) else {
             throw query.problem("pagenumber", "must be 1 to \(Self.numberLimit)")
         }
-        (self.number, self.size) = (Int(number), size)
+        self.number = Int(number)
+        self.size = size
     }
 
     /// The query's `limit` sets the size, unless it is missing or 0.

@@ -28,7 +28,8 @@ struct PlatformRecorder {
     )
         async throws
     {
-        (self.context, self.channel) = (context, channel)
+        self.context = context
+        self.channel = channel
         session = try await ReadSession(signer, carries: path)
     }
 
@@ -82,7 +83,8 @@ struct PlatformRecorder {
         async throws -> [Intake.ReadRecord]
     {
         var (chains, stopped) = try await chains(for: readings.filter { $0.kind == .delta })
-        var (records, firsts): ([Intake.ReadRecord], [DeviceID: Timestamp]) = ([], [:])
+        var records: [Intake.ReadRecord] = []
+        var firsts: [DeviceID: Timestamp] = [:]
         let now: Timestamp = context.clock.now
         for (index, reading) in readings.enumerated().sorted(by: { $0.1.end < $1.1.end }) {
             let id: DeviceID = reading.device.id
@@ -96,7 +98,8 @@ struct PlatformRecorder {
             switch found {
             case .refused(let code): outcomes[index] = .refused(ImportProblem(FailureReason(code)))
             case .first:
-                (outcomes[index], firsts[id]) = (.recorded(heldIn: nil, .accepted), reading.end)
+                outcomes[index] = .recorded(heldIn: nil, .accepted)
+                firsts[id] = reading.end
             case .at(let time): start = time
             case nil: break
             }

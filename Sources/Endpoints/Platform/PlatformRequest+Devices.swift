@@ -104,10 +104,11 @@ extension PlatformRequest {
         guard try doubts.isEmpty || query.flag("acceptdoubts") else {
             throw ImportProblem(Phrase(sentences: doubts), remedy: .acceptDoubts)
         }
-        var (new, old): (ProtoDeviceDetails, ProtoDeviceDetails) = (after.details, device.details)
-        (new.meterHash, new.meterKey, new.profileRoot) = (
-            old.meterHash, old.meterKey, old.profileRoot
-        )
+        var new: ProtoDeviceDetails = after.details
+        let old: ProtoDeviceDetails = device.details
+        new.meterHash = old.meterHash
+        new.meterKey = old.meterKey
+        new.profileRoot = old.profileRoot
         // The platform's flag cannot say whether export is allowed.
         if new.grid == before.details.grid { new.grid = old.grid }
         return new

@@ -18,7 +18,8 @@ extension PlatformRequest {
         let device: NamedDevice = try await device(changedWith: .metering)
         let outcomes: [PlatformReading.Outcome] = try await service.batcher.record(
             readings(of: device), of: device.owner, with: caller.key)
-        var (held, refused): (Set<LogIndex>, [(index: Int, problem: ImportProblem)]) = ([], [])
+        var held: Set<LogIndex> = []
+        var refused: [(index: Int, problem: ImportProblem)] = []
         for (index, outcome) in outcomes.enumerated() {
             switch outcome {
             case .recorded(let entry, _), .known(let entry): if let entry { held.insert(entry) }
@@ -135,9 +136,8 @@ extension PlatformRequest {
             let (reads, total) = try pages.reads(of: device.record.id, ending: period, rows: rows)
             let issued: Set<LogIndex> = try Set(reads.map(\.entry)).filter(pages.isIssued)
             let items: [PlatformJSON] = reads.map { read in
-                let (start, end): (PlatformJSON, PlatformJSON) = (
-                    .time(read.window.start), .time(read.window.end)
-                )
+                let start: PlatformJSON = .time(read.window.start)
+                let end: PlatformJSON = .time(read.window.end)
                 return [
                     "externalId": .string(device.name),
                     "type": .string(device.type(of: read.window)),

@@ -19,9 +19,8 @@ extension PlatformRequest {
     func reserve() async throws -> PlatformJSON {
         let signer: Signer = try await signer(.trading, for: account)
         let fields: PlatformFields = body.json.fields
-        let (start, end) = (
-            try fields.time("reservationStartDate"), try fields.time("reservationEndDate")
-        )
+        let start = try fields.time("reservationStartDate")
+        let end = try fields.time("reservationEndDate")
         guard start < end else {
             throw fields.problem("reservationEndDate", "must be after the start")
         }
@@ -31,7 +30,8 @@ extension PlatformRequest {
             .listed(try await reservable(in: start..<end, fields)),
             period: Period(start: start, end: end))
         // The platform's frequency is a pace of issuing; the ledger's excludes longer readings.
-        (request.isInDays, request.frequency) = (false, .quarterly)
+        request.isInDays = false
+        request.frequency = .quarterly
         request.kilowattHours = isOpen ? 0 : label.kilowattHours
         if fields["reservationExpiryDate"] != nil {
             let expiry: Timestamp = try fields.time("reservationExpiryDate")
@@ -50,9 +50,8 @@ extension PlatformRequest {
     private func label(_ fields: PlatformFields, isOpen: Bool) throws
         -> PortalStore.ReservationLabel
     {
-        let (name, target): (String, String) = (
-            try fields.text("name"), "targetCapacityInMegaWattHour"
-        )
+        let name: String = try fields.text("name")
+        let target: String = "targetCapacityInMegaWattHour"
         guard name.unicodeScalars.count <= Self.nameLimit else {
             throw fields.problem("name", "must have at most \(Self.nameLimit) characters")
         }
@@ -130,10 +129,10 @@ extension PlatformRequest {
     }
 
     func json(of record: ReservationRecord) async throws -> PlatformJSON {
-        let (terms, now): (ProtoReserve, Timestamp) = (record.value.terms, client.clock.now)
-        let (buyer, number): (AccountID, UInt64) = (
-            AccountID(record.value.buyer), record.entry.rawValue
-        )
+        let terms: ProtoReserve = record.value.terms
+        let now: Timestamp = client.clock.now
+        let buyer: AccountID = AccountID(record.value.buyer)
+        let number: UInt64 = record.entry.rawValue
         let label: PortalStore.ReservationLabel? =
             try await may(.trading, for: buyer) ? store.label(ofReservation: record.entry) : nil
         let devices: [DeviceID] = Array(record.value.devices.devices)
@@ -170,7 +169,8 @@ extension PlatformRequest {
         let (entries, total) = try await chain.read { pages in
             try pages.deliveries(to: record.value.projects.map { ProjectID($0) }, rows: page.rows)
         }
-        var (items, names): ([PlatformJSON], [DeviceID: String]) = ([], [:])
+        var items: [PlatformJSON] = []
+        var names: [DeviceID: String] = [:]
         for (entry, windows) in entries {
             guard let start = windows.map(\.start).min(), let end = windows.map(\.end).max() else {
                 continue

@@ -41,8 +41,12 @@ struct PlatformRequest: Sendable {
     )
         async throws
     {
-        (self.service, self.caller, self.name) = (service, caller, name.singleLine)
-        (self.query, self.body, account) = (query, body, caller.account)
+        self.service = service
+        self.caller = caller
+        self.name = name.singleLine
+        self.query = query
+        self.body = body
+        account = caller.account
         let texts: [String] = ["organizationId", "orgId"].flatMap {
             [query[$0.lowercased()], body.json.members[$0]?.cell].compactMap(\.self)
         }
@@ -57,7 +61,8 @@ struct PlatformRequest: Sendable {
             guard !namesAccount || named == account else {
                 throw PlatformError(.badRequest, "The request names two organizations.")
             }
-            (account, namesAccount) = (named, true)
+            account = named
+            namesAccount = true
         }
     }
 

@@ -17,7 +17,8 @@ struct PlatformRoute: Sendable {
 
     private init(_ method: HTTPRequest.Method, _ path: String, responding handle: @escaping Handler)
     {
-        (self.method, self.handle) = (method, handle)
+        self.method = method
+        self.handle = handle
         segments = path.split(separator: "/").map(String.init)
     }
 

@@ -16,7 +16,9 @@ struct PlatformUpload {
     private var refused: JobRefusals = JobRefusals()
 
     init(_ job: Job, _ signer: Signer, _ context: PortalContext) async throws {
-        (self.job, self.signer, self.context) = (job, signer, context)
+        self.job = job
+        self.signer = signer
+        self.context = context
         directory = PlatformDirectory(
             client: signer.client, store: context.store,
             network: try await signer.client.network())
@@ -66,7 +68,7 @@ struct PlatformUpload {
                 let id: UInt64 = (try? row.number("organizationId")) ?? 0
                 let named: AccountID? =
                     imported[id] ?? PlatformID.number(in: id).map { AccountID($0) }
-                guard named ?? job.account == job.account else {
+                guard named == nil || named == job.account else {
                     throw row.problem("organizationId", "the upload is for another organization")
                 }
                 return try row.device()
@@ -92,7 +94,7 @@ struct PlatformUpload {
             .mapValues(\.hash)
         return rows.filter { row in
             let own: Digest = DeviceNaming.hash(of: row.externalID, owner: job.account)
-            if let name = names(row).first(where: { holders[$0] ?? own != own }) {
+            if let name = names(row).first(where: { holders[$0] != nil && holders[$0] != own }) {
                 let problem: Phrase = Phrase(
                     "Another device has “{name}” as its name or serial number.",
                     ["name": PhraseValue.user(name)])

@@ -52,11 +52,13 @@ package struct ExportedDevice: Sendable {
     }
 
     mutating func noteIssued(_ energy: NanoWattHours, from start: Timestamp, to end: Timestamp) {
-        var (first, last): (UInt64, UInt64) = (min(start, end).rawValue, max(start, end).rawValue)
+        var first: UInt64 = min(start, end).rawValue
+        var last: UInt64 = max(start, end).rawValue
         // The platform starts a period one second after the end of the one before.
         issued.removeAll { other in
             guard other.lowerBound <= last + 1, first <= other.upperBound + 1 else { return false }
-            (first, last) = (min(first, other.lowerBound), max(last, other.upperBound))
+            first = min(first, other.lowerBound)
+            last = max(last, other.upperBound)
             return true
         }
         issued.append(first...last)
@@ -66,9 +68,8 @@ package struct ExportedDevice: Sendable {
 
     /// Call it after all issued rows are noted.
     mutating func noteReading(_ fields: PlatformFields, at now: Timestamp) throws {
-        let (end, energy): (Timestamp, NanoWattHours) = (
-            try fields.time("endDate"), try fields.energy("value")
-        )
+        let end: Timestamp = try fields.time("endDate")
+        let energy: NanoWattHours = try fields.energy("value")
         if fields["startDate"] != nil { _ = try fields.time("startDate") }
         if end <= now { lastEnd = max(lastEnd ?? end, end) }
         guard try fields.flag("certified") else { return }
@@ -77,9 +78,8 @@ package struct ExportedDevice: Sendable {
     }
 
     func verdict(on fields: PlatformFields) throws -> Verdict {
-        let (end, boundary): (Timestamp, Timestamp) = (
-            try fields.time("endDate"), boundary ?? Timestamp(0)
-        )
+        let end: Timestamp = try fields.time("endDate")
+        let boundary: Timestamp = boundary ?? Timestamp(0)
         guard end > boundary else {
             return try fields.flag("certified") || wasIssued(end) ? .certified : .forfeited
         }
@@ -102,7 +102,8 @@ package struct ExportedDevice: Sendable {
     }
 
     private func end(before time: Timestamp) -> Timestamp? {
-        var (low, high): (Int, Int) = (0, ends.count)
+        var low: Int = 0
+        var high: Int = ends.count
         while low < high {
             let middle: Int = (low + high) / 2
             if ends[middle] < time { low = middle + 1 } else { high = middle }

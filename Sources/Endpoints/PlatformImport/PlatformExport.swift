@@ -34,10 +34,12 @@ package struct PlatformExport {
     package init(folder: String, home: CountryCode, skipsUnknown: Bool, at now: Timestamp)
         async throws
     {
-        (self.folder, self.skipsUnknown) = (folder, skipsUnknown)
+        self.folder = folder
+        self.skipsUnknown = skipsUnknown
         try await readOrganizations(home: home)
         try await readDevices()
-        let (start, end) = ("certificate_issuance_startdate", "certificate_issuance_enddate")
+        let start = "certificate_issuance_startdate"
+        let end = "certificate_issuance_enddate"
         try await Self.rows(
             of: "issued", in: folder, ["externalId", start, end, "readvalue_watthour"],
             ["organizationId"]

@@ -47,7 +47,9 @@ package struct PlatformImport {
     package init(
         _ export: PlatformExport, _ signer: Signer, _ authenticator: Authenticator
     ) {
-        (self.export, self.signer, self.authenticator) = (export, signer, authenticator)
+        self.export = export
+        self.signer = signer
+        self.authenticator = authenticator
     }
 
     /// - Returns: a report for each exported device.
@@ -91,8 +93,10 @@ package struct PlatformImport {
         let permitted: Set<AccountID> = Set(clients.map(\.id) + [own.id])
         let aggregators: Int = export.organizations.count { $0.request.kind == .aggregator }
         for organization in export.organizations {
-            let (id, request): (UInt64, AccountRequest) = (organization.id, organization.request)
-            var (account, code): (AccountID?, String?) = (accounts[id] ?? organization.account, nil)
+            let id: UInt64 = organization.id
+            let request: AccountRequest = organization.request
+            var account: AccountID? = accounts[id] ?? organization.account
+            var code: String?
             if account == nil {
                 // Finds the account of a killed run, or one that a restored portal lacks.
                 let match: V1.Account? = ([own] + clients.filter { $0.sponsor == own.id }).first {

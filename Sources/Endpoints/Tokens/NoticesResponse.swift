@@ -14,7 +14,8 @@ struct NoticesResponse: PartnerResponse {
     let json: CanonicalJSON
 
     init(_ request: PartnerRequest, portal address: String) async throws {
-        let (caller, authenticator) = (request.caller, request.authenticator)
+        let caller = request.caller
+        let authenticator = request.authenticator
         let account: AccountID = try await request.account(requiringAnyOf: .all)
         let cursor: String? = FormValues(encoded: request.http.uri.query ?? "").filled("cursor")
         guard let before = cursor == nil ? Int64.max : cursor.flatMap({ Int64($0) }) else {

@@ -96,7 +96,8 @@ struct TradingBody {
         } catch let invalid as InvalidRequest {
             var reasons: [String: String] = [:]
             // A field with two names is reported under the name that the client used.
-            for (name, field) in kind.fields where members[field]?.name ?? name == name {
+            for (name, field) in kind.fields
+            where members[field] == nil || members[field]?.name == name {
                 reasons[name] = invalid.problems[field]?.description
             }
             throw PartnerProblem(

@@ -19,7 +19,10 @@ package struct Attention: Sendable {
         _ icon: Icon, _ tone: Tone, _ title: Phrase, _ detail: Phrase, _ label: Phrase,
         to path: PortalURL
     ) {
-        (self.icon, self.tone, self.title, self.detail) = (icon, tone, title, detail)
+        self.icon = icon
+        self.tone = tone
+        self.title = title
+        self.detail = detail
         action = (label, path)
     }
 

@@ -80,8 +80,10 @@ struct AttestationListModel {
         of source: ListResource<V1.Verification>, _ location: ListLocation, _ client: NodeClient,
         where isIncluded: (V1.Verification) -> Bool
     ) async throws -> PagedList<V1.Verification> {
-        let (query, sorting) = (location.values, location.sorting())
-        let (cursor, before) = (query.filled("cursor"), UInt64(decimal: query["before"]))
+        let query = location.values
+        let sorting = location.sorting()
+        let cursor = query.filled("cursor")
+        let before = UInt64(decimal: query["before"])
         let page = try await client.page(source, after: cursor)
         let matches = page.items.filter { $0.entry.rawValue < before ?? .max && isIncluded($0) }
         var list = PagedList(

@@ -16,9 +16,8 @@ struct WaitingComparisonView {
 
     private var options: ReadingOptionsView {
         var field = owner.field
-        (field.hint, field.isRequired) = (
-            tr("Only if the file is about one owner’s devices."), false
-        )
+        field.hint = tr("Only if the file is about one owner’s devices.")
+        field.isRequired = false
         return ReadingOptionsView(job: job, choices: choices, first: .field(field))
     }
 

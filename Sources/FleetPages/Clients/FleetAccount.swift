@@ -92,7 +92,8 @@ package struct FleetLoader: VisitorPage {
     package func withUploads(_ accounts: [FleetAccount], at now: Timestamp) async throws
         -> [FleetAccount]
     {
-        let (roles, start) = (accounts.rolesByAccount, now.rawValue - Self.recentSeconds)
+        let roles = accounts.rolesByAccount
+        let start = now.rawValue - Self.recentSeconds
         let files = try await store.latestFiles(of: roles, since: start)
         // The list of clients does not include the account that sent their shared files.
         let shared = try await store.sharedFiles(

@@ -51,7 +51,8 @@ struct DeviceClosing: VisitorPage {
             problem = reason.phrase
         }
         var view = try await question(active(ids), values)
-        (view.problem, view.closed) = (problem, devices.count - view.devices.count)
+        view.problem = problem
+        view.closed = devices.count - view.devices.count
         return .page(view.page(sendingTo: path))
     }
 
@@ -89,7 +90,8 @@ struct DeviceClosingView {
                 [HTML(user: $0.name ?? "\($0.id)"), HTML($0.id.description), HTML(user: $0.owner)]
             }, showsCaption: false)
         var day = DeviceForms.end
-        (day.value, day.problem) = (end, problem?.localized)
+        day.value = end
+        day.problem = problem?.localized
         let fields =
             devices.map { HTML.hidden("device", "\($0.id)") } + [
                 .hidden("do", "close"), .hidden("sure", "yes"), .field(day),

@@ -141,7 +141,7 @@ enum DeviceFields {
         }
         let isInside = Country.named(details.country)?.contains(
             latitude: Int(details.latitudeE2), longitude: Int(details.longitudeE2))
-        if revision.latitude ?? revision.longitude != nil, isInside == false,
+        if revision.latitude != nil || revision.longitude != nil, isInside == false,
             values["accept"] != "yes"
         {
             throw problem("accept", Phrase("This position is outside the device’s country."))

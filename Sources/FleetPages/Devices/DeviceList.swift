@@ -68,7 +68,8 @@ package struct DeviceFinder {
         list = DeviceList(listing: listing, owners: [own] + others)
         let chosen = list.owners.map(\.id).first { $0.description == listing["client"] }
         query = FleetQuery(chosen.map { TotalsQuery($0) } ?? loader.scope)
-        (query.order, query.isDescending) = (listing.sort, listing.isDescending)
+        query.order = listing.sort
+        query.isDescending = listing.isDescending
         query.kind = ProtoDeviceKind(word: listing["kind"]).flatMap {
             $0 == .unspecified ? nil : $0
         }
@@ -103,7 +104,7 @@ package struct DeviceFinder {
             query.externalIDHashes = hashes
         } else if hashes.isEmpty, let country = Country.named(text) {
             query.country = country.code
-        } else if hashes.isEmpty, let kind, query.kind ?? kind == kind {
+        } else if hashes.isEmpty, let kind, query.kind == nil || query.kind == kind {
             query.kind = kind
         } else {
             named = hashes
@@ -118,17 +119,21 @@ package struct DeviceFinder {
     /// between two pages.
     func csv() async throws -> [UInt8] {
         var finder = self
-        (finder.query.order, finder.query.isDescending) = (.id, false)
+        finder.query.order = .id
+        finder.query.isDescending = false
         let count = named == nil ? FleetQuery.counts.upperBound : FleetQuery.hashLimit
         let header = [
             "name", "device", "ownerName", "owner", "kind", "country", "capacityWatts",
             "commissioned", "activity", "lastReading", "wattHours",
         ]
-        var (bytes, offset, total) = (DelimitedText.bytes(of: [header]), 0, 0)
+        var bytes = DelimitedText.bytes(of: [header])
+        var offset = 0
+        var total = 0
         repeat {
             let page = try await finder.page(offset: offset, count: count)
             for row in page.rows { bytes += DelimitedText.line(cells(row)).utf8 }
-            (offset, total) = (offset + count, page.total)
+            offset = offset + count
+            total = page.total
         } while offset < total
         return bytes
     }
@@ -145,13 +150,17 @@ package struct DeviceFinder {
     }
 
     private func page(offset: Int, count: Int) async throws -> DeviceList {
-        var (list, query) = (list, query)
-        (query.offset, query.count) = (offset, count)
+        var list = list
+        var query = query
+        query.offset = offset
+        query.count = count
         let hashes = named.map { Array($0.dropFirst(offset).prefix(count)) }
         if let hashes {
             guard !hashes.isEmpty else { return list }
             query = FleetQuery(query.scope)
-            (query.externalIDHashes, query.count, list.isByNameOnly) = (hashes, count, true)
+            query.externalIDHashes = hashes
+            query.count = count
+            list.isByNameOnly = true
         }
         let fleet = try await client.get(.fleet(query))
         let inOrder = hashes?.compactMap { hash in fleet.items.first { $0.externalIdHash == hash } }

@@ -68,7 +68,7 @@ struct DevicePage: VisitorPage {
         notice: HTML = .empty
     ) async throws -> PortalAnswer {
         guard var model = try await find(text) else { return Self.unknown }
-        let (client, id) = (client, model.device.id)
+        let id = model.device.id
         if let latest = try await client.first(.revisions(of: id)), latest.effective > model.now {
             model.scheduled = latest
         }
@@ -104,7 +104,8 @@ struct DevicePage: VisitorPage {
     private func submit(
         _ form: DeviceForms.Form, _ values: FormValues, _ model: DeviceModel
     ) async throws -> PortalAnswer? {
-        let (id, editor) = (model.device.id, editor(for: model.device.owner))
+        let id = model.device.id
+        let editor = editor(for: model.device.owner)
         switch form {
         case .meter:
             guard let hash = DeviceNaming.hash(ofMeter: values["meter"]) else {
@@ -134,7 +135,8 @@ struct DevicePage: VisitorPage {
                 Phrase("Only the owner can erase it"),
                 "<p>\(tr("Ask an administrator of the account."))</p>", .forbidden)
         }
-        let (erasure, id) = (DeviceErasure(visit: visit, jobs: jobs), model.device.id)
+        let erasure = DeviceErasure(visit: visit, jobs: jobs)
+        let id = model.device.id
         guard ConfirmationPage.isConfirmed(values) else { return erasure.question(id, values) }
         return try await page("\(id)", notice: try await erasure.erase(model.device))
     }

@@ -76,7 +76,8 @@ package struct DeviceTable {
     }
 
     private func cells(_ row: DeviceList.Row) -> [HTML] {
-        let (device, number) = (row.device, row.device.id.description)
+        let device = row.device
+        let number = row.device.id.description
         let facts = [device.kind.label, Language.current.country("\(device.country)"), number]
         let title =
             HTML.link(.device(device.id), HTML(user: row.name ?? number))

@@ -19,7 +19,8 @@ struct DeviceView {
     private var device: V1.Device { model.device }
 
     var page: PortalPage {
-        let (number, isActive) = (device.id.description, device.status == .active)
+        let number = device.id.description
+        let isActive = device.status == .active
         let hasForms = isActive && device.suspension == nil && model.roles.contains(.devices)
         // Without the forms, their problems would go unseen.
         let refusals = hasForms ? [] : problems.values.sorted().map { HTML.notice(HTML($0), .bad) }

@@ -13,7 +13,8 @@ package struct JobListView {
     package init(model: JobListModel) { self.model = model }
 
     var page: PortalPage {
-        let (query, size) = (model.query, JobListModel.pageSize)
+        let query = model.query
+        let size = JobListModel.pageSize
         var reversed = query
         reversed.isOldestFirst.toggle()
         let time = HTML.Column.text(tr("Uploaded")).sorted(

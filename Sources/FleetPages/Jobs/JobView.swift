@@ -65,7 +65,8 @@ struct JobView {
             Phrase("File"), menu: job.menu,
             actions: Self.steps(job.kind, current: job.state == .done ? 3 : 2),
             body: .card(job.status, body) + refused)
-        (page.heading, page.refresh) = (HTML(user: job.name), job.state == .waiting ? 2 : nil)
+        page.heading = HTML(user: job.name)
+        page.refresh = job.state == .waiting ? 2 : nil
         return page
     }
 

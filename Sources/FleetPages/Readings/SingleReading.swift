@@ -27,7 +27,9 @@ struct SingleReading: Equatable {
             problems["device"] = Phrase("Enter the device's name.").localized
         }
         guard problems.isEmpty, let from = days[0], let end, let energy else { return nil }
-        (device, period, milliwattHours) = (values["device"], from..<end, energy)
+        device = values["device"]
+        period = from..<end
+        milliwattHours = energy
     }
 
     /// The reading as a file with one row, which is reviewed like any other.

@@ -32,7 +32,8 @@ struct ReviewModel {
         _ entry: LogIndex, _ query: FormValues, _ visitor: Visitor, _ context: PortalContext,
         _ summaries: ReadSummaries
     ) async throws -> ReviewModel? {
-        let (client, cursor) = (context.client, query.filled("cursor"))
+        let client = context.client
+        let cursor = query.filled("cursor")
         guard let review = try await client.find(.review(entry)) else { return nil }
         let owner = try await client.get(.account(review.account))
         let page = try await client.page(.readings(recordedBy: entry), after: cursor)

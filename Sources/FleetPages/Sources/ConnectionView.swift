@@ -169,7 +169,8 @@ extension Backlog {
                     """, ["limit": siteCapacity]), .bad)
         }
         guard requests > 0 else { return .empty }
-        let (minutes, hours): (UInt64, UInt64) = (seconds / 60 + 1, (seconds + 1_800) / 3_600)
+        let minutes: UInt64 = seconds / 60 + 1
+        let hours: UInt64 = (seconds + 1_800) / 3_600
         let time: Phrase =
             if minutes < 120 {
                 Phrase("{count} minute", plural: "{count} minutes", count: minutes)

@@ -65,7 +65,8 @@ struct CredentialsForm {
 
     /// Seals the answers, or notes their problems.
     mutating func read(into connection: inout Connection, _ portalKey: [UInt8]) throws {
-        let (values, missing): (FormValues, Phrase) = (form.values, Phrase("Fill in this field."))
+        let values: FormValues = form.values
+        let missing: Phrase = Phrase("Fill in this field.")
         var answers: [String: String] = [:]
         for field in connector.fields {
             let name: String = Self.name(of: field)

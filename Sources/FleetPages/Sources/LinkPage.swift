@@ -107,7 +107,8 @@ struct LinkPage: SourcePage {
     private func requests(in upload: FileForm, _ linker: SiteLinker) async throws
         -> [SiteLinker.Request]
     {
-        let (values, connection): (FormValues, Connection) = (upload.values, linker.connection)
+        let values: FormValues = upload.values
+        let connection: Connection = linker.connection
         func request(_ site: Site, _ device: String, zone: String = "") -> SiteLinker.Request {
             let zones: [String] = [zone, site.zoneName, values["zone"]]
             return .init(site: site, device: device, zone: zones.first { !$0.isEmpty } ?? "")

@@ -53,7 +53,8 @@ struct SourcesPage: SourcePage {
 
     /// A connection with the form's name. It is not stored yet.
     func new(_ kind: String, _ form: inout FormState) async throws -> Connection {
-        let (name, values): (String, FormValues) = (form.values["name"], form.values)
+        let name: String = form.values["name"]
+        let values: FormValues = form.values
         let others: [Connection] = try await store.connections(of: visitor.own)
         values.checkLengths(["name": Connection.nameLimit], &form.problems)
         if name.isEmpty || others.contains(where: { $0.name == name }) {

@@ -38,7 +38,8 @@ struct ColumnTableView {
     /// A detected role has an empty value. Sent back as a choice, it would switch off the checks
     /// that a detected column must pass.
     private func select(_ index: Int) -> HTML {
-        let (column, assigned) = (outline.columns[index], choices.roles?[index])
+        let column = outline.columns[index]
+        let assigned = choices.roles?[index]
         let detected = assigned == nil ? column.role : nil
         let options =
             [("", (detected?.label ?? Phrase("Detect automatically")).localized)]

@@ -37,7 +37,8 @@ struct UploadReviewModel {
 
 extension UploadReviewModel {
     init(_ job: Job, _ file: UploadedFile, _ visitor: Visitor, _ jobs: JobService) async throws {
-        let (reader, store) = (jobs.reader, jobs.context.store)
+        let reader = jobs.reader
+        let store = jobs.context.store
         var content: Content
         do {
             if job.kind == .devices {

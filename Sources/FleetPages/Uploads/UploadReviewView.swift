@@ -143,7 +143,8 @@ extension HTML {
     init(count: Int) { self.init(Language.current.number(count)) }
 
     init(days: ClosedRange<Timestamp>) {
-        let (first, last) = (CivilDay(days.lowerBound), CivilDay(days.upperBound))
+        let first = CivilDay(days.lowerBound)
+        let last = CivilDay(days.upperBound)
         self.init(
             (first == last ? [first] : [first, last]).map(Language.current.day).joined(
                 separator: " – "))

@@ -62,7 +62,8 @@ struct GenerationChart {
             Language.current.shortMonthName(month.month), sums.wattHours,
             title: describe(month, sums.wattHours, sums.expectedWattHours))
         if let share = Percentage(sums.wattHours, of: sums.expectedWattHours) {
-            (bar.target, bar.note) = (sums.expectedWattHours, share.phrase.localized)
+            bar.target = sums.expectedWattHours
+            bar.note = share.phrase.localized
             bar.isPartial = month == CivilMonth(now)
         }
         return bar

@@ -109,7 +109,8 @@ struct OverviewPage: VisitorPage {
     }
 
     private func accounts(_ query: FormValues, at now: Timestamp) async throws -> OverviewModel {
-        let (loader, totals) = (FleetLoader(visit: visit), try await totals(query))
+        let loader = FleetLoader(visit: visit)
+        let totals = try await totals(query)
         let clients = totals.clients == 0 ? [] : try await loader.managedClients(year: totals.year)
         let account: V1.Account = try await client.get(.account(visitor.account))
         var own = FleetAccount(

@@ -38,7 +38,8 @@ struct OverviewView {
     }
 
     private var subtitle: HTML {
-        let (clients, devices) = (model.clients.count, totals.devices.active)
+        let clients = model.clients.count
+        let devices = totals.devices.active
         let parts: [HTML?] = [
             HTML(user: model.account.name),
             clients > 0 ? tr("{count} client", plural: "{count} clients", count: clients) : nil,
@@ -98,7 +99,8 @@ struct OverviewView {
     }
 
     private var fleetFigures: [HTML] {
-        let (active, reporting) = (totals.devices.active, totals.devices[.reporting])
+        let active = totals.devices.active
+        let reporting = totals.devices[.reporting]
         let yield = Percentage(totals.generatedWattHours, of: totals.expectedWattHours).map {
             tr("Generation at {share} of expected", ["share": $0])
         }

@@ -57,7 +57,8 @@ struct SearchView {
             }
             return [ofClient ?? .link(file.path, name), .date(file.uploaded)]
         }
-        let (shown, first) = (model.fileOffset..<model.fileOffset + files.count, url(.search))
+        let shown = model.fileOffset..<model.fileOffset + files.count
+        let first = url(.search)
         let pager = HTML.pager(
             shown: (shown, total), first: shown.lowerBound > 0 ? first.text : nil,
             next: shown.upperBound < total ? "\(first)&skip=\(shown.upperBound)" : nil)

@@ -24,7 +24,8 @@ extension Action {
     package func read(
         _ values: FormValues, _ client: NodeClient
     ) async throws -> (value: Value, problems: [String: String]) {
-        var (value, problems) = (Value(), [String: String]())
+        var value = Value()
+        var problems = [String: String]()
         for input in fields.inputs {
             do {
                 let text = input.isRequired ? try await values.plain(input.field, client) : nil

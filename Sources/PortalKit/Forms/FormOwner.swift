@@ -76,7 +76,8 @@ package enum FormOwner {
 
         /// - Parameter name: of the account that the form was made for.
         func page(for visitor: Visitor, name: String) -> PortalPage {
-            let (id, name) = (account?.description ?? "", PhraseValue.user(name))
+            let id = account?.description ?? ""
+            let name = PhraseValue.user(name)
             let current = HTML(user: visitor.accountName)
             var body = HTML.paragraph(
                 isOwn

@@ -18,7 +18,9 @@ package struct ProcedureForm {
         _ procedure: Procedure, at path: PortalURL, _ state: FormState,
         fixed: [RequestField: String] = [:]
     ) {
-        (self.procedure, self.path, self.fixed) = (procedure, path, fixed)
+        self.procedure = procedure
+        self.path = path
+        self.fixed = fixed
         self.state = state.only(if: state.values["do"] == procedure.rawValue)
     }
 
@@ -59,7 +61,8 @@ package struct ProcedureForm {
         if state.hasProblems, name == "files" {
             field.hint = .sentences([field.hint, tr("Choose your files again.")])
         }
-        (field.form, field.problem) = (procedure.rawValue + "-", state.problems[name])
+        field.form = procedure.rawValue + "-"
+        field.problem = state.problems[name]
         return .field(field)
     }
 

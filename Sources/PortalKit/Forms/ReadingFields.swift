@@ -74,9 +74,8 @@ package struct ReadingFields {
         case .timestamp: offer([("start", ColumnRole.start.label), ("end", ColumnRole.end.label)])
         case .column: field.hint = tr("Its header or number. Join several with + to add them up.")
         case .device:
-            (field.hint, field.suggestions) = (
-                tr("Only if the file names none, or uses another name."), deviceNames
-            )
+            field.hint = tr("Only if the file names none, or uses another name.")
+            field.suggestions = deviceNames
         case .timeZone:
             field.hint = tr(
                 "For times without a zone, such as {example}. The default is UTC.",

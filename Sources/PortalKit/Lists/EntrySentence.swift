@@ -109,7 +109,8 @@ package struct EntrySentence {
                 ["amount": offer.range.count, "price": PhraseValue.number("\(offer.price)")])
         case .buy:
             guard let sold = entry.events.first(V1.Sold.self) else { return nil }
-            let (amount, price) = (sold.range.count, PhraseValue.number("\(sold.gross)"))
+            let amount = sold.range.count
+            let price = PhraseValue.number("\(sold.gross)")
             return sold.seller == account
                 ? Phrase(
                     "Sold {amount} kWh to {name} for {price} EDM",

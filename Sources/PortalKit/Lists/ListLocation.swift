@@ -86,7 +86,8 @@ package struct ListLocation: Sendable {
     /// Nil if the list is too long to sort.
     private func all<Item>(_ list: ListResource<Item>, _ client: NodeClient) async throws -> [Item]?
     {
-        var (items, cursor): ([Item], String?) = ([], nil)
+        var items: [Item] = []
+        var cursor: String?
         for _ in 0..<sortingRequests {
             let page = try await client.page(list, after: cursor)
             items += page.items

@@ -38,7 +38,8 @@ package struct SortedListing<Sort: RawRepresentable<String> & Equatable & Sendab
         -> HTML.Column
     {
         var next = self
-        (next.sort, next.isDescending) = (key, key == sort ? !isDescending : descendsFirst)
+        next.sort = key
+        next.isDescending = key == sort ? !isDescending : descendsFirst
         return column.sorted(by: next.url(path), key == sort ? order : nil)
     }
 

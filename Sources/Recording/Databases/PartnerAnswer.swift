@@ -38,7 +38,8 @@ package struct PartnerAnswer: Sendable {
                 throw ClientFailure.failed(
                     "\(name) ended with \(status)" + (complaint.isEmpty ? "" : ": \(complaint)"))
             }
-            (self.path, self.size) = (path, size)
+            self.path = path
+            self.size = size
         } catch let error as SubprocessError {
             throw ClientFailure.failed("\(name) could not be run: \(error)")
         }

@@ -21,9 +21,11 @@ extension PortalStore {
     package func state(ofSource name: String) async throws -> PartnerSource.State {
         try await read("SELECT * FROM partner_source WHERE name = \(name)") { row in
             var state = PartnerSource.State()
-            (state.next, state.since) = (row.unsigned("next"), row.unsigned("since"))
+            state.next = row.unsigned("next")
+            state.since = row.unsigned("since")
             state.note = row["note"]
-            (state.hasFailed, state.jobWithRefusals) = (row["failed"], row["job"])
+            state.hasFailed = row["failed"]
+            state.jobWithRefusals = row["job"]
             return state
         }.first ?? PartnerSource.State()
     }

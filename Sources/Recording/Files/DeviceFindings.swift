@@ -68,7 +68,8 @@ extension DeviceFindings {
                 country: details.country, watts: details.capacityWatts,
                 commissioned: details.commissioned, meter: row.meterSerial)
         }
-        (unusedColumns, assumedColumns) = (table.file.unusedColumns, table.file.assumedColumns)
+        unusedColumns = table.file.unusedColumns
+        assumedColumns = table.file.assumedColumns
         try export?.write(
             table.text(of: Dictionary(refused.map { ($0.line, $0.reasonCell) }) { $1 }))
     }

@@ -75,7 +75,8 @@ extension ReadingsFindings {
             if export?.list == .refused { reasons[row.line] = row.reasonCell }
         }
         describe(file)
-        (counts, evidence) = (forecast.counts, GenerationEvidence(forecast, outline))
+        counts = forecast.counts
+        evidence = GenerationEvidence(forecast, outline)
         let changes = forecast.corrections.map(\.change)
         summarise(changes)
         let all = try await findDevices(forecast)
@@ -124,7 +125,8 @@ extension ReadingsFindings {
                     doubt: checked == nil ? nil : preview.doubt ?? (isDerived ? nil : gap)))
         }
         let doubted = all.filter { $0.doubt != nil }
-        (deviceCount, doubtCount) = (all.count, doubted.count)
+        deviceCount = all.count
+        doubtCount = doubted.count
         devices = Array((doubted + all.filter { $0.doubt == nil }).prefix(Self.shownDevices))
         let periods = all.compactMap(\.period)
         if let first = periods.map(\.lowerBound).min(), let last = periods.map(\.upperBound).max() {
@@ -149,9 +151,9 @@ extension ReadingsFindings {
     }
 
     private mutating func describe(_ file: ReadFile) {
-        (isDerived, isCounter, isWide) = (
-            file.isDerived, file.kind != .energy, file.hasSeveralReadingsPerRow
-        )
+        isDerived = file.isDerived
+        isCounter = file.kind != .energy
+        isWide = file.hasSeveralReadingsPerRow
         if let length = file.windowLength, !isCounter {
             timeNotes.append(Phrase("Each row covers {length}.", ["length": length]))
         }

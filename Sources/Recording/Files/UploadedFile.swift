@@ -39,7 +39,8 @@ struct OwnedDeviceRows {
     private(set) var file: RowFile<DeviceLayout>
 
     init(_ upload: UploadedFile, batchSize: Int, _ client: NodeClient) async throws {
-        (table, account) = (try TableFile(path: upload.path), upload.account)
+        table = try TableFile(path: upload.path)
+        account = upload.account
         clients = try await upload.clients(delegating: .devices, client)
         file = try RowFile.devices(table, batchSize: batchSize, readsClients: clients != nil)
     }

@@ -90,7 +90,8 @@ private struct JobRecorder {
     func devices(_ job: Job, _ signer: Signer) async throws {
         var table = try await OwnedDeviceRows(
             upload(of: job), batchSize: DeviceImport.batchSize, signer.client)
-        var (counts, refused) = (Job.Counts(), JobRefusals())
+        var counts = Job.Counts()
+        var refused = JobRefusals()
         var outcomes: [DeviceOutcome] = []
         var importers: [AccountID: DeviceImport] = [:]
         while let batch = try await table.next(refuse: { refused.add($0) }) {

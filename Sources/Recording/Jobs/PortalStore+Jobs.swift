@@ -186,7 +186,7 @@ extension PortalStore {
 extension JobQuery {
     fileprivate var condition: SQL {
         let kinds = Job.Kind.allCases.filter {
-            !roles.isDisjoint(with: $0.roles) && $0 == kind ?? $0
+            !roles.isDisjoint(with: $0.roles) && (kind == nil || $0 == kind)
         }
         return """
             WHERE account = \(account) AND kind IN \(kinds.map(\.rawValue))

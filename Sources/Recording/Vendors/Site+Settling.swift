@@ -66,22 +66,27 @@ extension Site {
             recheckDay = days.upperBound.number + 1 < cursor ? days.upperBound.number + 1 : nil
             isRechecked = true
         }
-        (failures, problem) = (0, nil)
+        failures = 0
+        problem = nil
         return energy.filter { $0.key.number >= first && $0.value != stored[$0.key] ?? 0 }
     }
 
     /// A failed site waits by itself, so that it stops no other.
     mutating func fail(_ reason: Phrase, _ purpose: Purpose, at now: Timestamp) {
-        (failures, problem) = (failures + 1, reason)
+        failures = failures + 1
+        problem = reason
         due = purpose == .preview ? nil : now.rawValue + Connection.retrySeconds(after: failures)
         if purpose == .recheck {
             // The next recheck starts where this one has failed.
-            (gapDay, recheckDay) = ([gapDay, recheckDay].compactMap(\.self).min(), nil)
+            gapDay = [gapDay, recheckDay].compactMap(\.self).min()
+            recheckDay = nil
         }
     }
 
     private mutating func settle(_ days: ClosedRange<LocalDay>, isEmpty: Bool, at now: Timestamp) {
-        let (zone, before, wasProbing): (Zone, Int, Bool) = (zone, cursor, isProbing)
+        let zone: Zone = zone
+        let before: Int = cursor
+        let wasProbing: Bool = isProbing
         let today: LocalDay = LocalDay(now, in: zone)
         var ready: UInt64 { LocalDay(number: cursor).end(in: zone).rawValue + Self.settlingSeconds }
         var isComplete: Bool { cursor < max(reportedDay, today.number - Self.openDays) }

@@ -22,13 +22,15 @@ extension VendorRun {
 
     /// - Returns: false if work is left for the next run.
     mutating func fetchDays() async throws -> Bool {
-        var (strikes, dayCount): (Int, Int) = (0, 0)
+        var strikes: Int = 0
+        var dayCount: Int = 0
         while let (purpose, sites) = try await dueSites() {
             var open: [Batch] = batches(of: sites, for: purpose).reversed()
             while let batch = open.popLast() {
                 do {
                     try await fetch(batch, for: purpose)
-                    (strikes, dayCount) = (0, dayCount + batch.sites.count * batch.days.count)
+                    strikes = 0
+                    dayCount = dayCount + batch.sites.count * batch.days.count
                 } catch VendorFailure.site where batch.sites.count > 1 {
                     open += batch.sites.batched(upTo: (batch.sites.count + 1) / 2).map {
                         Batch(sites: $0, days: batch.days)
@@ -52,7 +54,8 @@ extension VendorRun {
     /// Sites take turns, and those that keep failing come last. New days come before a recheck,
     /// unless that has waited for days: fetching several new days together then makes room for it.
     private func dueSites() async throws -> (Site.Purpose, [Site])? {
-        let (now, order): (UInt64, SQL) = (store.clock.seconds, "zoneName, cursor, id")
+        let now: UInt64 = store.clock.seconds
+        let order: SQL = "zoneName, cursor, id"
         let delay: UInt64 =
             connection.recheckDue < now + Self.recheckSeconds ? Self.recheckSeconds : 0
         let healthy: SQL = "failures < \(Connection.failuresToReport)"
@@ -75,7 +78,8 @@ extension VendorRun {
 
     /// Sites share a request if they have the same zone and their windows end together.
     private func batches(of sites: [Site], for purpose: Site.Purpose) -> [Batch] {
-        var (batches, latest): ([Batch], [String: Int]) = ([], [:])
+        var batches: [Batch] = []
+        var latest: [String: Int] = [:]
         let now: Timestamp = store.clock.now
         for site in sites {
             let today: LocalDay = LocalDay(now, in: site.zone)

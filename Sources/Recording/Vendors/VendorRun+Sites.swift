@@ -21,7 +21,8 @@ extension VendorRun {
                 if page.isLast { try await finishListing() }
             }
         } catch let failure as VendorFailure {
-            (connection.listing, connection.listingPage) = (connection.listing + 1, 1)
+            connection.listing = connection.listing + 1
+            connection.listingPage = 1
             // A broken list must not keep linked sites from being fetched.
             if try await store.siteCounts(of: connection.id).linked == 0 {
                 throw Failure(reason: failure.phrase)
@@ -32,7 +33,8 @@ extension VendorRun {
     }
 
     private mutating func add(_ sites: [VendorSite], ofPage page: Int) async throws {
-        let (id, listing): (Int64, Int) = (connection.id, connection.listing)
+        let id: Int64 = connection.id
+        let listing: Int = connection.listing
         siteCount = try await store.queue.write { db in
             let insert: Statement = try db.cachedStatement(
                 sql: """
@@ -78,10 +80,10 @@ extension VendorRun {
                     .sourceNewSites, amount: new, cause: "\(connection.listing)",
                     at: store.clock.now)
             ] : []
-        (connection.listing, connection.listingPage) = (connection.listing + 1, 1)
-        (connection.isListed, connection.listingDue) = (
-            true, store.clock.seconds + Self.weekSeconds
-        )
+        connection.listing = connection.listing + 1
+        connection.listingPage = 1
+        connection.isListed = true
+        connection.listingDue = store.clock.seconds + Self.weekSeconds
         connection.listingProblem = nil
         try await save(notifying: notices)
     }

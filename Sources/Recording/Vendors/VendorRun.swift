@@ -53,7 +53,8 @@ struct VendorRun {
             connection.acceptsChanges = false
             return try await save()
         }
-        var (notices, isOver): ([Notice], Bool) = ([], true)
+        var notices: [Notice] = []
+        var isOver: Bool = true
         do {
             guard connection.quotaUntil <= store.clock.seconds else {
                 throw VendorQuota.Exhausted(until: connection.quotaUntil)
@@ -63,7 +64,8 @@ struct VendorRun {
             isOver = try await fetchDays()
             connection.nextRun = isOver ? try await nextDue() : 0
         } catch let quota as VendorQuota.Exhausted {
-            (connection.quotaUntil, connection.nextRun) = (quota.until, quota.until)
+            connection.quotaUntil = quota.until
+            connection.nextRun = quota.until
         } catch let failure as Failure {
             notices = connection.fail(
                 failure.reason, retryAfterSeconds: failure.retryAfterSeconds, at: store.clock.now)
@@ -97,7 +99,8 @@ struct VendorRun {
             let value: Value = try await routine.vendorTurns.run(connector.name) {
                 try await send(&session)
             }
-            (connection.failures, connection.problem) = (0, nil)
+            connection.failures = 0
+            connection.problem = nil
             connection.lastSuccess = store.clock.seconds
             try await keepLogin(of: session)
             return value

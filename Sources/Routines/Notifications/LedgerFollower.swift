@@ -129,7 +129,8 @@ extension Notice {
         if kind == .issued {
             copy.kind = .issuedToClients
         } else {
-            (copy.client, copy.clientName) = (account, name)
+            copy.client = account
+            copy.clientName = name
         }
         return copy
     }

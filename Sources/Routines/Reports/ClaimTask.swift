@@ -28,7 +28,8 @@ package struct ClaimTask: ChildTask {
     }
 
     private func runStep(_ client: NodeClient) async throws {
-        let (folder, record): (ClaimFolder, StoredClaim.Record) = (claim.folder, claim.record)
+        let folder: ClaimFolder = claim.folder
+        let record: StoredClaim.Record = claim.record
         var steps: ClaimSteps = ClaimSteps(folder, claim.account, client)
         steps.standardFactors = try factors.map { try FactorTable(TableFile(path: $0)) }
         try takeUploads()

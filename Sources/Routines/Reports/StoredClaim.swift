@@ -39,7 +39,9 @@ package struct StoredClaim: Codable, Sendable {
     package init(_ request: ClaimRequest, of account: AccountID, in directory: String) {
         id = String(
             Digest.sha256(Array("\(request.period) \(request.beneficiary)".utf8)).hex.prefix(16))
-        (self.account, self.directory, record) = (account, directory, Record(request: request))
+        self.account = account
+        self.directory = directory
+        record = Record(request: request)
     }
 
     /// The latest period first.

@@ -89,9 +89,8 @@ struct CasesView {
                 .neutral)
         }
         var send: ProcedureForm = ProcedureForm(.send, at: path, form)
-        (send.defaults[.subject], send.defaults[.devices]) = (
-            project?.page?.presentation.name, project?.devices.all.text
-        )
+        send.defaults[.subject] = project?.page?.presentation.name
+        send.defaults[.devices] = project?.devices.all.text
         var reviewer: HTML.FormField = .init(
             "to", tr("Reviewer"), .choice(reviewers.map { ("\($0.id)", $0.name) }),
             value: send.text(.to), problem: send.state.problems["to"])

@@ -15,11 +15,11 @@ struct OversightForms {
 
     var card: HTML {
         guard visitor.maySponsor else { return .empty }
-        var (suspend, reinstate) = (
-            ProcedureForm(.suspend, at: path, form), ProcedureForm(.reinstate, at: path, form)
-        )
+        var suspend = ProcedureForm(.suspend, at: path, form)
+        var reinstate = ProcedureForm(.reinstate, at: path, form)
         if case .device(let id) = subject {
-            (suspend.defaults, reinstate.defaults) = ([.device: "\(id)"], [.device: "\(id)"])
+            suspend.defaults = [.device: "\(id)"]
+            reinstate.defaults = [.device: "\(id)"]
         }
         let note: HTML = .field(
             suspend.field(.note, hint: tr("A private explanation, which the owner can answer.")))

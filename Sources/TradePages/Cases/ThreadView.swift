@@ -44,7 +44,8 @@ struct ThreadView {
     }
 
     private func item(_ document: OpenedDocument) -> HTML {
-        let (header, fields) = (document.header, document.fields)
+        let header = document.header
+        let fields = document.fields
         let terms: HTML? = SaleTerms(fields).map { terms in
             author == nil ? terms.html : .paragraph(terms.lines.map(terms.amount).joined(by: "; "))
         }

@@ -15,7 +15,8 @@ struct CertificatesModel: Sendable {
     let projects: [ProjectID: V1.Project]
 
     init(_ trading: Trading, _ values: FormValues) async throws {
-        let (client, account) = (trading.client, trading.account)
+        let client = trading.client
+        let account = trading.account
         let location = ListLocation(
             path: .certificates, values: values, filters: ["vintage", "kind", "offTaker"])
         holder = try await client.get(.account(account))

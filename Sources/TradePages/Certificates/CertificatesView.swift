@@ -140,7 +140,8 @@ struct CertificatesView {
     }
 
     private func row(_ lot: V1.Lot) -> [HTML] {
-        let (name, series) = (lot.range.description, lot.range.series)
+        let name = lot.range.description
+        let series = lot.range.series
         let project = model.projects[series.project]
         var links = [HTML.link("/drecs/\(name)", HTML(name)) + .faults(lot.parts)]
         if mayTrade, project?.kind == .attested, lot.parts.faults.isEmpty {

@@ -184,7 +184,8 @@ extension BasketItem {
 
     /// The item as the fields of a request.
     var texts: [RequestField: String] {
-        let (line, currency) = (purchase.terms.lines[0], purchase.terms.currency)
+        let line = purchase.terms.lines[0]
+        let currency = purchase.terms.currency
         var texts: [RequestField: String] = [
             .kilowattHours: "\(line.kilowattHours)", .currency: currency.code,
         ]

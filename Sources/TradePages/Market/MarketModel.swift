@@ -19,7 +19,9 @@ struct MarketModel: Sendable {
     let suggestions: [String]
 
     init(_ trading: Trading, _ values: FormValues) async throws {
-        let (client, account, now) = (trading.client, trading.account, trading.now)
+        let client = trading.client
+        let account = trading.account
+        let now = trading.now
         let location = ListLocation(
             path: .market, values: values, filters: ["status"],
             sortingRequests: 2)

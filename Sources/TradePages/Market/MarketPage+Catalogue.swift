@@ -12,7 +12,8 @@ extension MarketPage {
     /// Project pages and offers as cards, with the filters and the basket.
     func catalogue(_ form: FormState) async throws -> HTML {
         let ledger: any HostLedger = pages.node.ledger
-        var (query, problem): (MarketQuery, HTML) = (MarketQuery(), .empty)
+        var query: MarketQuery = MarketQuery()
+        var problem: HTML = .empty
         do { query = try MarketQuery(parsing: form.values.list) } catch {
             problem = .notice(HTML(error.phrase), .bad)
         }
@@ -23,7 +24,8 @@ extension MarketPage {
                 || !results.listings.contains(where: { $0.number == number })
         {
             results.listings = [try await ledger.page(number)].compactMap(\.self)
-            (results.matches, query.offset) = (results.listings.count, 0)
+            results.matches = results.listings.count
+            query.offset = 0
         }
         let basket: BasketView = BasketView(
             items: isTrader ? try await store.basket(of: visitor.account) : [], query: query)

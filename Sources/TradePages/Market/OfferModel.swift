@@ -23,7 +23,8 @@ struct OfferModel: Sendable {
     init?(_ entry: LogIndex, units: UInt64?, _ trading: Trading) async throws {
         let client = trading.client
         guard let offer = try await client.find(.offer(entry)) else { return nil }
-        (self.offer, wanted) = (offer, units)
+        self.offer = offer
+        wanted = units
         seller = try await client.get(.account(offer.seller))
         project = try await client.get(.project(offer.range.series.project))
         band = try await client.priceBand(of: offer)

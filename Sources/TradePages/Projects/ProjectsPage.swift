@@ -16,7 +16,9 @@ struct ProjectsPage: VisitorPage {
 
     private func ownPages() async throws -> [MarketListing] {
         var query: MarketQuery = MarketQuery()
-        (query.sellers, query.order, query.limit) = ([visitor.account], .newest, Int(Int32.max))
+        query.sellers = [visitor.account]
+        query.order = .newest
+        query.limit = Int(Int32.max)
         return try await pages.node.ledger.search(query).listings.filter { $0.offer == nil }
     }
 
@@ -61,7 +63,9 @@ extension ProjectPresentation {
     static func drafts(from profiles: [DeviceID: [String: String]]) -> [ProjectPresentation] {
         func draft(_ name: String, _ devices: [DeviceID]) -> ProjectPresentation {
             var page: ProjectPresentation = ProjectPresentation()
-            (page.name, page.devices, page.sellsSpot) = (name, DeviceRanges(devices), true)
+            page.name = name
+            page.devices = DeviceRanges(devices)
+            page.sellsSpot = true
             page.story = devices.lazy.compactMap { profiles[$0]?["impactStory"] }.first ?? ""
             for text in Set(devices.compactMap { profiles[$0]?["SDGBenefits"]?.lowercased() }) {
                 let numbers: [Int] = text.split { !$0.isNumber }.compactMap { Int($0) }

@@ -35,7 +35,8 @@ struct RegistryCertificatesModel {
     let now: Timestamp
 
     init(_ trading: Trading, _ values: FormValues) async throws {
-        let (client, account) = (trading.client, trading.account)
+        let client = trading.client
+        let account = trading.account
         now = trading.now
         deadlines = try await client.evidentDeadlines(of: account, at: trading.now)
         let location = ListLocation(

@@ -89,7 +89,9 @@ struct RegistryCertificatesView {
     }
 
     private func cells(_ row: RegistryCertificatesModel.Row) -> [HTML] {
-        let (name, series, details) = (row.range.shortName, row.range.series, "/drecs/\(row.range)")
+        let name = row.range.shortName
+        let series = row.range.series
+        let details = "/drecs/\(row.range)"
         let numbers = row.numbers.map { HTML($0.serialText) } ?? .link(details, tr("Show numbers"))
         return [
             .link(details, HTML(name)) + .faults(row.parts),

@@ -47,9 +47,8 @@ struct ClaimPlanView {
     }
 
     private var stopped: HTML {
-        let (step, problem): (ClaimOperation, ImportProblem?) = (
-            claim.record.step, claim.record.problem
-        )
+        let step: ClaimOperation = claim.record.step
+        let problem: ImportProblem? = claim.record.problem
         let notice: HTML =
             problem.map { .notice(HTML($0.phrase), .bad) }
             ?? .notice(

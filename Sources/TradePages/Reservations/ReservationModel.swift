@@ -21,7 +21,8 @@ struct ReservationModel: Sendable {
 
     /// Nil if there is no such reservation.
     init?(_ entry: LogIndex, _ trading: Trading, _ values: FormValues) async throws {
-        let (client, account) = (trading.client, trading.account)
+        let client = trading.client
+        let account = trading.account
         guard let reservation = try await client.find(.reservation(entry)) else { return nil }
         let location = ListLocation(path: reservation.path, values: values, sortingRequests: 2)
         self.reservation = reservation

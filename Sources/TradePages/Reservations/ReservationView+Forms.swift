@@ -69,7 +69,8 @@ extension ReservationView {
         giving devices: DeviceRanges, named names: [String], to reservation: V1.Reservation,
         of buyer: V1.Account
     ) -> PortalAnswer {
-        let (period, target) = (reservation.period, reservation.targetKilowattHours)
+        let period = reservation.period
+        let target = reservation.targetKilowattHours
         let rest = Int(clamping: devices.count) - names.count
         let more = Phrase("{count} other", plural: "{count} others", count: rest)
         let named = names.map { HTML(user: $0) } + (rest > 0 ? [HTML(more)] : [])

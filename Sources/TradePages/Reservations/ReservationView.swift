@@ -51,9 +51,8 @@ struct ReservationView {
     }
 
     private var terms: HTML {
-        let (target, delivered) = (
-            reservation.targetKilowattHours, reservation.completedKilowattHours
-        )
+        let target = reservation.targetKilowattHours
+        let delivered = reservation.completedKilowattHours
         let progress = HTML.meter([(delivered, .sun), (target - min(target, delivered), .neutral)])
         return .card(
             tr("Terms"), note: HTML(value.state(at: model.now)),

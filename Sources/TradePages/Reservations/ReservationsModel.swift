@@ -13,7 +13,9 @@ struct ReservationsModel: Sendable {
     let buyers: AccountNames
 
     init(_ trading: Trading, _ values: FormValues) async throws {
-        let (client, account, now) = (trading.client, trading.account, trading.now)
+        let client = trading.client
+        let account = trading.account
+        let now = trading.now
         let location = ListLocation(
             path: .reservations, values: values, filters: ["status"])
         let status = ReservationStatus(rawValue: values["status"])

@@ -186,7 +186,8 @@ struct SaleView {
     }
 
     private var messages: HTML {
-        let (message, dispute) = (form(.message), form(.dispute))
+        let message = form(.message)
+        let dispute = form(.dispute)
         let escalation: HTML =
             mayDispute
             ? dispute.folded(

@@ -35,14 +35,13 @@ package struct CounterLink: Codable, Equatable, Sendable {
 
     mutating func advance(to baseline: CounterSeries.Baseline?, _ progress: CounterWindows.Progress)
     {
-        (floor, end, nanojoules) = (
-            progress.floor.rawValue, progress.end.rawValue, progress.nanojoules
-        )
+        floor = progress.floor.rawValue
+        end = progress.end.rawValue
+        nanojoules = progress.nanojoules
         guard let baseline else { return }
-        (value, time, since) = (
-            baseline.sample.value.description, baseline.sample.time.rawValue,
-            baseline.since.rawValue
-        )
+        value = baseline.sample.value.description
+        time = baseline.sample.time.rawValue
+        since = baseline.since.rawValue
     }
 }
 

@@ -72,7 +72,8 @@ extension InboxRun {
             } else if taken[device.id] != nil {
                 site.problem = Phrase("This device already gets its readings from another source.")
             } else {
-                (site.stage, site.due) = (.linked, 0)
+                site.stage = .linked
+                site.due = 0
             }
             return site
         }

@@ -60,7 +60,8 @@ package struct SiteLinker: Sendable {
         var zones: [DeviceID?: String] = try await store.sites(
             of: connection.id, where: "deviceNumber IN \(list: ids.values.map(\.rawValue))"
         ).reduce(into: [:]) { $0[$1.device?.id] = $1.zoneName }
-        var (sites, problems): ([Site], [Int64: Phrase]) = ([], [:])
+        var sites: [Site] = []
+        var problems: [Int64: Phrase] = [:]
         for request in requests {
             var site: Site = request.site.unlinked
             guard let device = ids[request.device].flatMap({ devices[$0] }),
@@ -70,7 +71,8 @@ package struct SiteLinker: Sendable {
                     "Enter the name or number of one of your devices, such as D5.")
                 continue
             }
-            (site.stage, site.zoneName) = (.proposed, request.zone)
+            site.stage = .proposed
+            site.zoneName = request.zone
             site.counter = scale.map(CounterLink.init)
             site.device = DeviceWindow.Device(device.id, owner: device.owner, nameHash: hash)
             site.due = sites.count < Self.previewLimit ? 0 : nil
@@ -81,9 +83,9 @@ package struct SiteLinker: Sendable {
                     != request.zone
                 {
                     Phrase("All sites of a device need the same time zone.")
-                } else if taken[device.id] ?? connection.id != connection.id {
+                } else if let other = taken[device.id], other != connection.id {
                     Phrase("This device already gets its readings from another source.")
-                } else if elsewhere[site.code] ?? device.id != device.id {
+                } else if let other = elsewhere[site.code], other != device.id {
                     Self.linkedElsewhere
                 } else {
                     Self.problem(with: device)
@@ -103,9 +105,12 @@ package struct SiteLinker: Sendable {
         let earliest: [Int] = try await earliestDays(of: sites)
         for index in sites.indices {
             let first: Int = max(sites[index].firstDay, earliest[index])
-            (sites[index].stage, sites[index].due) = (.linked, 0)
-            (sites[index].firstDay, sites[index].cursor) = (first, first)
-            (sites[index].failures, sites[index].problem) = (0, nil)
+            sites[index].stage = .linked
+            sites[index].due = 0
+            sites[index].firstDay = first
+            sites[index].cursor = first
+            sites[index].failures = 0
+            sites[index].problem = nil
         }
         try await store.queue.write { [sites] db in
             let elsewhere: [String: DeviceID] = try otherLinks(db)

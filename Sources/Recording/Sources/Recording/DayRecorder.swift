@@ -49,7 +49,8 @@ struct DayRecorder {
     func recordRecheckedDays() async throws {
         let devices: [UInt64] = try await store.recheckedDevices(of: connection.id)
         let batches: [[UInt64]] = devices.batched(upTo: Self.devicesAtOnce)
-        var (changed, rechecked): (Int, Int) = (0, 0)
+        var changed: Int = 0
+        var rechecked: Int = 0
         for batch in batches where !connection.acceptsChanges {
             changed += try await store.unhandledDays(of: batch, in: connection.id)
                 .count(where: \.isChanged)

@@ -26,7 +26,9 @@ struct WindowRecorder: Sendable {
     let context: PortalContext
 
     init(_ connection: Connection, key: SigningKey, _ context: PortalContext) {
-        (self.connection, self.key, self.context) = (connection, key, context)
+        self.connection = connection
+        self.key = key
+        self.context = context
     }
 
     /// A replacement can cost 2 kWh, so a smaller gain is not worth one. Overstated energy matters
@@ -53,7 +55,8 @@ struct WindowRecorder: Sendable {
 
     /// A suspension may have ended, or a buyer may have returned the D-RECs.
     func retryFindings() async throws {
-        let (store, now): (PortalStore, UInt64) = (context.store, context.clock.seconds)
+        let store: PortalStore = context.store
+        let now: UInt64 = context.clock.seconds
         while case let due = try await store.findings(
             of: connection.id, where: "due <= \(now) LIMIT \(Self.batchSize)"), !due.isEmpty
         {
@@ -66,8 +69,10 @@ struct WindowRecorder: Sendable {
         _ outcomes: inout [DeviceWindow: Outcome]
     ) async throws {
         let client: NodeClient = context.client
-        var (new, changed): ([DeviceWindow], [DeviceWindow]) = ([], [])
-        var (old, ownEntries): ([DeviceWindow: UInt64], [LogIndex: Bool]) = ([:], [:])
+        var new: [DeviceWindow] = []
+        var changed: [DeviceWindow] = []
+        var old: [DeviceWindow: UInt64] = [:]
+        var ownEntries: [LogIndex: Bool] = [:]
         for (window, reads) in zip(windows, try await client.readings(overlapping: windows)) {
             // The day of commissioning starts late.
             guard reads.count == 1, let read = reads.first, read.row.end == window.end,
