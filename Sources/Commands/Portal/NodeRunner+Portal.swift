@@ -83,7 +83,7 @@ extension HostNode {
                 let fields: [Profile.Field] =
                     profile.json.flatMap { Profile(parsing: Array($0)) }?.fields ?? []
                 found[device.id] = fields.filter {
-                    ProjectPresentation.profileFields.contains($0.name)
+                    HostNode.projectFields.contains($0.name)
                 }.reduce(into: [:]) { $0[$1.name] = $1.value }
             }
             position = page.next
@@ -106,7 +106,8 @@ enum PortalFiles {
             folder: folder,
             client: NodeClient(
                 publicURL: address(configuration.publicHost, configuration.publicPort),
-                memberURL: address(configuration.memberHost, configuration.memberPort)),
+                memberURL: address(configuration.memberHost, configuration.memberPort),
+                clock: .command),
             logger: logger)
     }
 

@@ -5,6 +5,9 @@ package struct HostNode: Sendable {
     /// A device, as the portal's file knows it.
     package typealias Device = (owner: AccountID, externalIDHash: Digest)
 
+    /// The columns of the device table that prefill a project page.
+    package static let projectFields: [String] = ["projectName", "impactStory", "SDGBenefits"]
+
     private static let pause = Duration.milliseconds(200)
 
     package let ledger: any HostLedger

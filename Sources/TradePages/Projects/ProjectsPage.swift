@@ -1,4 +1,4 @@
-package import Catalogue
+import Catalogue
 import Client
 import Custody
 import FormData
@@ -56,9 +56,6 @@ struct ProjectsPage: VisitorPage {
 }
 
 extension ProjectPresentation {
-    /// The columns of the device table that prefill a page.
-    package static let profileFields: [String] = ["projectName", "impactStory", "SDGBenefits"]
-
     /// One draft for each project name in the device table, the largest first, and one for all.
     static func drafts(from profiles: [DeviceID: [String: String]]) -> [ProjectPresentation] {
         func draft(_ name: String, _ devices: [DeviceID]) -> ProjectPresentation {
