@@ -35,8 +35,8 @@ package struct DeviceRanges: Hashable, Sendable {
     package init(_ devices: some Sequence<DeviceID>) {
         runs = []
         for device in devices.map(\.rawValue).sorted() {
-            if let last = runs.last, last.upperBound + 1 >= device {
-                runs[runs.count - 1] = last.lowerBound...max(last.upperBound, device)
+            if let last = runs.last, device - last.upperBound <= 1 {
+                runs[runs.count - 1] = last.lowerBound...device
             } else {
                 runs.append(device...device)
             }
