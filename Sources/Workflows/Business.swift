@@ -94,12 +94,19 @@ package struct Business: Sendable {
         let commitment: Digest = try await documents.upload(
             document, files: files.map(\.bytes), as: account)
         var action: ProtoCommitDocument = ProtoCommitDocument()
-        action.document = old.map { $0.rawValue + 1 } ?? 0
+        action.document = try Self.reference(to: old)
         action.kind = kind
         action.commitment = Data(commitment.bytes)
         action.readers = Set(readers).subtracting([account]).map(\.rawValue).sorted()
-        action.thread = thread.map { $0.rawValue + 1 } ?? 0
+        action.thread = try Self.reference(to: thread)
         return .commitDocument(action)
+    }
+
+    /// An action names a document by its number plus 1, so that 0 can stand for none.
+    private static func reference(to document: LogIndex?) throws -> UInt64 {
+        guard let document else { return 0 }
+        guard document.rawValue < .max else { throw UnreadableDocument(.unknown) }
+        return document.rawValue + 1
     }
 
     /// Starts a case, and returns its number.
