@@ -18,6 +18,10 @@ struct BenchChainCommand: AsyncParsableCommand {
     @Option(help: "Transactions of one transfer each, on top of the lots.") var trades = 0
     @Option(help: "Devices to search, of five countries.") var devices = 0
 
+    func validate() throws {
+        try BenchCommand.checkSizes(["--lots": lots, "--trades": trades, "--devices": devices])
+    }
+
     func run() async throws {
         guard !FileManager.default.fileExists(atPath: directory) else {
             throw ClientFailure.failed("\(directory) already exists")

@@ -15,6 +15,15 @@ struct BenchCommand: AsyncParsableCommand {
             BenchQueriesCommand.self, BenchFleetCommand.self,
         ],
         defaultSubcommand: BenchNodeCommand.self)
+
+    /// More than any machine can measure, and small enough to add and to multiply.
+    static let sizeLimit: Int = 1_000_000_000
+
+    static func checkSizes(_ sizes: KeyValuePairs<String, Int>) throws {
+        for (option, size) in sizes where !(0...sizeLimit).contains(size) {
+            throw ValidationError("\(option): 0 to \(sizeLimit)")
+        }
+    }
 }
 
 /// One node's work, in this process and on files of its own.
@@ -41,8 +50,16 @@ struct BenchNodeCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard (1...100).contains(rounds) else { throw ValidationError("--rounds: 1 to 100") }
-        guard lots >= 0, trades >= 0 else {
-            throw ValidationError("--lots and --trades cannot be negative")
+        try BenchCommand.checkSizes([
+            "--lots": lots, "--trades": trades, "--questions": questions, "--devices": devices,
+            "--submissions": submissions,
+        ])
+        // These benchmarks divide by the number.
+        guard lots > 0 || Set(parts).isDisjoint(with: [.replay, .provenance, .proofs]) else {
+            throw ValidationError("--lots: at least 1 for replay, provenance and proofs")
+        }
+        guard trades > 0 || Set(parts).isDisjoint(with: [.replay, .sales]) else {
+            throw ValidationError("--trades: at least 1 for replay and sales")
         }
     }
 

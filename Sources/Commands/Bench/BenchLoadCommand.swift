@@ -39,6 +39,9 @@ struct BenchLoadCommand: AsyncParsableCommand {
         guard (1...1_000).contains(clients), (1...600).contains(seconds), rate >= 0 else {
             throw ValidationError("1 to 1000 clients, 1 to 600 seconds, no negative rate")
         }
+        guard rate <= Double(BenchCommand.sizeLimit) else {
+            throw ValidationError("--rate: 0 to \(BenchCommand.sizeLimit)")
+        }
         let window = Int(LedgerLimits.nonceWindow)
         guard inFlight >= 1, inFlight <= window / clients else {
             throw ValidationError(
