@@ -1,0 +1,101 @@
+"""A program with an account's own key, which writes documents that no form of drec would accept."""
+
+import hashlib
+import json
+import os
+import pathlib
+import time
+
+import nacl.signing
+
+from harness.portal_client import Client
+
+KINDS = {"page": 1, "evidence": 2, "request": 3, "message": 4, "case": 5}
+#: The number of `commit_document` in a transaction's body.
+COMMIT_DOCUMENT = 55
+
+
+def varint(number):
+    return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
+
+
+def field(number, value):
+    """A field of a protobuf message. The canonical form leaves out empty ones."""
+    if not value:
+        return b""
+    if isinstance(value, int):
+        return varint(number << 3) + varint(value)
+    return varint(number << 3 | 2) + varint(len(value)) + value
+
+
+def tagged(tag, payload):
+    return f"\0drec/{tag}/v1\0".encode() + payload
+
+
+def sha256(content):
+    return hashlib.sha256(content).digest()
+
+
+def canonical(value):
+    return json.dumps(value, separators=(",", ":"), ensure_ascii=False).encode()
+
+
+def tree_root(leaves):
+    if len(leaves) == 1:
+        return sha256(b"\0" + leaves[0])
+    left = 1 << ((len(leaves) - 1).bit_length() - 1)
+    return sha256(b"\1" + tree_root(leaves[:left]) + tree_root(leaves[left:]))
+
+
+class DocumentAuthor:
+    def __init__(self, member_port, key_file, account):
+        self.client = Client(member_port)
+        self.key = nacl.signing.SigningKey(bytes.fromhex(json.loads(pathlib.Path(key_file).read_text())["seed"]))
+        self.public_key = bytes(self.key.verify_key)
+        self.account = int(account[1:])
+        names = json.loads(self.client.ask("GET", "/v1/contents")[2])
+        self.network = bytes.fromhex(names["network"])
+        self.node = bytes.fromhex(names["node"])
+
+    def authorization(self, purpose, commitment, seconds=None):
+        seconds = int(time.time()) if seconds is None else seconds
+        root = sha256(tagged(purpose, commitment + self.node))
+        signed = self.key.sign(tagged("profile-read", self.network + root + (seconds % 2**64).to_bytes(8, "big")))
+        return f"DREC key={self.public_key.hex()}, time={seconds}, signature={signed.signature.hex()}"
+
+    def upload(self, kind, fields):
+        """The commitment, or None if the node refuses the contents."""
+        rows = [[os.urandom(16).hex(), name, value] for name, value in sorted({**fields, "kind": kind}.items())]
+        root = tree_root([canonical(row) for row in rows])
+        commitment = sha256(tagged("document", self.network + self.account.to_bytes(8, "big") + root))
+        status, _, text = self.client.ask(
+            "PUT", f"/v1/contents?author=A{self.account}", body=canonical({"fields": rows}),
+            headers={"Content-Type": "application/json",
+                     "Authorization": self.authorization("document-upload", commitment)})
+        assert status in (204, 400, 422), text
+        return commitment if status == 204 else None
+
+    def send(self, kind, documents, readers, thread=None):
+        """Commits the documents that the node takes, and returns their numbers with their fields."""
+        nonce = int(json.loads(self.client.ask("GET", f"/v1/keys/{self.public_key.hex()}")[2])["highestNonce"])
+        taken, batch = [], b""
+        for fields in documents:
+            if commitment := self.upload(kind, fields):
+                taken.append(fields)
+                batch += field(1, self.transaction(kind, commitment, readers, thread, nonce + len(taken)))
+        if not taken:
+            return []
+        text = self.client.ask("POST", "/v1/submissions", body=batch, headers={
+            "Content-Type": "application/protobuf", "Prefer": "wait=30, return=minimal"})[2]
+        results = json.loads(text)["results"]
+        assert all(result["status"] == 200 for result in results), text
+        return [(result["body"]["entry"], fields) for result, fields in zip(results, taken)]
+
+    def transaction(self, kind, commitment, readers, thread, nonce):
+        numbers = b"".join(varint(number) for number in sorted(int(reader[1:]) for reader in readers))
+        action = field(2, KINDS[kind]) + field(3, commitment) + field(4, numbers)
+        action += field(5, 0 if thread is None else thread + 1)
+        body = field(1, 1) + field(2, self.network) + field(3, self.account)
+        body += field(4, field(1, self.public_key) + field(2, nonce))
+        body += field(5, int(time.time()) + 3_600) + field(6, 1) + field(COMMIT_DOCUMENT, action)
+        return field(1, body) + field(2, self.key.sign(tagged("transaction", body)).signature)
