@@ -25,13 +25,26 @@ package enum Program {
         do {
             try PortalWorker.encodePhotoIfRequested()
             if PortalWorker.isRequested { return try await PortalWorker.run() }
-            var command = try await DRECCommand.asyncParseAsRoot()
+            var command = try await NarrowedRoot.asyncParseAsRoot()
             guard var verb = command as? any AsyncParsableCommand else { return try command.run() }
             try await Output.run { try await verb.run() }
         } catch {
-            DRECCommand.exit(withError: error)
+            NarrowedRoot.exit(withError: error)
         }
     }
+}
+
+/// The root with only the command that the first argument names, if it names one. The parser
+/// builds its root's complete tree and searches it many times, which delays every start.
+private struct NarrowedRoot: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = {
+        var root = DRECCommand.configuration
+        let name = CommandLine.arguments.dropFirst().first
+        if let named = root.subcommands.first(where: { $0.configuration.commandName == name }) {
+            root.subcommands = [named]
+        }
+        return root
+    }()
 }
 
 /// The root of all commands.

@@ -114,7 +114,10 @@ enum NodeRunner {
     ) -> ServiceGroupConfiguration {
         ServiceGroupConfiguration(
             services: services.map {
-                .init(service: $0, failureTerminationBehavior: .gracefullyShutdownGroup)
+                // The default name describes the whole service by reflection, which slows the start.
+                .init(
+                    service: $0, failureTerminationBehavior: .gracefullyShutdownGroup,
+                    serviceName: "\(type(of: $0))")
             },
             gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
     }

@@ -9,13 +9,23 @@ import Workflows
 /// Read once: the parser creates each option many times, and every access copies all variables.
 private let environment = ProcessInfo.processInfo.environment
 
+private let defaultPublicURL = environment["DREC_PUBLIC"] ?? "http://127.0.0.1:8080"
+private let defaultMemberURL = environment["DREC_MEMBER"] ?? "http://127.0.0.1:8081"
+
+extension ArgumentHelp {
+    fileprivate static var publicPort: Self {
+        "The node's public port, or environment DREC_PUBLIC."
+    }
+    fileprivate static var memberPort: Self {
+        "The node's member port, or environment DREC_MEMBER."
+    }
+    fileprivate static var jsonOutput: Self { "Print JSON." }
+}
+
 /// The node to query, and the output format.
 struct NodeOptions: ParsableArguments {
-    @Option(
-        name: .customLong("public"),
-        help: "The node's public port, or environment DREC_PUBLIC.")
-    var publicURL = environment["DREC_PUBLIC"] ?? "http://127.0.0.1:8080"
-    @Flag(help: "Print JSON.") var json = false
+    @Option(name: .customLong("public"), help: .publicPort) var publicURL = defaultPublicURL
+    @Flag(help: .jsonOutput) var json = false
 
     var client: NodeClient { Output.client(publicURL: publicURL, memberURL: "") }
 
@@ -35,10 +45,7 @@ struct NodeOptions: ParsableArguments {
 
 /// The node's member port.
 struct MemberPortOption: ParsableArguments {
-    @Option(
-        name: .customLong("member"),
-        help: "The node's member port, or environment DREC_MEMBER.")
-    var memberURL = environment["DREC_MEMBER"] ?? "http://127.0.0.1:8081"
+    @Option(name: .customLong("member"), help: .memberPort) var memberURL = defaultMemberURL
 }
 
 /// Both ports of a member's node.
@@ -57,16 +64,24 @@ struct MemberOptions: ParsableArguments {
 
 /// The node, the signing keys and the account to act for.
 struct SigningOptions: ParsableArguments {
-    // Not `MemberOptions`: in a debug build each level of nesting makes parsing five times slower.
-    @OptionGroup var node: NodeOptions
-    @OptionGroup var port: MemberPortOption
+    // No option groups: in a debug build each level of nesting makes parsing five times slower.
+    @Option(name: .customLong("public"), help: .publicPort) var publicURL = defaultPublicURL
+    @Flag(help: .jsonOutput) var json = false
+    @Option(name: .customLong("member"), help: .memberPort) var memberURL = defaultMemberURL
     @Option(help: "Key file that signs, or environment DREC_KEY.")
     var key: String = environment["DREC_KEY"] ?? ""
     @Option(name: .customLong("account"), help: "Account to act for, or environment DREC_ACCOUNT.")
     var accountText: String = environment["DREC_ACCOUNT"] ?? ""
     @Option(help: "Key file that signs too; may be repeated.") var cosign: [String] = []
 
-    var client: NodeClient { Output.client(publicURL: node.publicURL, memberURL: port.memberURL) }
+    var node: NodeOptions {
+        var node = NodeOptions()
+        node.publicURL = publicURL
+        node.json = json
+        return node
+    }
+
+    var client: NodeClient { Output.client(publicURL: publicURL, memberURL: memberURL) }
 
     func account() throws -> AccountID {
         guard !accountText.isEmpty else {
@@ -147,7 +162,7 @@ struct SigningOptions: ParsableArguments {
 
     /// Prints the final transaction as JSON, or else the sentence.
     func report(_ receipt: FinalReceipt, _ sentence: String) {
-        if node.json {
+        if json {
             Output.raw(receipt.bytes)
         } else {
             let place = "entry \(receipt.entry), transaction \(receipt.id.prefix(12))…"
