@@ -217,9 +217,9 @@ def main() -> None:
         help="directory for the PNG files (default: the manual's Pictures)",
     )
     pictures: pathlib.Path = parser.parse_args().into
-    chromium = shutil.which("chromium") or shutil.which("chromium-browser")
+    chromium = shutil.which("chromium-headless-shell") or shutil.which("chromium") or shutil.which("chromium-browser")
     if chromium is None:
-        sys.exit("Chromium is not installed: install the package chromium.")
+        sys.exit("Chromium is not installed: install the package chromium-headless-shell.")
     # By default these signals would end Python without stopping the demo.
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda received, _: sys.exit(128 + received))

@@ -48,7 +48,7 @@ ensure_python() {
     unset PYTHONPATH PYTHONHOME
 }
 
-missing_browser() { missing_commands chromium:chromium; }
+missing_browser() { missing_commands chromium-headless-shell:chromium-headless-shell; }
 
 missing_tools() {
     missing_browser
