@@ -6,6 +6,8 @@ import Primitives
 import Testing
 
 @testable import Custody
+@testable import Recording
+@testable import Routines
 
 @Suite("The index of device names")
 final class DeviceSearchTests {

@@ -6,9 +6,11 @@ import Primitives
 import Testing
 import Wire
 
+@testable import Custody
 @testable import FleetPages
 @testable import FormData
 @testable import Portal
+@testable import Recording
 
 @Suite("The pages of clients, devices and search")
 struct FleetPageTests {

@@ -4,6 +4,7 @@ import Primitives
 import Testing
 import Wire
 
+@testable import FleetPages
 @testable import Portal
 @testable import Recording
 

@@ -9,6 +9,7 @@ import Testing
 @testable import Custody
 @testable import FleetPages
 @testable import Recording
+@testable import Routines
 
 @Suite final class UploadStoreTests {
     private let path = NSTemporaryDirectory() + "drec-uploads-\(UUID().uuidString).sqlite"

@@ -141,7 +141,7 @@ final class RoutineRunner<Work: Routine>: AnyRoutineRunner {
 
     private func query() async throws {
         let due: [Work.Item] = try await withTimeLimit(
-            routine.schedule.timeLimit, else: "the query for due work took too long"
+            Scheduler.queryTimeLimit, else: "the query for due work took too long"
         ) { try await self.routine.due(at: self.clock.now) }
         // Catching up asks other nodes, so it is done only when there is work.
         let now: UInt64 = clock.milliseconds

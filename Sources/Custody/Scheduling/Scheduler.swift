@@ -15,6 +15,7 @@ package final class Scheduler: Service {
         let waitForNode: @Sendable () async throws -> Void
     }
 
+    static let queryTimeLimit: Duration = .seconds(600)
     /// After a failed query for due items.
     static let queryPauses: ClosedRange<Duration> = Duration.seconds(1)...Duration.seconds(60)
     /// Routines that keep making each other due must not hang ``runUntilIdle()``.

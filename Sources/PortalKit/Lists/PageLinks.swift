@@ -8,7 +8,10 @@ package struct PageLinks: Equatable, Sendable {
     package var first: String?
     package var next: String?
 
-    package init() {}
+    package init(first: String? = nil, next: String? = nil) {
+        self.first = first
+        self.next = next
+    }
 
     package var html: HTML { .pager(first: first, next: next) }
 }

@@ -9,6 +9,7 @@ import Wire
 import Workflows
 
 @testable import FormData
+@testable import PortalKit
 @testable import TradePages
 
 @Suite struct CertificatePagesTests {

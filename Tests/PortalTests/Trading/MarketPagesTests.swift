@@ -10,6 +10,7 @@ import Wire
 import Workflows
 
 @testable import FormData
+@testable import PortalKit
 @testable import TradePages
 
 @Suite struct MarketPagesTests {

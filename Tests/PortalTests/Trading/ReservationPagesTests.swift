@@ -8,6 +8,7 @@ import Testing
 import Workflows
 
 @testable import FormData
+@testable import PortalKit
 @testable import TradePages
 
 @Suite struct ReservationPagesTests {

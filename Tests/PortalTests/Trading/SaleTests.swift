@@ -6,6 +6,7 @@ import Testing
 import Wire
 import Workflows
 
+@testable import Custody
 @testable import Routines
 @testable import TradePages
 

@@ -3,6 +3,7 @@ import Markup
 import Primitives
 import Testing
 
+@testable import PortalKit
 @testable import TradePages
 
 @Suite struct SortedListTests {
