@@ -8,12 +8,11 @@ package import Primitives
 package struct Trading: Sendable {
     package let account: AccountID
     package let client: NodeClient
-    
 
     package init(_ account: AccountID, _ client: NodeClient) {
         self.account = account
         self.client = client
-        }
+    }
 
     package var now: Timestamp { client.clock.now }
 }

@@ -28,7 +28,9 @@ final class AuthenticatorTests {
             case "/v1/accounts":
                 """
                 {"items":[{"id":"A2","channel":"web","country":"KEN","delegates":[],"keys":[],
-                "kind":"developer","legalName":"Lake Farm","status":"active"}]}
+                "kind":"developer","legalName":"Lake Farm","status":"active"},
+                {"id":"A4","channel":"web","country":"KEN","delegates":[],"keys":[],
+                "kind":"aggregator","legalName":"Hill Energy","status":"active"}]}
                 """
             case "/v1/accounts/A2/delegations":
                 #"{"items":[{"delegate":"A4","roles":["devices","metering"],"validFromEntry":1}]}"#

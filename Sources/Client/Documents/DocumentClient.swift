@@ -134,7 +134,8 @@ package final class DocumentClient: Sendable {
     private func authorization(_ purpose: HashTag, _ commitment: Digest) async throws -> String {
         let node: Node = try await node()
         return ProfileRequest(
-            root: Document.requestRoot(purpose, commitment, node: node.node), time: client.clock.now,
+            root: Document.requestRoot(purpose, commitment, node: node.node),
+            time: client.clock.now,
             network: node.network, signedBy: key
         ).authorization
     }

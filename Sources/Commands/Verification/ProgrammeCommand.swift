@@ -62,7 +62,8 @@ struct ProgrammeCommand: AsyncParsableCommand {
                 }
                 try await signing.submit(.setProgramme(action)) { (event: V1.RouteChanged) in
                     "programme \(row.number) is \(row.programme.code)"
-                        + (event.effective > WallClock.command.now ? " from \(event.effective)" : "")
+                        + (event.effective > WallClock.command.now
+                            ? " from \(event.effective)" : "")
                 }
             }
         }

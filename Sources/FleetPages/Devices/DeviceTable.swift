@@ -22,7 +22,8 @@ package struct DeviceTable {
         var body = table(isSelectable: list.rows.contains(where: mayClose))
         if list.rows.contains(where: mayClose) {
             body = """
-                <form class="whole" action="\(PortalURL.closeDevices)" method="post">\(HTML.everyForm)\
+                <form class="whole" action="\(PortalURL.closeDevices)" method="post">\
+                \(HTML.everyForm)\
                 \(body)<p><button class="button">\(tr("Close selected devices…"))</button></p>
                 </form>
 

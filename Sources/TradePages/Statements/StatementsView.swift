@@ -51,7 +51,8 @@ struct StatementsView {
             empty: tr("No statements found. Each redemption gets one."))
         guard !model.redemptions.items.isEmpty else { return table }
         return """
-            \(table)<form id="sheet" class="pager" action="\(PortalURL.statementSheet)" method="get">
+            \(table)<form id="sheet" class="pager" action="\(PortalURL.statementSheet)" \
+            method="get">
             <button class="button">\(tr("Print the selected ones together"))</button></form>
 
             """

@@ -31,6 +31,7 @@ package struct YieldRequest: Equatable, Sendable {
         self.monthFactors = monthFactors
     }
 
+    /// The transaction, and the yield that it replaces.
     package struct Preview: Sendable {
         package let current: Current
         package let action: ProtoTransactionBody.OneOf_Action

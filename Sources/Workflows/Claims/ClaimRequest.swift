@@ -12,7 +12,9 @@ package struct ClaimRequest: Codable, Sendable {
     package let period: Range<Int>
     package var policy: ClaimPolicy
 
-    package init(beneficiary: String, period: Period, policy: ClaimPolicy, at now: Timestamp) throws(InvalidRequest) {
+    package init(beneficiary: String, period: Period, policy: ClaimPolicy, at now: Timestamp)
+        throws(InvalidRequest)
+    {
         let (start, end): (Int, Int) = (Int(period.start.rawValue), Int(period.end.rawValue))
         var invalid: InvalidRequest = InvalidRequest()
         invalid.problems[.beneficiary] = LedgerText.problem(
