@@ -22,8 +22,7 @@ class PortalNetwork(RunningNetwork):
     portal_settings = {}
 
     @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
+    def configure_node(cls):
         cls.config = cls.path("net/node-0/node.json")
         cls.port = processes.free_port()
         with open(cls.config, encoding="utf-8") as file:
@@ -32,8 +31,6 @@ class PortalNetwork(RunningNetwork):
                                       "contact": "help@north.example", **cls.portal_settings}
         with open(cls.config, "w", encoding="utf-8") as file:
             json.dump(settings, file)
-        cls.network.kill()
-        cls.network.start()
         cls.home = f"http://127.0.0.1:{cls.port}"
 
     @classmethod

@@ -21,6 +21,8 @@ import time
 SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP)
 #: Seconds for what must come about, on a machine that is slow and has much else to do.
 PATIENCE = 300
+#: Seconds between two checks of a condition, at most.
+LONGEST_PAUSE = 0.5
 DEVNULL = subprocess.DEVNULL
 #: As many ports belong to one test, beside the first one, which it holds as long as it lives.
 BLOCK = 64
@@ -164,14 +166,16 @@ def consecutive_ports(count):
 
 def poll(what, answer, patience=PATIENCE):
     """Asks until the answer is one; gives it."""
-    deadline = time.monotonic() + patience
+    started = time.monotonic()
     while True:
         found = answer()
         if found:
             return found
-        if time.monotonic() > deadline:
+        waited = time.monotonic() - started
+        if waited > patience:
             raise AssertionError(f"not within {patience} s: {what() if callable(what) else what}")
-        time.sleep(0.05)  # between questions, never instead of one
+        # The pause grows, since each request takes processor time from the work that is awaited.
+        time.sleep(min(0.05 + waited / 5, LONGEST_PAUSE))
 
 
 def at_end(action, *arguments, **options):

@@ -25,6 +25,7 @@ class RunningNetwork(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = processes.folder("drec commands ")  # with a space in it
         cls.network = Network(os.path.join(cls.folder, "net"), *cls.founding)
+        cls.configure_node()
         cls.network.start()
         cls.initiative = ["--key", cls.path("net/keys/initiative.key"), "--account", "A1"]
         cls.aggregator = ["--key", cls.path("aggregator.key"), "--account", "A2"]
@@ -43,6 +44,10 @@ class RunningNetwork(unittest.TestCase):
             "KEN", "--new-key", cls.path("developer.key"), "--delegate", "A2",
             "--delegate-roles", "devices,metering", "--takeover-key", cls.path("vault.key"),
             *cls.aggregator)
+
+    @classmethod
+    def configure_node(cls):
+        """Changes the node's settings before its first start."""
 
     @classmethod
     def tearDownClass(cls):

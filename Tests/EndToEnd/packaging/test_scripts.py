@@ -181,7 +181,7 @@ def test_an_unexpected_skip_fails_the_full_tier_only(folder, kind):
     shutil.copy(os.path.join(ROOT, "Tests", "conftest.py"), folder)
     (folder / "test_skipping.py").write_text(SKIPPING_TESTS[kind])
     (folder / "test_expected.py").write_text("import pytest\ndef test(): pytest.skip('DREC_DATA is not set')")
-    lenient, strict = (processes.run([sys.executable, "-m", "pytest", *more], cwd=folder)
+    lenient, strict = (processes.run([sys.executable, "-m", "pytest", "--disable-plugin-autoload", *more], cwd=folder)
                        for more in ([], ["--strict-skips", "--continue-on-collection-errors"]))
     assert (lenient.returncode, "2 skipped" in lenient.stdout) == (0, True), lenient.stdout
     assert (strict.returncode, "1 skipped" in strict.stdout) == (1, True), strict.stdout

@@ -122,16 +122,15 @@ class ExplorerPageTests(RunningNetwork):
                 page.context.close()
 
     def test_everybody_can_use_every_page(self):
-        for path in self.paths:
-            for width, scheme in ((390, "dark"), (1280, "light")):
-                # axe's own script would be refused by the page's policy.
-                page = self.open(path, viewport={"width": width, "height": 800},
-                                 color_scheme=scheme, bypass_csp=True)
+        for width, scheme in ((390, "dark"), (1280, "light")):
+            # axe's own script would be refused by the page's policy. In one window it is compiled only once.
+            page = self.open("/", viewport={"width": width, "height": 800}, color_scheme=scheme, bypass_csp=True)
+            for path in self.paths:
+                page.goto(self.home + path)
                 page.eval_on_selector_all("details", "all => all.forEach(one => one.open = true)")
                 found = [(finding["id"], finding["nodes"][0]["html"][:200])
                          for finding in Axe().run(page).response["violations"]]
                 self.assertEqual(found, [], (path, width, scheme))
-                page.context.close()
 
     def test_the_keyboard_reaches_everything(self):
         page = self.open("/drecs/DREC101-2022-1..250")

@@ -18,7 +18,7 @@ import urllib.request
 import playwright.sync_api
 from axe_playwright_python.sync_playwright import Axe
 
-from harness import processes
+from harness import page_text, processes
 from harness.processes import PATIENCE
 from harness.running_network import RunningNetwork
 from harness.settings import CHROMIUM, DREC
@@ -193,6 +193,12 @@ class ListTests(RunningNetwork):
                 self.assertEqual(sum(one[member] for one in statistics[group]), totals[total])
         self.assertEqual(sum(one["count"] for one in statistics["devicesByKind"]), 62)
 
+    def test_nothing_and_nonsense_are_told_in_words(self):
+        for name, text in (("devices-none", "Nothing matches these filters."), ("bad", "“windmill” is not"),
+                           ("unknown", "“colour”")):
+            page = self.network.get(PAGES[name])[1].decode()
+            self.assertIn(text, page_text.words(re.sub("</?bdi>", "", page)))
+
 
 @unittest.skipUnless(CHROMIUM, "there is no Chromium")
 class ListPageTests(ListTests):
@@ -230,10 +236,10 @@ class ListPageTests(ListTests):
     def test_everybody_can_use_them(self):
         axe = Axe()
         for width, scheme in SHAPES:
+            # axe's own script would be refused by the page's policy. In one window it is compiled only once.
+            page = self.open("/", viewport={"width": width, "height": 800}, color_scheme=scheme, bypass_csp=True)
             for name, address in PAGES.items():
-                # axe's own script would be refused by the page's policy.
-                page = self.open(address, viewport={"width": width, "height": 800},
-                                 color_scheme=scheme, bypass_csp=True)
+                page.goto(self.home + address)
                 told = (width, scheme, name)
                 self.assertLessEqual(
                     page.evaluate("document.documentElement.scrollWidth"), width, told)
@@ -243,7 +249,7 @@ class ListPageTests(ListTests):
                     page.screenshot(full_page=True, path=os.path.join(
                         PICTURES, f"{name}-{width}-{scheme}.png"))
                 self.assertEqual(axe.run(page).response["violations"], [], told)
-                page.context.close()
+            page.context.close()
 
     def test_a_form_filters_and_pages_go_on_without_a_script(self):
         page = self.open("/devices", java_script_enabled=False)
@@ -318,10 +324,3 @@ class ListPageTests(ListTests):
                 ".feed span", "all => all.filter(one => one.scrollWidth > one.clientWidth + 1)"
                 ".map(one => one.textContent)")
             self.assertEqual(wide, [], width)
-
-    def test_nothing_and_nonsense_are_told_in_words(self):
-        page = self.open(PAGES["devices-none"])
-        self.assertIn("Nothing matches these filters.", page.inner_text("main"))
-        for name, words in (("bad", "“windmill” is not"), ("unknown", "“colour”")):
-            page = self.open(PAGES[name])
-            self.assertIn(words, page.inner_text("main"))
