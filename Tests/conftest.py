@@ -2,7 +2,6 @@
 
 import os
 import subprocess
-import zlib
 
 import pytest
 
@@ -15,22 +14,25 @@ def pytest_addoption(parser):
         help="fail a skipped test, unless it lacks root's privileges or DREC_DATA")
 
 
+def deselect(config, items, marker):
+    config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker(marker)])
+    items[:] = [item for item in items if not item.get_closest_marker(marker)]
+
+
 @pytest.hookimpl(tryfirst=True)  # before xdist reads the groups
 def pytest_collection_modifyitems(config, items):
     if not os.environ.get("DREC_OLDER"):
-        config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("upgrade")])
-        items[:] = [item for item in items if not item.get_closest_marker("upgrade")]
+        deselect(config, items, "upgrade")
+    if not os.environ.get("DREC_PROMISES"):
+        deselect(config, items, "promises")
+    if os.environ.get("DREC_TIER") != "large":
+        deselect(config, items, "large")
     # The longest groups start first, so that no core is idle at the end.
     items.sort(key=lambda item: (not item.get_closest_marker("heavy"), item.path.parent.name not in SLOW_FOLDERS))
-    lanes = (len(os.sched_getaffinity(0)) + 3) // 4
     for item in items:
         # The tests of a class share a network, so they stay in one worker and keep their order.
         scope = item.cls.__name__ if item.cls else ""
-        if item.get_closest_marker("heavy"):
-            group = f"heavy-{zlib.crc32(item.path.name.encode()) % lanes}"
-        else:
-            group = f"{item.path.stem}-{scope}"
-        item.add_marker(pytest.mark.xdist_group(group))
+        item.add_marker(pytest.mark.xdist_group(f"{item.path.stem}-{scope}"))
 
 
 def is_privileged():

@@ -1,9 +1,11 @@
 import Foundation
 
-/// Lets tests with many seeds run fewer of them in the quick tier, which `Tests/run` selects by
-/// `DREC_TIER=quick`. Every other run has all seeds.
+/// Sets how many seeds a test runs. `Tests/run` selects the quick tier by `DREC_TIER=quick` and the
+/// large tier by `DREC_TIER=large`. Every other run is in the full tier.
 package enum TestTier {
-    private static let isQuick = ProcessInfo.processInfo.environment["DREC_TIER"] == "quick"
+    private static let name = ProcessInfo.processInfo.environment["DREC_TIER"]
+    private static let isQuick = name == "quick"
+    private static let isLarge = name == "large"
 
     /// All the values, or in the quick tier the first one and every `step`th after it.
     package static func sample<Value>(
@@ -12,8 +14,11 @@ package enum TestTier {
         values.enumerated().filter { !isQuick || $0.offset.isMultiple(of: step) }.map(\.element)
     }
 
-    /// The seeds from 1 to `count`, or in the quick tier from 1 to `quick`.
-    package static func seeds(_ count: UInt64, quick: UInt64 = 1) -> ClosedRange<UInt64> {
-        1...(isQuick ? quick : count)
+    /// The seeds from 1 to `count`, or to `quick` or `large` in those tiers.
+    package static func seeds(
+        _ count: UInt64, quick: UInt64 = 1, large: UInt64? = nil
+    ) -> ClosedRange<UInt64> {
+        if isQuick { return 1...quick }
+        return 1...(isLarge ? large ?? count : count)
     }
 }

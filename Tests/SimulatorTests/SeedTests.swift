@@ -8,9 +8,9 @@ import Testing
     /// Ten seeds make one case, so that cases are as many as cores can share.
     @Test(
         "nothing breaks and all goes on, whatever breaks around it",
-        arguments: TestTier.sample(0..<12, quickStep: 12))
+        arguments: TestTier.seeds(3, large: 12))
     func seeds(_ batch: UInt64) throws {
-        for seed in 10 * batch + 1...10 * batch + 10 {
+        for seed in 10 * batch - 9...10 * batch {
             let verdict = try Simulation(Scenario(seed: seed)).run()
             #expect(verdict.isSound, "\(verdict.complaint() ?? "")")
             #expect(verdict.height > 0)
@@ -19,7 +19,7 @@ import Testing
 
     @Test(
         "every size of a network is sound", arguments: [1, 2, 3, 4, 5, 7, 10, 13],
-        TestTier.sample(901...903 as ClosedRange<UInt64>, quickStep: 3))
+        TestTier.seeds(1, large: 3).map { 900 + $0 })
     func sizes(_ members: Int, _ seed: UInt64) throws {
         let verdict = try Simulation(Scenario(seed: seed, members: members)).run()
         #expect(

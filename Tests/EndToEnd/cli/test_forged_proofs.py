@@ -12,13 +12,13 @@ import verify_proofs
 from harness import forged_corrections, forged_disclosures, forged_histories, forged_proofs, forged_verified, processes
 from harness.forged_proofs import BASES, NAMED, Maker, both, by_chance, edit, failing
 from harness.forged_verified import ATTESTOR, leaf
-from harness.settings import DREC, SEED
+from harness.settings import DREC, IS_LARGE, SEED
 from harness.verified_histories import of_frozen, of_refused, of_sold
 
 
 class ForgedProofTests(unittest.TestCase):
     NAMED, BASES = NAMED, BASES
-    COUNT = int(os.environ.get("DREC_FORGERIES", "150"))
+    COUNT = int(os.environ.get("DREC_FORGERIES", 150 if IS_LARGE else 60))
 
     @classmethod
     def setUpClass(cls):

@@ -8,6 +8,8 @@ import shutil
 import subprocess
 import threading
 
+import pytest
+
 from harness import processes
 from harness.daily_readings import reads
 from harness.processes import PATIENCE
@@ -91,6 +93,7 @@ class LargeImportTests(RunningNetwork):
         self.assertEqual(summary["known"] + summary["accepted"], DEVICES * DAYS)
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
+    @pytest.mark.large
     def test_a_kill_of_the_node_with_batches_on_their_way_loses_and_repeats_nothing(self):
         before, file = self.issued(), self.days(50)
         first = threading.Lock()
@@ -110,6 +113,7 @@ class LargeImportTests(RunningNetwork):
         self.assertEqual(summary["known"] + summary["accepted"], DEVICES * DAYS)
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
+    @pytest.mark.large
     def test_a_file_over_new_year_that_a_restore_lost_is_recorded_again(self):
         # The backup has a withdrawn reading, which SQLite's own check mistakes for damage.
         for energy in 3_000, 2_000:
@@ -155,6 +159,7 @@ class LargeImportTests(RunningNetwork):
         with open(carry, encoding="utf-8") as file:
             self.assertEqual(list(json.load(file)["networks"].values()), [{}])
 
+    @pytest.mark.large
     def test_two_imports_at_once_record_each_valid_row_once(self):
         before = self.issued()
         file = self.days(20, extra="stranger,2023-07-01,2023-07-02,5\nroof 7,2023-08-30,2023-08-31,much\n")
@@ -174,6 +179,7 @@ class LargeImportTests(RunningNetwork):
         self.assertTrue(entries[0] == entries[1], "each row is in one entry")
         self.assertEqual(self.issued() - before, DEVICES * 5_003)
 
+    @pytest.mark.large
     def test_a_partial_correction_waits_through_later_batches(self):
         header = "device,start,end,wh\n"
         self.drec("reads", "submit", self.write("old.csv", header + reads("roof 0", [30], 1_000)[0]), *self.developer)
@@ -215,6 +221,7 @@ class TwinTests(RunningNetwork):
         self.assertLess(len(public.asked) + len(member.asked), 6)
 
 
+@pytest.mark.large
 class DeviceBatchTests(RunningNetwork):
     def test_a_batch_that_is_looked_up_ahead_sees_the_one_before(self):
         """The second batch begins with a name of the first, or with a plant like one of the first."""

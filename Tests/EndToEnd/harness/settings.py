@@ -7,7 +7,10 @@ import shutil
 ROOT = str(pathlib.Path(__file__).resolve().parents[3])
 #: The program under test.
 DREC = os.path.abspath(os.environ.get("DREC") or os.path.join(ROOT, ".build", "debug", "drec"))
+#: True in the large tier, where tests of size and endurance have their complete size.
+IS_LARGE = os.environ.get("DREC_TIER") == "large"
 SEED = int(os.environ.get("DREC_SEED", "20261121"))
-CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or ""
+#: The headless shell is Chromium without its toolbars, which take five times as long to open as a page does.
+CHROMIUM = next(filter(None, map(shutil.which, ("chromium-headless-shell", "chromium", "chromium-browser"))), "")
 #: Data and proofs that released versions wrote, in a folder for each version.
 RELEASED = pathlib.Path(ROOT, "Tests", "Released")

@@ -19,17 +19,18 @@ import pytest
 
 from harness import processes
 from harness.running_network import RunningNetwork
+from harness.settings import IS_LARGE
 
 pytestmark = pytest.mark.heavy
 
-#: Connections of a test that nobody told how many: more than a port takes.
-WANTED = int(os.environ.get("GREEDY", "9000"))
-LEAST = 2_000
+#: Connections of a test that nobody told how many: in the large tier more than a port takes.
+WANTED = int(os.environ.get("GREEDY", 9_000 if IS_LARGE else 600))
+LEAST = 2_000 if IS_LARGE else 500
 #: What the node may hold at its peak, in MiB: a few KiB a connection, and the answers that wait.
 MEMORY_LIMIT = 600
 #: Decent questions that must be answered while the others are there.
-QUESTIONS = 300
-SECONDS = 25
+QUESTIONS = 300 if IS_LARGE else 60
+SECONDS = 25 if IS_LARGE else 0
 
 
 class Crowd(threading.Thread):

@@ -2,8 +2,12 @@
 
 import datetime
 
+import pytest
+
 from harness.page_text import words
 from harness.portal_client import PortalNetwork
+
+pytestmark = pytest.mark.large
 
 
 class LargeStatementTests(PortalNetwork):
