@@ -21,13 +21,19 @@ final class RunOrders: Routine {
         pauses: Duration.seconds(10)...Duration.seconds(600))
     private let context: PortalContext
     private let planned: Mutex<Set<DueOrders>> = Mutex([])
+    private let executing: Mutex<[AccountID: DueOrders]> = Mutex([:])
 
     init(_ context: PortalContext) { self.context = context }
 
     /// All shares are computed before any order runs. Two halves then make a whole, and a transfer
     /// does not change the recipient's shares of the same month.
     func due(at now: Timestamp) async throws -> [Item] {
-        let due: [DueOrders] = try await context.store.accountsWithOrders(dueAt: now.rawValue)
+        let stored: [DueOrders] = try await context.store.accountsWithOrders(dueAt: now.rawValue)
+        // Each finished order can move its account's earliest due time. That must not make a second
+        // item, which would run the remaining orders alongside the first.
+        let due: [DueOrders] = executing.withLock { executing in
+            stored.map { executing[$0.account, default: $0] }
+        }
         let unplanned: [DueOrders] = planned.withLock { planned in
             planned.formIntersection(due)
             return due.filter { !planned.contains($0) }
@@ -44,6 +50,8 @@ final class RunOrders: Routine {
             }
             planned.withLock { _ = $0.insert(due) }
         case .execute(let due):
+            executing.withLock { $0[due.account] = due }
+            defer { executing.withLock { $0[due.account] = nil } }
             let orders: [StandingOrder] = try await orders(due, at: now)
             await plan(orders)
             var failure: (any Error)?
