@@ -49,9 +49,10 @@ package struct ConnectionService: Sendable {
         started.problem = nil
         started.failures = 0
         started.nextRun = 0
+        let place: (PublicKey) -> Seal.Place = { _ in connection.keyPlace }
         do {
             _ = try await context.keys.issue(
-                .metering, at: { _ in connection.keyPlace }, replacing: earlier, by: signer
+                .metering, at: place, replacing: earlier, by: signer
             ) { key in
                 started.publicKey = Data(key.publicKey.bytes)
                 started.sealedSeed = Data(key.seed)
@@ -69,7 +70,9 @@ package struct ConnectionService: Sendable {
             throw failure
         }
         if let key = context.keys.open(Array(started.sealedSeed), at: started.keyPlace) {
-            try await context.handOverHeldReads(from: Set(earlier), to: key)
+            // Also from keys that were removed before, such as by End access.
+            let all: [PublicKey] = connection.keys.compactMap { PublicKey(hex: $0) }
+            try await context.handOverHeldReads(from: Set(all), to: key)
         }
     }
 
