@@ -50,8 +50,15 @@ extension PartnerRequest {
     /// The job in the path. One for a client is shown only while the token may act for it.
     func job() async throws -> Job {
         let found: Job = try await job(Int64(parameter("id")))
+        let missing: PartnerProblem = PartnerProblem(.notFound, "This token has no such job.")
         guard try await !authenticator.roles(of: caller, for: found.account).isEmpty else {
-            throw PartnerProblem(.notFound, "This token has no such job.")
+            throw missing
+        }
+        // A suspended aggregator's own files hold its clients' data too.
+        if try await context.store.mentionsClients(job: found.id),
+            try await context.client.get(.account(caller.account)).status != .active
+        {
+            throw missing
         }
         return found
     }

@@ -111,6 +111,8 @@ struct JobPage: VisitorPage {
         guard let number = Int64(id), let job = try await store.job(number),
             job.account == visitor.account, job.isOpen(to: visitor.roles)
         else { return nil }
+        // A suspended aggregator's own files hold its clients' data too.
+        if !visitor.isActive, try await store.mentionsClients(job: job.id) { return nil }
         // A delegation does not extend to the clients of the account that gave it.
         return visitor.isClient && job.choices.servesClients == true ? nil : job
     }

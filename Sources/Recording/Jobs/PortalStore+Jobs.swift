@@ -152,6 +152,11 @@ extension PortalStore {
         }
     }
 
+    /// Whether a file has turned out to mention devices of its sender's clients.
+    package func mentionsClients(job id: Int64) async throws -> Bool {
+        try await count("job_client WHERE job = \(id)") > 0
+    }
+
     // MARK: Column mappings
 
     /// The choices that an account last confirmed, by the signature of a file's columns.
