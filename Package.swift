@@ -551,7 +551,9 @@ let package = Package(
             name: "WorldTests",
             dependencies: [
                 "Mutations", "API", "Client", "Commands", "Ledger", "Node", "Pages", "Primitives",
-                "Registry", "Store", hummingbird, lifecycle, logging, nioCore,
+                "Registry", "Store", "Custody", "Recording", "Routines", "Endpoints", "Portal",
+                "Catalogue", "Intake", "Wire", grdb, hummingbird, lifecycle, logging, nioCore,
+                nioHTTP1, .product(name: "AsyncHTTPClient", package: "async-http-client"),
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ], swiftSettings: house),
         .testTarget(

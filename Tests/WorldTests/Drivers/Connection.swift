@@ -8,6 +8,23 @@ final class Connection {
         var body = Data()
 
         var status: Int { Int(head.dropFirst("HTTP/1.1 ".count).prefix(3)) ?? 0 }
+        var text: String { String(decoding: body, as: UTF8.self) }
+
+        static func request(
+            _ method: String, _ path: String, _ fields: [String] = [], _ body: String = ""
+        ) -> Message {
+            let lines = [
+                "\(method) \(path) HTTP/1.1", "Host: 127.0.0.1",
+                "Content-Length: \(body.utf8.count)",
+            ]
+            return Message(head: (lines + fields).joined(separator: "\r\n"), body: Data(body.utf8))
+        }
+
+        /// The values of a header field, whose name is given in lower case.
+        func fields(_ name: String) -> [String] {
+            head.components(separatedBy: "\r\n").filter { $0.lowercased().hasPrefix(name + ": ") }
+                .map { String($0.dropFirst(name.count + 2)) }
+        }
     }
 
     private static let separator = Data("\r\n\r\n".utf8)
@@ -44,6 +61,13 @@ final class Connection {
             throw failure
         }
         return descriptor
+    }
+
+    /// Sends one request on a connection of its own.
+    static func exchange(_ request: Message, port: Int) throws -> Message {
+        let connection = try Connection(port: port)
+        try connection.send(request)
+        return try connection.receive()
     }
 
     func get(_ path: String) throws -> Message {

@@ -2,11 +2,35 @@ import Foundation
 
 /// Runs drec for the world, which knows it only by its commands and its HTTP routes.
 protocol Driver {
+    /// The time of commands and members.
+    var now: Date { get }
+
+    /// Has the clock continue from another time, if the driver has a clock of its own.
+    func setClock(to time: Date)
     /// Runs a command line, without the program's name.
     func run(_ words: [String]) throws -> Outcome
-    /// Runs the only node of the network in `folder` while `body` runs. The port serves reads and
-    /// submissions.
-    func withNode<Value>(in folder: String, _ body: (_ port: Int) throws -> Value) throws -> Value
+    /// Runs the only member of the network in `folder` while `body` runs.
+    func withMember<Value>(in folder: String, _ body: (RunningMember) throws -> Value) throws
+        -> Value
+}
+
+extension Driver {
+    func withNode<Value>(in folder: String, _ body: (_ port: Int) throws -> Value) throws -> Value {
+        try withMember(in: folder) { try body($0.port) }
+    }
+}
+
+struct RunningMember {
+    struct Portal {
+        let port: Int
+        /// Runs all background work that is due. None starts by the mere passing of time.
+        let runRoutines: () throws -> Void
+    }
+
+    /// Serves reads and submissions.
+    let port: Int
+    /// Nil if the driver has no clock of its own.
+    var portal: Portal?
 }
 
 struct Outcome: Sendable {

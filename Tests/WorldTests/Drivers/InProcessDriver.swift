@@ -1,26 +1,21 @@
-import API
 import ArgumentParser
 import Client
+import Custody
 import Foundation
-import Hummingbird
-import Ledger
-import Logging
-import NIOCore
-import Node
-import Pages
 import Primitives
-import Registry
-import ServiceLifecycle
-import Store
+import Routines
 import Synchronization
 
 @testable import Commands
 
-/// Runs the commands' own code and a node inside the test process, without syncing to disk.
+/// Runs the commands' own code and a member inside the test process, without syncing to disk.
 struct InProcessDriver: Driver {
     private typealias Job = @Sendable () async -> Void
 
     private let jobs: AsyncStream<Job>.Continuation
+    private let clock = MovableClock()
+
+    var now: Date { Date(timeIntervalSince1970: Double(clock.wall.milliseconds) / 1_000) }
 
     /// Runs `body` on its own thread, and its commands and nodes as tasks.
     static func drive<Value: Sendable>(
@@ -37,23 +32,36 @@ struct InProcessDriver: Driver {
         return try await value
     }
 
+    func setClock(to time: Date) { clock.set(to: Timestamp(UInt64(time.timeIntervalSince1970))) }
+
     func run(_ words: [String]) throws -> Outcome {
-        try start { await Self.execute(words) }.wait()
+        try start {
+            await WallClock.$command.withValue(clock.wall) { await Self.execute(words) }
+        }.wait()
     }
 
-    func withNode<Value>(in folder: String, _ body: (Int) throws -> Value) throws -> Value {
-        let listening = Promise<(port: Int, services: ServiceGroup)>()
+    func withMember<Value>(in folder: String, _ body: (RunningMember) throws -> Value) throws
+        -> Value
+    {
+        let listening = Promise<InProcessMember>()
+        let (running, stop) = AsyncStream.makeStream(of: Never.self)
         let ended = start {
             do {
-                try await Self.serve(folder, listening)
+                try await InProcessMember.run(in: folder, clock: clock.wall) { member in
+                    listening.resolve(.success(member))
+                    for await _ in running {}
+                }
             } catch {
                 listening.resolve(.failure(error))
                 throw error
             }
         }
-        let (port, services) = try listening.wait()
-        let result = Result { try body(port) }
-        try start { await services.triggerGracefulShutdown() }.wait()
+        let member = try listening.wait()
+        let portal = RunningMember.Portal(port: member.portalPort) {
+            try start { try await member.services.scheduler.runUntilIdle() }.wait()
+        }
+        let result = Result { try body(RunningMember(port: member.port, portal: portal)) }
+        stop.finish()
         try ended.wait()
         return try result.get()
     }
@@ -79,7 +87,8 @@ struct InProcessDriver: Driver {
         while let next = type.configuration.subcommands.first(where: {
             $0.configuration.commandName == rest.first
         }) {
-            (type, rest) = (next, rest.dropFirst())
+            type = next
+            rest = rest.dropFirst()
         }
         let outcome = Mutex(Outcome())
         let record: @Sendable ([UInt8], Bool) -> Void = { bytes, isError in
@@ -100,47 +109,6 @@ struct InProcessDriver: Driver {
             outcome.withLock { $0.code = type.exitCode(for: error).rawValue }
         }
         return outcome.withLock { $0 }
-    }
-
-    private static func serve(
-        _ folder: String, _ listening: Promise<(port: Int, services: ServiceGroup)>
-    ) async throws {
-        var logger = Logger(label: "world")
-        logger.logLevel = .error
-        let data = folder + "/node"
-        let genesis = try GenesisFile.load(folder + "/genesis.json")
-        let key = try KeyFile.load(folder + "/net/keys/node-0/vote.key")
-        let store = try ChainStore(
-            path: NodeFiles.chain(data), genesis: genesis, creating: false, durable: false)
-        let profiles = try ProfileStore(path: NodeFiles.registry(data))
-        let safety = try SafetyStore(
-            path: NodeFiles.safety(data), network: genesis.hash, key: key.publicKey, creating: nil,
-            durable: false)
-        var node = try DRECNode(
-            genesis: genesis, store: store, profiles: profiles,
-            authority: DRECNode.Authority(voteKey: key, safety: safety),
-            version: ProgramVersion.number, environment: SystemClock.environment, logger: logger)
-        let documents = try DocumentStore(path: data + "/documents.sqlite")
-        _ = node.addDocuments(DocumentSettings(store: documents) { _, _ in nil }, logger: logger)
-        let router = NodeRunner.router(
-            node, audience: .members, site: PublicSite(), events: EventFeed(gateway: node.gateway),
-            metrics: PrometheusRegistry(), logger: logger)
-        let (ports, found) = AsyncStream.makeStream(of: Int.self)
-        let server = makePort(
-            router, limits: ServerLimits(), address: .hostname("127.0.0.1", port: 0), logger: logger
-        ) { found.yield($0.localAddress?.port ?? 0) }
-        let services = ServiceGroup(services: [node.driver, server], logger: logger)
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask {
-                defer { found.finish() }
-                try await services.run()
-            }
-            for await port in ports { listening.resolve(.success((port, services))) }
-            try await group.waitForAll()
-        }
-        try store.close()
-        try profiles.close()
-        try safety.close()
     }
 }
 

@@ -8,6 +8,11 @@ struct ProgramDriver: Driver {
         ?? URL(filePath: CommandLine.arguments[0]).deletingLastPathComponent()
         .appending(path: "drec")
 
+    var now: Date { Date() }
+
+    /// Programs keep the system's time.
+    func setClock(to time: Date) {}
+
     func run(_ words: [String]) throws -> Outcome {
         let (output, errors) = (Pipe(), Pipe())
         let (process, ended) = try start(words, output: output, errors: errors)
@@ -18,7 +23,9 @@ struct ProgramDriver: Driver {
         return Outcome(code: process.terminationStatus, output: printed, errors: noted)
     }
 
-    func withNode<Value>(in folder: String, _ body: (Int) throws -> Value) throws -> Value {
+    func withMember<Value>(in folder: String, _ body: (RunningMember) throws -> Value) throws
+        -> Value
+    {
         let log = Pipe()
         let (process, ended) = try start(
             ["node", "run", "--config", folder + "/node/node.json", "--data", folder + "/node"],
@@ -34,7 +41,7 @@ struct ProgramDriver: Driver {
             if let match = lines.first?.firstMatch(of: /127\.0\.0\.1:(\d+)/),
                 let port = Int(match.1)
             {
-                return try body(port)
+                return try body(RunningMember(port: port))
             }
             let more = log.fileHandleForReading.availableData
             guard !more.isEmpty else { throw WorldError("the node did not start: \(text)") }
