@@ -12,7 +12,7 @@ struct WorldTests {
 
     /// `DREC_WORLD_SEEDS` is a seed or a range, such as `1001..6000`.
     private static func seeds() throws -> ClosedRange<UInt64> {
-        guard let chosenSeeds else { return TestTier.seeds(2) }
+        guard let chosenSeeds else { return TestTier.seeds(3) }
         let ends = chosenSeeds.components(separatedBy: "..").map { UInt64($0) }
         guard ends.count <= 2, let first = ends[0], let last = ends[ends.count - 1], first <= last
         else { throw WorldError("DREC_WORLD_SEEDS must be a number or a range, such as 1..100") }
@@ -28,8 +28,10 @@ struct WorldTests {
             var run = Run(stage: Stage(driver))
             for seed in seeds {
                 let switches = seed % 4 == 2
-                try run.play(
-                    Story(seed: seed, length: length, rules: switches ? 6 : 8, switches: switches))
+                var story = Story(seed: seed, length: length, rules: switches ? 6 : 8)
+                story.switches = switches
+                story.isLive = [0, 3].contains(seed % 4)
+                try run.play(story)
             }
             return run.failures
         }
@@ -72,6 +74,29 @@ struct WorldTests {
             faults == [
                 "a reading cannot be replaced although its D-RECs are with its owner",
                 "an unfinished certificate is stranded at New Year",
+            ])
+    }
+
+    /// Once a fault is mended, its action gets a weight and joins a tour.
+    @Test("The world finds the faults that are not mended yet", .enabled(if: !isQuick))
+    func knownFaults() async throws {
+        let faults = try await InProcessDriver.drive { driver in
+            let stage = Stage(driver)
+            let stories = [
+                Story(seed: 6, actions: [.upload, .sendDeltaUnaware], isTour: true),
+                Story(
+                    seed: 16, isLive: true,
+                    actions: [.connectLogger, .passDays, .moveCounter], isTour: true),
+            ]
+            return try stories.map { try stage.play($0).findings.map(\.fault) }
+        }
+        #expect(
+            faults == [
+                [
+                    "an accepted import did not record its rows",
+                    "a reading has other energy than its owner stated",
+                ],
+                ["a source recorded other energy than its plant generated"],
             ])
     }
 }

@@ -13,17 +13,33 @@ enum Action: CaseIterable, Sendable {
     case publishPage, requestSale, negotiate, openSale, openSaleTwice, openSaleInterrupted
     case paySale, deliverSale, cancelSale, arbitrate, settleDishonestly, misuseEscrow
     case sellForward, invoiceForward, suspendDevice, reinstateDevice
+    case upload, replaceByUpload, submitByToken, replaceByToken, transferByToken
+    case submitToPlatform, sendDelta
+    case connectVendor, connectLogger, disconnect, payIntoInbox
+    case orderRedemption, orderTransfer, endOrder
+    case passDays, passMonth, passDeadline, cancelLateSale
+    case sendDeltaUnaware, moveCounter
     case switchRules
 
+    /// The actions that show a fault which is not mended yet. No random story has them.
+    static let faulty: [Action] = [.sendDeltaUnaware, .moveCounter]
+
+    /// The actions that should be refused, and that a tour tries only once.
+    static let forbidden: [Action] = [
+        .misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow,
+    ]
+
     /// The actions that some sequence must get accepted, or the tests would prove nothing of them.
-    static let legitimate = allCases.filter {
-        ![.misspellSerial, .assignKit, .settleDishonestly, .misuseEscrow].contains($0)
-    }
+    static let legitimate = allCases.filter { !(forbidden + faulty).contains($0) }
 
     /// How often it is chosen when it is possible. Actions that complete others weigh more.
     var weight: Int {
         switch self {
-        case .switchRules: 0
+        case .switchRules, .sendDeltaUnaware, .moveCounter: 0
+        case .connectVendor, .connectLogger: 10
+        case .passDays: 7
+        case .passMonth, .passDeadline, .cancelLateSale, .orderRedemption, .orderTransfer: 3
+        case .disconnect, .endOrder: 1
         case .attestAndIssue, .anchor, .takeOver: 14
         case .submit, .register, .approve, .release, .buy: 10
         case .correct, .replace, .request, .revoke, .issue, .mint: 7
@@ -93,12 +109,6 @@ enum Action: CaseIterable, Sendable {
         case .ban: try world.ban(isInterrupted: false)
         case .banInterrupted: try world.ban(isInterrupted: true)
         case .switchRules: try world.switchRules()
-        default: try performBusiness(in: world)
-        }
-    }
-
-    private func performBusiness(in world: World) throws -> Bool {
-        switch self {
         case .pay: try world.pay()
         case .assignKit: try world.assignKit()
         case .setBond: try world.setBond()
@@ -119,7 +129,26 @@ enum Action: CaseIterable, Sendable {
         case .invoiceForward: try world.invoiceForward()
         case .suspendDevice: try world.suspendDevice()
         case .reinstateDevice: try world.reinstateDevice()
-        default: throw WorldError("the action \(self) has no method")
+        case .upload: try world.submit(by: .upload)
+        case .replaceByUpload: try world.replace(by: .upload)
+        case .submitByToken: try world.submit(by: .token)
+        case .replaceByToken: try world.replace(by: .token)
+        case .transferByToken: try world.transferByToken()
+        case .submitToPlatform: try world.submit(by: .platform)
+        case .sendDelta: try world.sendDelta()
+        case .sendDeltaUnaware: try world.sendDelta(isUnaware: true)
+        case .connectVendor: try world.connect(.vendor)
+        case .connectLogger: try world.connect(.counters)
+        case .moveCounter: try world.moveCounter()
+        case .disconnect: try world.disconnect()
+        case .payIntoInbox: try world.payIntoInbox()
+        case .orderRedemption: try world.placeOrder(redeeming: true)
+        case .orderTransfer: try world.placeOrder(redeeming: false)
+        case .endOrder: try world.endOrder()
+        case .passDays: try world.pass(days: 2 + world.below(10))
+        case .passMonth: try world.pass(days: 31)
+        case .passDeadline: try world.passDeadline()
+        case .cancelLateSale: try world.cancelLateSale()
         }
     }
 }

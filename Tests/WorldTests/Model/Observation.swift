@@ -56,6 +56,16 @@ struct Observation {
         lots.filter { $0.owner == account && $0.status == status }.map(\.range).merged
     }
 
+    func holdings(of account: String) -> [Span] {
+        lots.filter { $0.owner == account }.map(\.range).merged
+    }
+
+    /// An account's active D-RECs that are neither frozen nor doubted.
+    func available(to account: String) -> [Span] {
+        holdings(of: account, "active")
+            .subtracting(verdicts.filter { $0.standing != $0.use }.map(\.range) + frozen)
+    }
+
     /// The D-RECs whose verdict has this note.
     func noted(_ note: String) -> [Span] {
         verdicts.filter { $0.notes.contains(note) }.map(\.range).merged

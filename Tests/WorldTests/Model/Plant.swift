@@ -30,13 +30,24 @@ struct Plant: Equatable {
     /// Its energy is derived from payments.
     static let kit = Plant("kit", "KEN", -1, 37, 3, kilowatts: 9, dailyYield: 1_200)
 
-    /// The year in which the story begins. It ends in the next one, which is over.
-    static let year = (calendar.dateComponents([.year], from: Date()).year ?? 0) - 2
+    /// The year of the first readings. No story's clock gets beyond the second year after it, so a
+    /// program with the system's clock can continue every chain.
+    static let year = (calendar.dateComponents([.year], from: Date()).year ?? 0) - 3
+    /// The weather counts from this day, so that it is the same whenever the tests run.
+    private static let firstDay = Int(north.midnight(month: 1, day: 2).timeIntervalSince1970 / .day)
     private static let calendar = {
         var calendar = Calendar(identifier: .gregorian)
         calendar.timeZone = .gmt
         return calendar
     }()
+
+    /// Whether its owner submits energy, which every way in takes.
+    var reportsEnergy: Bool { !hasCounter && self != .kit }
+    var offset: TimeInterval { offsetHours * 3_600 }
+    /// Its time zone, without summer time.
+    var zone: String {
+        offsetHours == 5.5 ? "Asia/Kolkata" : String(format: "Etc/GMT%+d", -Int(offsetHours))
+    }
 
     /// The local midnights at which meters are read: three a month, from November to February.
     var readingTimes: [Date] {
@@ -47,15 +58,21 @@ struct Plant: Equatable {
     /// Months count from January of the first year and continue beyond 12.
     func midnight(month: Int, day: Int) -> Date {
         let date = Self.calendar.date(from: DateComponents(year: Self.year, month: month, day: day))
-        return (date ?? .distantPast) - offsetHours * 3_600
+        return (date ?? .distantPast) - offset
     }
 
     /// The local years that a window touches.
     func years(of window: Window) -> ClosedRange<Int> {
         let ends = [window.lowerBound, window.upperBound - 1].map {
-            Self.calendar.component(.year, from: $0 + offsetHours * 3_600)
+            Self.calendar.component(.year, from: $0 + offset)
         }
         return ends[0]...ends[1]
+    }
+
+    func energy(in window: Window, seed: UInt64) -> Int {
+        stride(from: window.lowerBound, to: window.upperBound, by: 3_600).reduce(0) {
+            $0 + energy(inHourFrom: $1, seed: seed)
+        }
     }
 
     /// The Wh generated in the hour from `start`, under the weather that `seed` brings.
@@ -63,7 +80,8 @@ struct Plant: Equatable {
         let hours = Int(start.timeIntervalSince1970 / 3_600 + offsetHours)
         let daylight = [2, 6, 12, 15, 15, 15, 15, 12, 6, 2]
         guard daylight.indices.contains(hours % 24 - 7) else { return 0 }
-        var weather = SmallRandom(seed: seed &* 1_000_003 &+ UInt64(hours / 24 * kilowatts))
+        let day = hours / 24 - Self.firstDay
+        var weather = SmallRandom(seed: seed &* 1_000_003 &+ UInt64(abs(day) * kilowatts))
         let perMille = 600 + Int(weather.below(800))
         return kilowatts * dailyYield * daylight[hours % 24 - 7] * perMille / 100_000
     }

@@ -103,7 +103,8 @@ struct Reading: Decodable, Equatable {
     let row: Int
 
     var id: ID { ID(entry: entry, row: row) }
-    var stated: Row { Row(device: device, window: start..<end, wattHours: wattHours) }
+    var window: Window { start..<end }
+    var stated: Row { Row(device: device, window: window, wattHours: wattHours) }
 }
 
 struct Lot: Decodable, Equatable {

@@ -1,3 +1,5 @@
+import Foundation
+
 /// A project page, as its owner means it.
 final class ProjectPage {
     let number: Int
@@ -33,6 +35,10 @@ final class Sale {
     var devices: [String] = []
     /// The Wh of each invoice.
     var invoices: [Int] = []
+    /// The time of each invoice for future energy.
+    var invoiceTimes: [Date] = []
+    /// The time at which it reached its stage.
+    var since = Date.distantFuture
 
     init(from page: ProjectPage, to buyer: String, kilowattHours: Int) {
         (self.page, self.buyer, self.kilowattHours) = (page, buyer, kilowattHours)
@@ -41,5 +47,16 @@ final class Sale {
 
     var seller: String { page.owner }
     var isInEscrow: Bool { stage == .unpaid || stage == .paid }
-    var invoicedCents: Int { invoices.reduce(0) { $0 + ($1 * price + 500_000) / 1_000_000 } }
+    var invoicedCents: Int { invoices.map(cents).reduce(0, +) }
+
+    /// The day on which the seller's promise to wait ends, or the request lapses.
+    var deadline: Date? {
+        switch stage {
+        case .requested, .accepting, .unpaid, .forward: since.startOfDay + 30 * .day
+        case .paid: since.startOfDay + 90 * .day
+        case .delivered, .cancelled: nil
+        }
+    }
+
+    func cents(for wattHours: Int) -> Int { (wattHours * price + 500_000) / 1_000_000 }
 }

@@ -18,9 +18,13 @@ final class Stage {
         let folder = root + "/story"
         try? files.removeItem(atPath: folder)
         try files.copyItem(atPath: try template(rules: story.rules), toPath: folder)
-        return try driver.withNode(in: folder) { port in
+        let vendor = try StandInVendor(in: folder)
+        driver.setClock(to: story.start)
+        return try driver.withMember(in: folder) { member in
             let world = try World(
-                driver: driver, folder: folder, port: port, seed: story.seed, rules: story.rules)
+                driver: driver, folder: folder, port: member.port, seed: story.seed,
+                rules: story.rules)
+            world.portal = member.portal.map { MemberPortal($0, vendor) }
             world.devices = Self.devices().filter { story.plants.contains($0.plant) }
             world.meters = world.devices.map { $0.meters[0].meter }
             world.seen = try world.observe()
@@ -84,10 +88,13 @@ final class Stage {
         }
     }
 
-    private func template(rules: Int) throws -> String {
+    /// The folder of a network with its accounts and plants, before any story.
+    func template(rules: Int) throws -> String {
         let folder = root + "/rules-\(rules)"
         guard !files.fileExists(atPath: folder) else { return folder }
         try files.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        driver.setClock(to: Story.winter - .day)
+        defer { driver.setClock(to: Date()) }
         try createNetwork(in: folder, rules: rules)
         try driver.withNode(in: folder) { port in
             let world = try World(driver: driver, folder: folder, port: port, seed: 0, rules: rules)

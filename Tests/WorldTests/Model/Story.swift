@@ -15,12 +15,19 @@ struct Story: Sendable {
     var rules = 8
     /// Whether the network changes to rules 8 midway.
     var switches = false
+    /// Whether it takes place during the winter of its readings, and not in hindsight. Only then
+    /// do vendors and loggers report the same days as files.
+    var isLive = false
     /// The actions to choose from.
     var actions = Action.allCases
     /// Takes the actions in their order instead, and tries each until it is accepted.
     var isTour = false
     /// Replaces the random choice of actions, to repeat a part of a story.
     var steps: [Step]?
+
+    /// The beginning of a live story, and of any other. Both are shortly before New Year.
+    static let winter = Plant.roof.midnight(month: 12, day: 23).startOfDay + World.morning
+    static let hindsight = Plant.roof.midnight(month: 24, day: 23).startOfDay + World.morning
 
     /// The actions of rules 8.
     private static let business: [Action] = [
@@ -30,7 +37,7 @@ struct Story: Sendable {
         .invoiceForward,
     ]
 
-    /// Two stories that have every action between them.
+    /// Three stories that have every action between them.
     static let tours = [
         Story(
             seed: 100,
@@ -52,7 +59,18 @@ struct Story: Sendable {
                 .submit, .trade, .tradeAmount, .giveBack, .redeem, .retire, .giveUp,
                 .registerDeemed, .handOver, .close, .register, .pay, .assignKit,
             ] + business, isTour: true),
+        Story(
+            seed: 111, isLive: true,
+            actions: [
+                .upload, .sendDelta, .replaceByUpload, .submitByToken, .replaceByToken,
+                .submitToPlatform, .transferByToken, .connectVendor, .connectLogger, .openSale,
+                .sellForward, .orderTransfer, .orderRedemption, .passDays, .invoiceForward,
+                .payIntoInbox, .passDeadline, .cancelLateSale, .endOrder, .disconnect, .disconnect,
+                .passMonth, .passDeadline, .submitByToken,
+            ], isTour: true),
     ]
+
+    var start: Date { isLive ? Self.winter : Self.hindsight }
 
     /// Few plants make actions meet more often.
     var plants: [Plant] {
@@ -64,6 +82,10 @@ struct Story: Sendable {
     }
 
     func play(in world: World) throws {
+        world.isLive = isLive
+        // A live story ends before the summer whose readings its recovery submits.
+        world.lastDay = start + (isLive ? 98 : 250) * .day
+        if !isLive { try world.renewAttestors() }
         if let steps {
             for step in steps { try perform(step, in: world) }
         } else if isTour {
@@ -74,7 +96,7 @@ struct Story: Sendable {
         world.dice = SmallRandom(seed: seed)
         // No proof shows energy that rules 6 allowed to be claimed twice.
         let hasReports = rules > 6 && !seed.isMultiple(of: 2)
-        if hasReports { try world.checkReports(redeeming: false) }
+        if hasReports, !isLive { try world.checkReports(redeeming: false) }
         try world.recover()
         if hasReports { try world.checkReports(redeeming: true) }
     }
@@ -82,7 +104,7 @@ struct Story: Sendable {
     private func tour(in world: World) throws {
         var dice = SmallRandom(seed: seed)
         for action in actions {
-            for _ in 0..<(Action.legitimate.contains(action) ? 40 : 1) {
+            for _ in 0..<(Action.forbidden.contains(action) ? 1 : 40) {
                 if try perform(Step(action: action, seed: dice.next()), in: world) { break }
             }
         }

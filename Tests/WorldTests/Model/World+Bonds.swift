@@ -6,7 +6,7 @@ extension World {
     private static let bondAmount = 1_000_000_000
 
     /// The bond that is certainly in force for a command that starts now.
-    var bond: Int { Date() >= bondStart ? Self.bondAmount : 0 }
+    var bond: Int { now >= bondStart ? Self.bondAmount : 0 }
 
     /// All attestors but the first auditor can afford the bond.
     func setBond() throws -> Bool {

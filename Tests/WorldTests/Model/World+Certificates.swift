@@ -81,7 +81,9 @@ extension World {
         guard let (span, owner) = holding(where: { attested.contains($0.range.series) }) else {
             return false
         }
-        return try run("market sell \(span) --price 0.085 --until \(day(30))", as: owner)
+        return try run("market sell \(span) --price 0.085 --until \(day(30))", as: owner) {
+            offerEnds[seen.logSize] = today + 30 * .day
+        }
     }
 
     func withdrawOffer() throws -> Bool {
@@ -101,6 +103,9 @@ extension World {
         return try run(line + " --at-most 9000", as: offer.seller == Cast.buyer ? "A7" : Cast.buyer)
         {
             require(!suspended.contains(offer.seller), .sanctions, "a suspended account sold")
+            require(
+                days(since: offerEnds[offer.entry, default: .distantPast]) <= 0, .sales,
+                "an offer was bought after its end")
             let entry: Entry = try get("/v1/entries/\(seen.logSize)")
             burnt += entry.events.compactMap(\.burnt).map(Self.millionths).reduce(0, +)
             try checkBalances()
@@ -142,7 +147,9 @@ extension World {
         let entry = seen.logSize
         return try run(
             "reservation ask --devices \(ids.joined(separator: ",")) \(terms)", as: Cast.buyer)
-            && run("reservation give \(entry)", as: Cast.owner)
+            && run("reservation give \(entry)", as: Cast.owner) {
+                reservationEnds[entry] = today + 30 * .day
+            }
     }
 
     func releaseDevice() throws -> Bool {

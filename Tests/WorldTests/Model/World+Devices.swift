@@ -9,7 +9,7 @@ extension World {
         let last = max(
             readings(of: device).last?.end ?? .distantPast, device.meters.last?.from ?? .distantPast
         )
-        return pick(device.plant.readingTimes.dropFirst().filter { $0 >= last }.prefix(2))
+        return pick(pastReadingTimes(of: device).dropFirst().filter { $0 >= last }.prefix(2))
     }
 
     private func newMeter(for device: Device, from time: Date) -> Meter {
@@ -29,7 +29,7 @@ extension World {
         let time = oneIn(3) ? nil : soon(device)
         let effective = time.map { "--effective \($0.ISO8601Format())" } ?? ""
         return try run("device close \(device.id) \(effective)", as: device.owner) {
-            device.closed = time ?? Date()
+            device.closed = time ?? now
         }
     }
 
@@ -43,7 +43,8 @@ extension World {
         return try run(
             "device sell \(device.id) --to \(buyer) \(effective) --yes", as: device.owner
         ) {
-            (device.closed, device.buyer) = (time ?? Date(), buyer)
+            device.closed = time ?? now
+            device.buyer = buyer
         }
     }
 
@@ -124,7 +125,7 @@ extension World {
         guard let device = pick(open.filter { !$0.isAttested && !readings(of: $0).isEmpty }) else {
             return false
         }
-        let time = Date()
+        let time = now
         let meter = newMeter(for: device, from: time)
         return try run("device hand-over \(device.id) --meter \(meter.serial)", as: device.owner) {
             install(meter, on: device, at: time)

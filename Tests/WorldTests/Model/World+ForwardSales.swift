@@ -23,7 +23,8 @@ extension World {
         }
         if oneIn(8) { _ = try suspendDevice() }
         return try run("sale accept \(sale.request)", as: sale.seller) {
-            (sale.stage, sale.devices) = (.forward, page.devices)
+            sale.stage = .forward
+            sale.devices = page.devices
             sales.append(sale)
         }
     }
@@ -47,10 +48,12 @@ extension World {
         let report = try decoder.decode(ForwardReport.self, from: shown.output)
         if let invoice = report.documents.first(where: { $0.number == number }) {
             sale.invoices.append(invoice.fields["line.0.wattHours"].flatMap { Int($0) } ?? 0)
+            sale.invoiceTimes.append(now)
         }
+        reservationEnds[report.reservation] = sale.deadline
         let reservation: Reservation = try get("/v1/reservations/\(report.reservation)")
         let series = reservation.projects.flatMap { project in
-            (Plant.year...Plant.year + 1).map { "\(project.dropFirst())-\($0)" }
+            (Plant.year...Plant.year + 2).map { "\(project.dropFirst())-\($0)" }
         }
         checkDeliveries(of: sale, in: series, hasNewInvoice: number != nil)
         return number != nil
@@ -66,9 +69,13 @@ extension World {
         require(
             usable <= sale.kilowattHours * 1_000, .sales,
             "a forward sale exceeds its order", "\(usable) Wh")
+        // A month is invoiced once it is over.
+        let month = today.dayText.prefix(7)
+        let past = Set(seen.readings.filter { ($0.end - 1).dayText.prefix(7) < month }.map(\.id))
+        let due = places.filter { past.contains($0.reading) }.reduce(0) { $0 + $1.wattHours.count }
         require(
-            invoiced >= usable, .sales, "delivered energy cannot be invoiced",
-            "\(invoiced) of \(usable) Wh")
+            invoiced >= due, .sales, "delivered energy cannot be invoiced",
+            "\(invoiced) of \(due) Wh")
         // The buyer also owes for D-RECs that it gave up, as long as their readings are valid.
         let delivered = remembered.filter { series.contains($0.series) }.map(\.touched).merged
         // Unfinished D-RECs do not show their energy: a series' last, and the end of a withdrawal.

@@ -19,10 +19,15 @@ enum Invariant: CaseIterable, Sendable {
     /// no unit of account is lost.
     case sanctions
     /// A buyer gets the promised energy of a page's plants once, D-RECs in escrow go nowhere else,
-    /// and earnings equal the energy that was sold.
+    /// deadlines hold, and earnings equal the energy that was sold.
     case sales
     /// Proofs hold and give the node's verdict, and totals equal the sum of their parts.
     case truth
+    /// Routines record each settled day of a source with its true energy, and move each order's
+    /// share once a month. They change nothing else.
+    case unattended
+    /// Sessions and tokens work until they expire, and no longer.
+    case access
 }
 
 /// The invariants that hold in every state. Those about one command are checked by its action.
@@ -37,6 +42,7 @@ extension World {
         guard try logSize() != before.logSize else { return before }
         seen = try observe()
         for reading in seen.readings { measured[reading.id] = reading.wattHours }
+        everRecorded.formUnion(seen.readings.map(\.stated))
         noteMisplaced()
         checkTime()
         checkBacking()
@@ -45,6 +51,7 @@ extension World {
         checkStability()
         checkSuspensions(since: before)
         try checkEscrows(since: before)
+        try checkReservations(since: before)
         if seen.lots != before.lots || seen.places != before.places
             || seen.verdicts != before.verdicts
         {

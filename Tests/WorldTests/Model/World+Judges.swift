@@ -103,6 +103,14 @@ extension World {
         return try run("reads review \(held.entry) --free", as: oneIn(2) ? held.account : "A8")
     }
 
+    /// An attestor's listing lasts a year, which has passed in hindsight.
+    func renewAttestors() throws {
+        for attestor in Cast.attestors where !banned.contains(attestor) {
+            _ = try sign("attestor allow \(attestor)", as: Cast.initiative)
+        }
+        try check(after: Outcome())
+    }
+
     // MARK: Sanctions
 
     func suspend() throws -> Bool {

@@ -8,6 +8,17 @@ extension World {
         var rows: [Row] = []
         /// The values of a file of counters.
         var counters: [Date: Int] = [:]
+
+        /// The lines of its file.
+        var table: [String] {
+            guard counters.isEmpty else {
+                let values = counters.sorted { $0.key < $1.key }
+                return ["device,timestamp,counter"]
+                    + values.map { "\(device.name),\($0.key.ISO8601Format()),\($0.value)" }
+            }
+            return ["device,start,end,wh"]
+                + rows.map { device.name + $0.description.dropFirst($0.device.count) }
+        }
     }
 
     enum Delivery { case once, repeated, interrupted }
@@ -29,8 +40,8 @@ extension World {
     /// Submits one month far above the truth, which should need a review.
     func exaggerate() throws -> Bool {
         guard let device = pick(devices.filter { $0.plant == .north }) else { return false }
-        let times = device.plant.readingTimes
-        let free = stride(from: 0, to: times.count - 1, by: 3).map { times[$0]..<times[$0 + 3] }
+        let times = pastReadingTimes(of: device)
+        let free = stride(from: 0, to: times.count - 3, by: 3).map { times[$0]..<times[$0 + 3] }
             .filter { month in !readings(of: device).contains { $0.stated.window.overlaps(month) } }
         guard let month = pick(free) else { return false }
         let row = Row(device: device.id, window: month, wattHours: truth(device, month) * 5)
@@ -94,7 +105,7 @@ extension World {
     }
 
     /// Prefers readings that differ from the truth.
-    private func pickWrong(_ readings: [Reading]) -> Reading? {
+    func pickWrong(_ readings: [Reading]) -> Reading? {
         let wrong = readings.filter { reading in
             device(reading.device).map { truth($0, reading.stated.window) } != reading.wattHours
         }
@@ -102,8 +113,8 @@ extension World {
     }
 
     /// The next few readings of a device; sometimes late, early or overlapping ones.
-    private func newSheet(for device: Device) -> Sheet? {
-        let times = device.plant.readingTimes
+    func newSheet(for device: Device) -> Sheet? {
+        let times = pastReadingTimes(of: device)
         let recorded = readings(of: device).map(\.stated.window)
         let free = times.indices.dropLast().filter { slot in
             !recorded.contains { $0.contains(times[slot]) }
@@ -149,7 +160,7 @@ extension World {
     }
 
     /// New values for a reading, and sometimes for the next one among `readings`.
-    private func correction(of reading: Reading, among readings: [Reading]) -> Sheet? {
+    func correction(of reading: Reading, among readings: [Reading]) -> Sheet? {
         guard let device = device(reading.device) else { return nil }
         let meter = device.meter(at: reading.start)
         let next = self.readings(of: device).first {
@@ -179,19 +190,13 @@ extension World {
     /// Imports a file, and checks that exactly its rows were recorded, once.
     @discardableResult
     func deliver(_ sheet: Sheet, _ options: String, _ delivery: Delivery) throws -> Bool {
-        let (name, owner) = (sheet.device.name, sheet.device.owner)
+        let owner = sheet.device.owner
         var line = "reads submit @reads.csv \(options)"
-        if sheet.counters.isEmpty {
-            let rows = sheet.rows.map { name + $0.description.dropFirst($0.device.count) }
-            try write("reads.csv", ["device,start,end,wh"] + rows)
-        } else {
-            let values = sheet.counters.sorted { $0.key < $1.key }
-            let rows = values.map { "\(name),\($0.key.ISO8601Format()),\($0.value)" }
-            try write("reads.csv", ["device,timestamp,counter"] + rows)
-            line += " --kind aggregate --unit Wh"
-        }
+        if !sheet.counters.isEmpty { line += " --kind aggregate --unit Wh" }
+        try write("reads.csv", sheet.table)
         let before = seen
-        let isOwed = options == "--replace" && sheet.rows.allSatisfy(canBeReplaced)
+        let isOwed =
+            options == "--replace" && sheet.rows.allSatisfy { canBeReplaced(by: $0, in: seen) }
         if delivery == .interrupted { try interrupt(line, as: owner) }
         let outcome = try sign(line, as: owner)
         try check(after: outcome)
@@ -199,17 +204,19 @@ extension World {
         require(
             outcome.isAccepted || !isOwed, .recovery,
             "a reading cannot be replaced although its D-RECs are with its owner")
-        if delivery == .repeated, outcome.isAccepted {
-            let once = try check(after: try sign(line, as: owner))
-            require(
-                once.readings == seen.readings && once.lots == seen.lots, .noHarm,
-                "a repeated import changed the ledger")
-        }
+        if delivery == .repeated, outcome.isAccepted { try checkRepetition(sign(line, as: owner)) }
         return before.readings != seen.readings
     }
 
+    func checkRepetition(_ outcome: Outcome) throws {
+        let once = try check(after: outcome)
+        require(
+            once.readings == seen.readings && once.lots == seen.lots, .noHarm,
+            "a repeated import changed the ledger")
+    }
+
     /// Whether a row lowers a minted reading whose D-RECs are unspent, its owner's and unnumbered.
-    func canBeReplaced(by row: Row) -> Bool {
+    func canBeReplaced(by row: Row, in seen: Observation) -> Bool {
         guard let old = seen.readings.first(where: row.overlaps(reading:)), !seen.isAttested(old),
             old.stated.window == row.window, (0..<old.wattHours).contains(row.wattHours),
             let owner = device(row.device)?.owner, !suspended.contains(owner),
@@ -220,7 +227,7 @@ extension World {
         return !lots.isEmpty && lots.allSatisfy { $0.owner == owner && $0.status == "active" }
     }
 
-    private func checkImport(of sheet: Sheet, since before: Observation, _ outcome: Outcome) {
+    func checkImport(of sheet: Sheet, since before: Observation, _ outcome: Outcome) {
         let (old, new) = (before.readings.map(\.stated), seen.readings.map(\.stated))
         let recorded = sheet.rows.filter(new.contains)
         let lost = old.filter { !new.contains($0) && !recorded.contains(where: $0.overlaps) }

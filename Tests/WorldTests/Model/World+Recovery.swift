@@ -8,6 +8,7 @@ extension World {
         while try endDelegation() {}
         for id in suspendedDevices { try reinstate(id) }
         try finishSales()
+        try leavePortal()
         try finishEvidence()
         require(
             seen.frozenWattHours <= correctedAway, .recovery,
@@ -16,10 +17,25 @@ extension World {
         try clearShortfalls()
         let replaceable = seen.readings.map {
             Row(device: $0.device, window: $0.stated.window, wattHours: $0.wattHours * 9 / 10)
-        }.filter { canBeReplaced(by: $0) && device($0.device)?.plant.hasCounter == false }
+        }.filter { canBeReplaced(by: $0, in: seen) && device($0.device)?.plant.hasCounter == false }
         if let row = pick(replaceable), let device = device(row.device) {
             try deliver(Sheet(device: device, rows: [row]), "--replace", .once)
         }
+    }
+
+    /// Ends all sources and orders, and lets the rest of the year pass without them.
+    private func leavePortal() throws {
+        guard let portal else { return }
+        for source in portal.sources {
+            require(try delete(source), .recovery, "a source cannot be deleted")
+        }
+        for order in portal.orders {
+            require(try end(order), .recovery, "an order cannot be ended")
+        }
+        guard isLive else { return }
+        driver.setClock(to: Story.hindsight)
+        try runRoutines()
+        try renewAttestors()
     }
 
     /// Attests and issues all evidence. Some may have to wait for other evidence.

@@ -32,7 +32,7 @@ extension World {
                     try run("claim redeem @\(owner) --yes", as: owner), .recovery,
                     "a plan cannot be redeemed")
             }
-            let redeemed = seen.holdings(of: owner, "redeemed")
+            let redeemed = seen.holdings(of: owner, "redeemed").subtracting(redeemedByOrders)
             guard !redeemed.isEmpty else { continue }
             _ = try execute("claim report @\(owner)", address)
             let output = try execute("verify @\(owner).zip --genesis @genesis.json --json").output

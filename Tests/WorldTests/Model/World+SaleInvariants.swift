@@ -69,7 +69,10 @@ extension World {
     }
 
     private func noteEscrow(_ ranges: [Span], of sale: Sale, since before: Observation) {
-        (sale.stage, sale.ranges, sale.shares) = (.unpaid, ranges.merged, before.shares(in: ranges))
+        sale.stage = .unpaid
+        sale.since = now
+        sale.ranges = ranges.merged
+        sale.shares = before.shares(in: ranges)
         require(!hasSuspendedParty(sale), .sanctions, "a suspended account entered a sale")
         require(
             sale.ranges.kilowattHours == sale.kilowattHours, .sales,
@@ -106,6 +109,12 @@ extension World {
         for seller in Set(sales.map(\.seller)).sorted() { try checkEarnings(of: seller) }
     }
 
+    /// Nobody pays for future energy, and each invoice gives 30 days.
+    private func overdueCents(of sale: Sale) -> [Int] {
+        zip(sale.invoices, sale.invoiceTimes).filter { days(since: $1) > 30 }
+            .map { wattHours, _ in sale.cents(for: wattHours) }
+    }
+
     private func checkEarnings(of seller: String) throws {
         let outcome = try sign("sale earnings --json", as: seller)
         let rows = try decoder.decode(Page<[String: String]>.self, from: outcome.output).items
@@ -118,7 +127,8 @@ extension World {
             let sold = sales.filter { $0.page === page && $0.stage != .cancelled }
             let real = [
                 sold.flatMap(\.invoices), sold.map(\.invoicedCents),
-                sold.filter { $0.stage == .delivered }.map(\.invoicedCents), [],
+                sold.filter { $0.stage == .delivered }.map(\.invoicedCents),
+                sold.flatMap(overdueCents),
             ].map { $0.reduce(0, +) }
             require(
                 stated == real, .sales, "earnings differ from the energy that was sold",

@@ -85,6 +85,7 @@ extension World {
             return false
         }
         sale.request = number
+        sale.since = now
         return true
     }
 
@@ -101,7 +102,10 @@ extension World {
         guard let offer = try send("sale counter \(sale.request) \(terms)", as: sale.seller),
             let request = try send("sale agree \(offer)", as: sale.buyer)
         else { return false }
-        (sale.request, sale.price, sale.kilowattHours) = (request, price, amount)
+        sale.request = request
+        sale.price = price
+        sale.kilowattHours = amount
+        sale.since = now
         return true
     }
 
@@ -109,16 +113,19 @@ extension World {
         guard let sale = try pendingSale() else { return false }
         let available = stock(of: sale.page, vintage: sale.vintage).kilowattHours
         let accept = "sale accept \(sale.request) "
+        let lateness = daysLate(sale)
         sale.stage = .accepting
         if delivery == .interrupted { try interrupt(accept + invoiceOptions, as: sale.seller) }
         try run(accept + invoiceOptions, as: sale.seller)
         guard sale.isInEscrow else {
             require(
-                sale.kilowattHours > available || hasSuspendedParty(sale), .recovery,
+                sale.kilowattHours > available || hasSuspendedParty(sale) || lateness >= 0,
+                .recovery,
                 "a request cannot be accepted although its page has the energy")
             sales.removeAll { $0 === sale }
             return false
         }
+        require(lateness <= 0, .sales, "a request was accepted after it had lapsed")
         if delivery == .repeated { try run(accept + invoiceOptions, as: sale.seller) }
         // The seller does not know whether the invoice was sent. The buyer must get exactly one.
         if delivery != .once {
@@ -155,13 +162,28 @@ extension World {
         return isAccepted
     }
 
-    /// An account takes a step at another's expense, or settles a closed sale again. No deadline
-    /// passes during a story.
+    /// The seller takes its D-RECs back once the deadline has passed, and not before.
+    func cancelLateSale() throws -> Bool {
+        guard let sale = pick(sales.filter(\.isInEscrow)) else { return false }
+        let lateness = daysLate(sale)
+        let isAccepted = try settle(sale, .cancel, as: sale.seller)
+        require(!isAccepted || lateness >= 0, .sales, "a seller cancelled before the deadline")
+        require(
+            isAccepted || lateness <= 0 || hasSuspendedParty(sale), .recovery,
+            "a seller cannot cancel after the deadline")
+        return isAccepted
+    }
+
+    /// Negative before the day of the deadline. On that day, its hour decides.
+    private func daysLate(_ sale: Sale) -> Int { days(since: sale.deadline ?? now) }
+
+    /// An account takes a step at another's expense, or settles a closed sale again.
     func settleDishonestly() throws -> Bool {
         guard let sale = pick(sales.filter { !$0.ranges.isEmpty }) else { return false }
         let attempts: [(Settlement, String)] =
             sale.isInEscrow
-            ? [(.deliver, sale.buyer), (.cancel, sale.seller), (.paid, sale.seller)]
+            ? [(.deliver, sale.buyer), (.paid, sale.seller)]
+                + (daysLate(sale) < 0 ? [(.cancel, sale.seller)] : [])
                 + Settlement.allCases.map { ($0, Cast.registrar) }
             : [(.deliver, sale.seller), (.cancel, sale.buyer), (.paid, sale.buyer)]
                 + [(.deliver, Cast.initiative), (.cancel, Cast.initiative)]
@@ -175,6 +197,7 @@ extension World {
         let before = seen
         let isAccepted = try run("sale \(step) \(sale.request)", as: account) {
             sale.stage = step == .paid ? .paid : step == .deliver ? .delivered : .cancelled
+            sale.since = now
         }
         if isAccepted, step != .paid { checkSettlement(of: sale, since: before) }
         return isAccepted

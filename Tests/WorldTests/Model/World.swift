@@ -47,6 +47,12 @@ final class World {
     /// Seeded again for each step, so that a step does the same when others are left out.
     var dice = SmallRandom(seed: 0)
     var rules: Int
+    /// Nil if the driver has no clock of its own.
+    var portal: MemberPortal?
+    /// Whether the plants still generate the energy of the story.
+    var isLive = false
+    /// Time does not pass beyond this.
+    var lastDay = Date.distantPast
 
     var devices: [Device] = []
     var meters: [Meter] = []
@@ -66,6 +72,10 @@ final class World {
     /// them back. They are remembered because frozen D-RECs do not show their readings.
     var misplaced: [Reading.ID: Int] = [:]
     var burnt = 0
+    /// The last day of each offer and each reservation, by entry.
+    var offerEnds: [Int: Date] = [:]
+    var reservationEnds: [Int: Date] = [:]
+    var redeemedByOrders: [Span] = []
     /// The days paid for at each payment.
     var payments: [Date: Int] = [:]
     var bondStart = Date.distantFuture
@@ -77,12 +87,16 @@ final class World {
     var remembered: Set<Observation.Place> = []
     /// The energy of every reading that was ever recorded.
     var measured: [Reading.ID: Int] = [:]
+    var everRecorded: Set<Row> = []
     var lastOutcome = Outcome()
     var report = Report()
 
     init(driver: any Driver, folder: String, port: Int, seed: UInt64, rules: Int) throws {
-        (self.driver, self.folder, self.port) = (driver, folder, port)
-        (self.seed, self.rules) = (seed, rules)
+        self.driver = driver
+        self.folder = folder
+        self.port = port
+        self.seed = seed
+        self.rules = rules
         switchEntry = rules < 7 ? .max : 0
         connection = try Connection(port: port)
         decoder.dateDecodingStrategy = .iso8601
@@ -176,7 +190,4 @@ final class World {
     func readings(of device: Device) -> [Reading] {
         seen.readings.filter { $0.device == device.id }
     }
-
-    /// A date that is some days from today.
-    func day(_ days: Double) -> Substring { (Date() + days * 86_400).ISO8601Format().prefix(10) }
 }

@@ -1,0 +1,68 @@
+import Foundation
+
+/// The member's portal, and everything that users have set up in it.
+final class MemberPortal {
+    struct Session {
+        let browser: Browser
+        var lastUse: Date
+    }
+
+    struct Token {
+        let secret: String
+        let created: Date
+    }
+
+    let port: Int
+    let runRoutines: () throws -> Void
+    let vendor: StandInVendor
+    /// By account.
+    var sessions: [String: Session] = [:]
+    /// By account.
+    var tokens: [String: Token] = [:]
+    var sources: [Source] = []
+    var orders: [Order] = []
+
+    init(_ portal: RunningMember.Portal, _ vendor: StandInVendor) {
+        port = portal.port
+        runRoutines = portal.runRoutines
+        self.vendor = vendor
+    }
+}
+
+/// A vendor's site or an inbox that feeds one device.
+final class Source {
+    enum Kind { case vendor, counters, payments }
+
+    let kind: Kind
+    let device: Device
+    /// The plant that it measures.
+    var plant: Plant
+    /// The URL of its page.
+    let path: String
+    /// Empty for a vendor.
+    let secret: String
+    /// The local midnight from which its days have yet to be found on the ledger.
+    var dueFrom = Date.distantFuture
+    /// The hour of its logger's next sample.
+    var nextSample = Date.distantFuture
+    /// The payments that it was sent, and that nobody had a reason to refuse since.
+    var payments: [Date: Int] = [:]
+
+    init(_ kind: Kind, for device: Device, path: String, secret: String) {
+        self.kind = kind
+        self.device = device
+        plant = device.plant
+        self.path = path
+        self.secret = secret
+    }
+}
+
+/// A standing order for a share of an account's D-RECs.
+struct Order {
+    let account: String
+    /// Nil if it redeems.
+    let recipient: String?
+    let percent: Int
+    /// Identifies it on the page of orders.
+    let key: String
+}
