@@ -194,7 +194,3 @@ class Source:
         self.confirm()
         self.wait()
         return self
-
-    def unlink(self, site):
-        page = self.portal.person.ask("GET", f"{self.path}?q={site.name.replace(' ', '+')}")[2]
-        self.do("unlink", site=dict(fields(page))["site"])

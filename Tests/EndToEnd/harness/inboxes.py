@@ -9,7 +9,7 @@ import zoneinfo
 
 import influxdb
 
-from harness.connected_portal import DAY, Source
+from harness.connected_portal import Source
 from harness.page_text import words
 from harness.portal_client import Client
 
@@ -40,10 +40,6 @@ def payment(number, device, day, **changed):
         "purpose": "Paygo Payment",
         **changed,
     }
-
-
-def paid(day, days):
-    return f"{day}T10:00:00Z", f"{day + days * DAY}T10:00:00Z"
 
 
 class Inbox(Source):

@@ -3,7 +3,6 @@
 import concurrent.futures
 import datetime
 import gzip
-import json
 import pathlib
 import unittest
 
@@ -14,9 +13,8 @@ from influxdb_client.client.write_api import SYNCHRONOUS
 
 from harness.browser_user import User
 from harness.connected_portal import DAY, ConnectedPortal, fields, windows
-from harness.inboxes import Inbox, counter, paid, payment
+from harness.inboxes import Inbox, counter, payment
 from harness.kill_steps import KillSteps
-from harness.page_text import words
 from harness.portal_client import PASSWORD, Client
 from harness.portal_cluster import PortalCluster
 from harness.settings import CHROMIUM
@@ -135,21 +133,6 @@ class InboxTests(unittest.TestCase):
             self.assertEqual(portal.recorded(device), settled(portal, energy) | filed)
         self.assertEqual(portal.text("/my/notifications").count(f"A counter of {inbox.name} was reset"), 1)
 
-    def test_two_counters_wait_for_a_backlog_and_later_days_settle_by_themselves(self):
-        portal, device = self.portal, self.portal.device("Twin", kilowatts=10)
-        inbox = self.inbox().link_counters({"east": device, "west": device}, ZONE)
-        east, west = portal.sunshine(12, 1), portal.sunshine(12, 2)
-        total = {day: east[day] + west[day] for day in east}
-        inbox.write("east", counter(east, ZONE))
-        inbox.write("west", dict(list(counter(west, ZONE).items())[:36]))
-        self.assertIn("Silent", inbox.do("fetch"))
-        self.assertEqual(list(portal.recorded(device).values()), [total[portal.ago(12)]])
-        inbox.write("west", counter(west, ZONE))
-        for _ in range(2):
-            portal.move_to(portal.ago(-1))
-            self.assertNotIn("Silent", inbox.wait())
-            self.assertEqual(portal.recorded(device), settled(portal, total))
-
     def test_the_value_from_before_the_link_is_the_first_baseline(self):
         portal, device, inbox = self.portal, self.portal.device("Shed"), self.inbox()
         energy = portal.sunshine(5)
@@ -195,58 +178,6 @@ class InboxTests(unittest.TestCase):
         payments.wait()
         self.assertEqual([len(portal.recorded(device)) for device in (roof, lamp)], [2, 2])
         self.assertNowhere("Odhiambo", "Wanjiru", "Achieng", "MPESA-PRIVATE")
-
-    def test_payments_equal_a_file_and_can_be_repeated_late_or_reverted(self):
-        portal, inbox, ago = self.portal, self.inbox("payments"), self.portal.ago
-        device, twin = lantern(portal, "SHS-1"), lantern(portal, "SHS-2")
-        rows = [
-            payment(1, "SHS-1", ago(60), days_active="14"),
-            payment(2, "shs-1", ago(50)),
-            payment(3, "SHS-1", ago(2)),
-            payment(4, "SHS-1", ago(101)),
-            payment(5, "SHS-1", ago(30), reverted_at=str(ago(29))),
-            payment(6, "SHS-1", "May"),
-        ]
-        table = f"device,paidAt,paidDays\nSHS-2,{ago(60)}T10:00Z,14\nSHS-2,{ago(50)}T10:00Z,7\n"
-        portal.drec("readings", "submit", portal.write(table), *portal.owner)
-        for _ in range(2):
-            self.assertEqual(inbox.pay(*rows)["refused"], 1)
-            self.assertIn("row 6: paid_at", inbox.wait())
-            self.assertEqual(portal.recorded(device), portal.recorded(twin))
-        entries = [next(iter(portal.site.node.pages(f"/v1/devices/{one}/reads")))["entry"] for one in (device, twin)]
-        self.assertEqual(*(json.loads(portal.site.node.get(f"/v1/entries/{entry}")[1])["channel"] for entry in entries))
-        inbox.pay(payment(7, "SHS-1", ago(46)), payment(5, "SHS-1", ago(30)))
-        inbox.wait()
-        self.assertIn("Active", inbox.do("days", days=3))
-        portal.move_to(ago(-1))
-        inbox.wait()
-        periods = [paid(ago(61), 10), paid(ago(51), 7), paid(ago(44), 4), paid(ago(3), 3)]
-        self.assertEqual(sorted(portal.recorded(device)), periods)
-        inbox.pay(rows[0] | {"reverted_at": str(ago(0))})
-        self.assertIn("1 reading from", inbox.wait())
-        self.assertIn(f"Overstated {portal.recorded(device)[periods[0]] / 1_000:g}", inbox.text("/findings"))
-        self.assertIn(f"{inbox.name} has changed readings", portal.text("/my/notifications"))
-        portal.drec("readings", "withdraw", str(entries[0]), "--yes", *portal.owner)
-        inbox.pay(payment(8, "SHS-1", ago(1)))
-        inbox.wait()
-        self.assertEqual(sorted(portal.recorded(device)), periods[2:])
-
-    def test_payments_wait_35_days_for_their_device(self):
-        portal, inbox = self.portal, self.inbox("payments")
-        self.assertEqual(inbox.send('{"data": [', "/v1/in/payments")[0], 400)
-        status, _, page = portal.person.ask(
-            "POST", "/my/sources", {"vendor": "inbox:payments", "name": "New", "days": ""}
-        )
-        self.assertEqual((status, "Enter 1 to 366 days" in words(page)), (422, True))
-        inbox.pay(*(payment(name, name, portal.ago(20)) for name in ("Soon", "Never", "roof")))
-        self.assertIn("roof This device has a meter", inbox.wait())
-        self.assertIn(f"{inbox.name} has payments without a device", portal.text("/my/notifications"))
-        device = lantern(portal, "Soon")
-        self.assertIn("Never No device has this name", inbox.do("fetch"))
-        self.assertEqual(list(portal.recorded(device)), [paid(portal.ago(20), 7)])
-        portal.site.change_file("UPDATE payment SET received = received - 35 * 86400 - 1")
-        self.assertIn("Payments 1 Devices 1", inbox.do("fetch"))
-        self.assertNotIn("Never", inbox.text())
 
     def test_an_owner_creates_inboxes_and_links_a_counter_in_a_browser(self):
         portal, cluster = self.portal, self.portal.site

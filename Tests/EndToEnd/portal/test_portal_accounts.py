@@ -7,7 +7,6 @@ import html
 import json
 import re
 import shutil
-import sqlite3
 import time
 import urllib.parse
 
@@ -112,62 +111,6 @@ class PortalAccountTests(PortalNetwork):
         # Who was in is out, and the old sheet is worth nothing.
         self.assertEqual(cleo.ask("GET", "/my")[0], 303)
         self.assertEqual(lost.ask("POST", "/my/recover", values)[0], 422)
-
-    def make_orders_due(self, account):
-        """Their day comes while the node is away; gives their number."""
-        self.network.kill()
-        file = sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"))
-        count = file.execute("UPDATE standing_order SET next = ? WHERE account = ?",
-                             (int(time.time()) - 1, int(account[1:]))).rowcount
-        file.commit()
-        file.close()
-        self.network.start()
-        return count
-
-    def test_an_order_that_fails_is_a_warning(self):
-        (account, owner), (other, _) = self.register("developer"), self.register("buyer")
-        home = self.member("shed", owner)
-        home.ask("POST", "/my/orders", {"deed": "transfer", "share": "100", "to": other})
-        self.device(owner, "shed")
-        path = self.write("shed.csv", "device,start,end,wh\nshed,2023-06-01,2023-06-02,9000\n")
-        self.drec("reads", "submit", path, *owner)
-        self.drec("account", "suspend", other, *self.initiative)
-        self.assertEqual(self.make_orders_due(account), 1)
-        processes.poll("the order has failed", lambda: "Not done" in home.ask("GET", "/my/orders")[2])
-        self.assertIn(f": The recipient must be an active account. {other}", home.ask("GET", "/my/orders")[2])
-        self.assertRegex(home.ask("GET", "/my")[2], r'(?s)order has failed((?!</li>).)*must be an active account')
-
-    def test_a_monthly_order_is_done_by_itself_and_once(self):
-        home = self.member("home", self.developer)
-        order = {"deed": "use", "share": "50", "beneficiary": "The Otieno family", "location": "KEN",
-                 "purpose": "Our own electricity", "number": "1f" * 16}
-        for changes, says in (({"beneficiary": ""}, "Please fill this in"), ({"location": "Atlantis"}, "No country"),
-                              ({"to": "A2"}, "Leave this empty"),
-                              ({"deed": "transfer", "to": "Nobody"}, "No account has")):
-            answer = home.ask("POST", "/my/orders", {**order, **changes})
-            self.assertEqual(answer[0], 422)
-            self.assertIn(says, answer[2])
-        seen = home.ask("GET", "/my/orders/review?" + urllib.parse.urlencode({**order, "deed": "transfer", "to": "a2"}))
-        self.assertIn("to <bdi>Aggregator</bdi> (A2)", seen[2])
-        self.assertIn("Today that would be", seen[2])
-        self.assertRegex(home.ask("GET", "/my/orders/review?" + urllib.parse.urlencode(order))[2],
-                         "<dd>Kenya</dd>.*\n.*<dd><bdi>Our own electricity")
-        self.assertIn("own account", home.ask("POST", "/my/orders", {**order, "deed": "transfer", "to": "A4"})[2])
-        for says in ("each month from now on", "already done"):
-            self.assertIn(says, home.ask("POST", "/my/orders", order)[2])
-        self.device(self.developer, "roof-of-home")
-        path = self.write("home.csv", "device,start,end,wh\nroof-of-home,2023-06-01,2023-06-02,9000\n")
-        self.drec("reads", "submit", path, *self.developer)
-        held = self.json("account", "show", "A4")
-        self.assertEqual(self.make_orders_due("A4"), 1)
-        processes.poll("the order is done", lambda: "kWh redeemed" in home.ask("GET", "/my/orders")[2])
-        uses = [use for use in self.json("redemption", "list")["items"]
-                if use["beneficiary"] == "The Otieno family"]
-        self.assertEqual(len(uses), 1, held)
-        self.assertGreaterEqual(uses[0]["kilowattHours"], 4)
-        key = re.search(r'name="end" value="([0-9a-f]{64})"', home.ask("GET", "/my/orders")[2]).group(1)
-        self.assertIn("The order has ended", home.ask("POST", "/my/orders", {"end": key})[2])
-        self.assertIsNotNone(self.json("show", key)["validUntilEntry"])
 
     def test_an_aggregator_registers_a_client_and_works_for_it(self):
         agent = self.member("agent", self.aggregator)

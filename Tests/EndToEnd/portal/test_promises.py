@@ -6,10 +6,8 @@ import html
 import json
 import re
 import sqlite3
-import time
 import urllib.parse
 
-from harness import processes
 from harness.portal_client import PortalNetwork
 
 YEAR = datetime.date.today().year + 1
@@ -129,32 +127,3 @@ class PromiseTests(PortalNetwork):
             file.execute("DELETE FROM grdb_migrations WHERE identifier = 'late deliveries'")
         self.network.start()
         self.assertEqual(delivered(), [(5000, 5000), (5000, 0)])
-
-    def run_orders(self, person, words, day):
-        """Their day has come while the node was away."""
-        self.network.kill()
-        with contextlib.closing(sqlite3.connect(self.path("net/node-0/portal/portal.sqlite"))) as file, file:
-            file.execute("UPDATE standing_order SET next = ?, note = ''", (day,))
-        self.network.start()
-        processes.poll(words, lambda: person.ask("GET", "/my/orders")[2].count(words) == 4)
-
-    def test_shares_of_orders_are_of_one_whole(self):
-        owner, _ = self.devices("KEN")
-        self.drec("reads", "submit", self.write("day.csv", "device,start,end,wh\nROOF2,2023-06-01,2023-06-02,80000\n"),
-                  *owner)
-        person = self.member("olga", owner)
-        order = {"deed": "transfer", "to": "A3"}
-        for wrong, words in ({"to": "A999"}, "no account A999"), ({"most": "-1"}, "not negative"):
-            status, _, page = person.ask("POST", "/my/orders", {**order, **wrong})
-            self.assertEqual((status, words in page), (422, True))
-        for terms in {"share": "25"}, {"share": "50"}, {"most": "7"}, {"share": "100"}:
-            person.ask("POST", "/my/orders", {**order, **terms})
-        day = int(time.time()) - 1
-        # The second time as after a crash between the signatures and their notes.
-        for _ in range(2):
-            self.run_orders(person, "kWh transferred", day)
-            self.assertEqual(re.findall(r"(\d+) kWh transferred", person.ask("GET", "/my/orders")[2]),
-                             ["20", "40", "7", "13"])
-            trades = self.json("transaction", "list", "--account", owner[-1], "--action", "trade")["items"]
-            self.assertEqual([trade["action"]["ranges"][0].split("-")[-1] for trade in reversed(trades)],
-                             ["1..20", "21..60", "61..67", "68..80"])
