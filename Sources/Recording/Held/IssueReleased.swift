@@ -23,6 +23,8 @@ package struct IssueReleased: Routine {
             let held = try await context.store.heldReads(entry)
         else { return }
         if review.awaitsIssue, let key = context.keys.open(held.seed, at: HeldReads.place(entry)) {
+            // A source's new key may not be final yet.
+            guard try await context.client.find(.key(key.publicKey)) != nil else { return }
             do {
                 _ = try await signing.run(key.publicKey) {
                     try await ReadReview(entry, context.client)

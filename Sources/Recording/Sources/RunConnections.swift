@@ -11,7 +11,8 @@ package struct RunConnections: Routine {
 
     /// Most runs wait for a vendor, so many may be in progress.
     let schedule: Schedule = Schedule(
-        "connection", every: .milliseconds(250), atOnce: 1_024, timeLimit: .seconds(3_600))
+        "connection", every: .milliseconds(250), atOnce: 1_024, timeLimit: .seconds(3_600),
+        pauses: Duration.seconds(1)...Duration.seconds(120))
     let service: ConnectionService
     /// By the connector's name.
     let vendorTurns: TurnQueue<String> = TurnQueue(width: 4)
