@@ -114,7 +114,7 @@ enum NodeRunner {
     ) -> ServiceGroupConfiguration {
         ServiceGroupConfiguration(
             services: services.map {
-                // The default name describes the whole service by reflection, which slows the start.
+                // The default name describes the service by reflection, which slows the start.
                 .init(
                     service: $0, failureTerminationBehavior: .gracefullyShutdownGroup,
                     serviceName: "\(type(of: $0))")
