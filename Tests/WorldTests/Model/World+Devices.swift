@@ -95,7 +95,7 @@ extension World {
         guard rules >= 7, !devices.contains(where: { $0.plant == .barn }) else { return false }
         let meter = Meter("SN-DEEMED", at: .barn, from: Plant.barn.midnight(month: 10, day: 1))
         let device = try nextDevice(Cast.newOwner, .barn, meter)
-        device.certifiedElsewhereUntil = Plant.barn.midnight(month: 12, day: 31)
+        device.certifiedElsewhereUntil = Plant.barn.midnight(month: 13, day: 1).startOfDay
         let line =
             "\(device.registration) --deemed-through \(Plant.year) --deemed-certificates STC-1"
         return try run(line, as: device.owner) { devices.append(device) }
