@@ -1,6 +1,6 @@
 import Foundation
 
-/// An HTTP server on a free port of 127.0.0.1, which answers one request at a time on its own thread.
+/// An HTTP server on a free loopback port. Its own thread answers one request at a time.
 final class LoopbackServer: Sendable {
     let port: Int
     private let listener: Int32

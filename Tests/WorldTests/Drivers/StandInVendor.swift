@@ -5,8 +5,8 @@ import Synchronization
 ///
 /// Create it before the member starts, since a portal reads its connectors only once.
 final class StandInVendor: Sendable {
-    /// Returns the Wh of a local day, or nil if the vendor has none. The day is given as midnight in
-    /// UTC of the same date.
+    /// Returns the Wh of a local day, or nil if the vendor has none. The day is given as midnight
+    /// in UTC of the same date.
     typealias Energy = @Sendable (_ day: Date) -> Int?
 
     /// The fields of the form that connects it, under *Sources*.
