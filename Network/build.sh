@@ -17,10 +17,8 @@ build() {
         # compiler writes only if it is given threads.
         flags+=(-Xswiftc -whole-module-optimization -Xswiftc -disable-batch-mode
             -Xswiftc -no-emit-module-separately-wmo -Xswiftc -num-threads -Xswiftc 2)
-        # The compiler's checks of its own intermediate code remain in optimised builds. Editors make their
-        # own index.
-        flags+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
-            --disable-index-store)
+        # The compiler's checks of its own intermediate code remain in optimised builds.
+        flags+=(-Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none)
         # Each of BoringSSL's 280 files would spend half its time on the same C++ headers. As a module they
         # are parsed once.
         flags+=(-Xcxx -fmodules -Xcxx -fno-implicit-module-maps -Xcxx "-fmodules-cache-path=$root/.build/cxx-modules"
