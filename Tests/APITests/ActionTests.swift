@@ -64,18 +64,28 @@ import Wire
             try await TestClient.withClient(
                 host: "127.0.0.1", port: port, configuration: settings
             ) { client in
-                let first = try await client.get("/v1/accounts")
+                // The client's own methods send no Host, which the server requires.
+                func send(
+                    _ method: HTTPRequest.Method, _ path: String, _ headers: HTTPFields = [:],
+                    body: ByteBuffer? = nil
+                ) async throws -> TestClient.Response {
+                    try await client.execute(
+                        TestClient.Request(
+                            path, method: method, authority: "localhost", headers: headers,
+                            body: body))
+                }
+                let first = try await send(.get, "/v1/accounts")
                 #expect(first.status == .ok)
                 let tag = try #require(first.headers[.eTag])
-                let unchanged = try await client.get("/v1/accounts", headers: [.ifNoneMatch: tag])
+                let unchanged = try await send(.get, "/v1/accounts", [.ifNoneMatch: tag])
                 #expect(unchanged.status == .notModified)
                 #expect(unchanged.headers[.contentLength] == nil)
-                let head = try await client.head("/v1/accounts")
+                let head = try await send(.head, "/v1/accounts")
                 #expect(head.status == .ok)
                 #expect(head.headers[.eTag] == tag)
-                #expect(head.body?.readableBytes ?? 0 == 0)
-                let stored = try await client.put(
-                    "/v1/profiles", headers: [.contentType: "application/json"],
+                #expect(head.body == nil || head.body?.readableBytes == 0)
+                let stored = try await send(
+                    .put, "/v1/profiles", [.contentType: "application/json"],
                     body: ByteBuffer(string: "{}"))
                 #expect(stored.status == .noContent)
             }
