@@ -531,15 +531,42 @@ let package = Package(
                 "Primitives", "Wire",
             ],
             swiftSettings: house),
+        // Has no tests, but needs `@testable`. Each target of pages has its own tests, so that an
+        // edit to a page recompiles few of them.
+        .testTarget(
+            name: "PortalSamples",
+            dependencies: [
+                "Client", "FormData", "Ledger", "Localization", "Markup", "PageText", "PortalKit",
+                "Primitives", "Wire",
+            ], swiftSettings: house),
         .testTarget(
             name: "PortalTests",
             dependencies: [
-                "AccountPages", "Catalogue", "Client", "Connectors", "Custody", "Endpoints",
-                "FleetPages", "FormData", "Intake", "Ledger", "Localization", "Markup", "Mutations",
-                "PageText", "Portal", "PortalKit", "Primitives", "Recording", "Routines",
-                "TradePages", "Wire", "Workflows", grdb, httpTypes, protobuf,
-            ],
-            swiftSettings: house),
+                "Catalogue", "Client", "Connectors", "Custody", "Endpoints", "FormData", "Intake",
+                "Ledger", "Localization", "Mutations", "PortalSamples", "Primitives", "Recording",
+                "Routines", "Wire", "Workflows", grdb, logging,
+            ], swiftSettings: house),
+        .testTarget(
+            name: "FleetPagesTests",
+            dependencies: [
+                "Catalogue", "Client", "Custody", "FleetPages", "FormData", "Intake", "Ledger",
+                "Localization", "Markup", "Portal", "PortalKit", "PortalSamples", "Primitives",
+                "Recording", "Routines", "Wire", grdb,
+            ], swiftSettings: house),
+        .testTarget(
+            name: "TradePagesTests",
+            dependencies: [
+                "Catalogue", "Client", "Custody", "FormData", "Ledger", "Localization", "Markup",
+                "PortalKit", "PortalSamples", "Primitives", "Routines", "TradePages", "Wire",
+                "Workflows", protobuf,
+            ], swiftSettings: house),
+        .testTarget(
+            name: "AccountPagesTests",
+            dependencies: [
+                "AccountPages", "Catalogue", "Client", "Custody", "FormData",
+                "Ledger", "Localization", "Markup", "PortalKit", "PortalSamples", "Primitives",
+                "Wire", "Workflows", httpTypes,
+            ], swiftSettings: house),
         .testTarget(
             name: "CommandsTests",
             dependencies: [

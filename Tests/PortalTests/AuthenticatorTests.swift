@@ -8,6 +8,7 @@ import Testing
 import Wire
 
 @testable import Custody
+@testable import PortalSamples
 
 @Suite("Sessions and key holders")
 final class AuthenticatorTests {

@@ -4,6 +4,7 @@ import Localization
 import Primitives
 import Testing
 
+@testable import PortalSamples
 @testable import Routines
 
 @Suite("Mail")

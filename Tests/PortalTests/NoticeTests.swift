@@ -9,6 +9,7 @@ import Synchronization
 import Testing
 
 @testable import Custody
+@testable import PortalSamples
 @testable import Routines
 
 private final class SwitchedLedger: HostLedger {

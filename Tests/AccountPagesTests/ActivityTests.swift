@@ -10,6 +10,7 @@ import Wire
 @testable import Custody
 @testable import FormData
 @testable import PortalKit
+@testable import PortalSamples
 
 @Suite("Activity")
 struct ActivityTests {

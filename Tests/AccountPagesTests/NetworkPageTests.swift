@@ -10,6 +10,7 @@ import Workflows
 @testable import Client
 @testable import FormData
 @testable import PortalKit
+@testable import PortalSamples
 
 @Suite("The initiative's page")
 struct NetworkPageTests {

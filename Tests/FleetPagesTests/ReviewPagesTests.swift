@@ -8,6 +8,7 @@ import Wire
 @testable import Client
 @testable import FleetPages
 @testable import PortalKit
+@testable import PortalSamples
 
 @Suite("Reviews")
 struct ReviewPagesTests {

@@ -7,6 +7,7 @@ import Testing
 import Workflows
 
 @testable import FormData
+@testable import PortalSamples
 @testable import Routines
 @testable import TradePages
 

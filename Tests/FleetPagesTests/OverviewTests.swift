@@ -6,6 +6,7 @@ import Wire
 
 @testable import FleetPages
 @testable import Portal
+@testable import PortalSamples
 @testable import Recording
 
 @Suite("The overview")

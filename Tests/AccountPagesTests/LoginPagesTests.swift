@@ -10,9 +10,9 @@ import Wire
 
 @testable import AccountPages
 @testable import Custody
-@testable import FleetPages
 @testable import FormData
 @testable import PortalKit
+@testable import PortalSamples
 
 @Suite("Login, applications, recovery, settings and help")
 struct LoginPagesTests {
@@ -146,12 +146,6 @@ struct LoginPagesTests {
         ]
         for (error, text) in failures {
             try expectPage(has: [text]) { try Sample.page(#require(PortalAnswer(error))) }
-        }
-    }
-
-    @Test func `erasure says which data goes and which stays`() throws {
-        try expectPage(has: ["position of D5 are erased", "certificates stay"]) {
-            try Sample.page(DeviceErasureView(device: DeviceID(5)).question(FormValues()))
         }
     }
 }

@@ -8,6 +8,7 @@ import Testing
 import Workflows
 
 @testable import FormData
+@testable import PortalSamples
 
 /// A node with fixed records. It filters and pages its lists, and counts its requests.
 final class TradingNode: NodeTransport {

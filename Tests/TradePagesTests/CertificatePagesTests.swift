@@ -10,6 +10,7 @@ import Workflows
 
 @testable import FormData
 @testable import PortalKit
+@testable import PortalSamples
 @testable import TradePages
 
 @Suite struct CertificatePagesTests {

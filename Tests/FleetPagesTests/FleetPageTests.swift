@@ -10,6 +10,8 @@ import Wire
 @testable import FleetPages
 @testable import FormData
 @testable import Portal
+@testable import PortalKit
+@testable import PortalSamples
 @testable import Recording
 
 @Suite("The pages of clients, devices and search")
@@ -122,5 +124,11 @@ struct FleetPageTests {
             #expect(SearchView(model: model).page.text.contains(count))
         }
         expectTranslated { SearchView(model: model).page }
+    }
+
+    @Test func `erasure says which data goes and which stays`() throws {
+        try expectPage(has: ["position of D5 are erased", "certificates stay"]) {
+            try AccessSamples.page(DeviceErasureView(device: DeviceID(5)).question(FormValues()))
+        }
     }
 }

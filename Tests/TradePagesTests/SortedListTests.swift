@@ -4,6 +4,7 @@ import Primitives
 import Testing
 
 @testable import PortalKit
+@testable import PortalSamples
 @testable import TradePages
 
 @Suite struct SortedListTests {

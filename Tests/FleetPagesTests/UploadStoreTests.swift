@@ -8,6 +8,7 @@ import Testing
 
 @testable import Custody
 @testable import FleetPages
+@testable import PortalSamples
 @testable import Recording
 @testable import Routines
 

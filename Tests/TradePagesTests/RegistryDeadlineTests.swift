@@ -5,6 +5,7 @@ import Testing
 import Workflows
 
 @testable import Custody
+@testable import PortalSamples
 @testable import Routines
 @testable import TradePages
 

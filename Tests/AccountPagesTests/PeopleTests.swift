@@ -9,6 +9,7 @@ import Testing
 @testable import Custody
 @testable import FormData
 @testable import PortalKit
+@testable import PortalSamples
 
 @Suite("People")
 struct PeopleTests {

@@ -11,6 +11,7 @@ import Wire
 @testable import FleetPages
 @testable import FormData
 @testable import PortalKit
+@testable import PortalSamples
 @testable import Recording
 
 @Suite struct UploadPagesTests {
