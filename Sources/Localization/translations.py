@@ -31,6 +31,8 @@ SCRIPT_CALL = re.compile(rf"\b(?:Phrase|tr)\(\s*(?P<text>{JOINED})(?:,\s*\{{\s*p
 INDIRECT_CALL = re.compile(
     r'(?<!func )\b(?:Phrase|tr)\((?!\s*(?:"|verbatim:|english:|value:|sentences:|label:|described:|from:))'
 )
+# These files define `tr`, and pass their callers' literals on.
+FORWARDING = ("Markup/HTML+Translation.swift", "PortalKit/Layout/HTML+PortalURL.swift")
 # A vendor's labels may stay in English, so that adding one takes only its description.
 DESCRIPTIONS = "Connectors/connectors.json"
 DESCRIBED = re.compile(rf'"(?:label|help)":\s*(?P<text>{LITERAL})')
@@ -122,7 +124,7 @@ def is_damaged(english: list[str], translation: str) -> bool:
 
 def problems(sources: pathlib.Path) -> Iterator[str]:
     for name, code in swift_files(sources):
-        if name != "Markup/HTML+Translation.swift":
+        if name not in FORWARDING:
             for call in INDIRECT_CALL.finditer(code):
                 yield f"{name}:{len(code[: call.end()].splitlines())}: the pattern is not a literal"
     found = list(sentences(sources))
