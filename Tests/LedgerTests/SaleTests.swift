@@ -129,6 +129,23 @@ struct SaleTests {
             .notAuthorised, Sample.settle(sale, .cancel), by: .initiative.only(.trading))
     }
 
+    @Test("From rules 9 on, a seller's receipt binds it as the buyer's mark does")
+    mutating func receipt() throws {
+        var parameters = try #require(try ledger.state.parameters(at: ledger.now))
+        parameters.rules = 9
+        try ledger.perform(.setParameters(.with { $0.parameters = parameters }), by: .initiative)
+        try ledger.advance(parameters.minimumDelaySeconds + secondsPerDay)
+        let sale = try ledger.perform(open(), by: .developer)
+        try ledger.expect(.stepNotAllowed, Sample.settle(sale, .paid), by: .initiative)
+        try ledger.perform(Sample.settle(sale, .paid), by: .developer.only(.trading))
+        try ledger.expect(.stepNotAllowed, Sample.settle(sale, .paid), by: .developer)
+        try ledger.advance(90 * secondsPerDay)
+        try ledger.expect(.stepNotAllowed, Sample.settle(sale, .cancel), by: .developer)
+        try ledger.expect(nil, Sample.settle(sale, .deliver), by: .developer)
+        try ledger.advance(1)
+        try ledger.expect(nil, Sample.settle(sale, .cancel), by: .developer)
+    }
+
     @Test("A sale closes once, and leaves its neighbour in escrow", arguments: [false, true])
     mutating func closing(delivers: Bool) throws {
         let sale = try ledger.perform(

@@ -108,7 +108,11 @@ extension BlockExecution {
         try require(isBuyer || isSeller || id == .initiative, "\(id) is not a party to the sale.")
         switch step {
         case .paid:
-            try require(isBuyer, "Only the buyer marks a sale as paid.")
+            if hasRules9 {
+                try require(isBuyer || isSeller, "Only a party marks a sale as paid.")
+            } else {
+                try require(isBuyer, "Only the buyer marks a sale as paid.")
+            }
             try require(sale.status == .unpaid, "It is already marked as paid.")
         case .deliver: try require(!isBuyer, "The buyer cannot deliver.")
         case .cancel:

@@ -65,7 +65,8 @@ extension Auditor {
         let permitted: [ProtoSaleStep] =
             switch signer {
             case sale.terms.buyer: [.paid, .cancel]
-            case sale.seller: time > sale.boundUntil ? [.deliver, .cancel] : [.deliver]
+            case sale.seller:
+                time > sale.boundUntil ? [.paid, .deliver, .cancel] : [.paid, .deliver]
             case AccountID.initiative.rawValue: [.deliver, .cancel]
             default: []
             }
