@@ -90,6 +90,8 @@ package protocol LedgerGateway: Sendable {
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
     func lots(holding range: DRECRange) async throws -> [LotRecord]?
+    /// The kWh that a suspension puts in doubt now, by holder, buyer in escrow and registrar.
+    func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64]
     /// Nil where a part of the range was never minted.
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
@@ -223,10 +225,35 @@ extension LedgerGateway {
     /// The EAC that holds a granular certificate; nil if there is none with this id.
     package func eac(withGranule text: String) async throws -> DRECRange? {
         let id = text.uppercased()
-        guard let eac = GranuleRecord.eac(named: id) else { return nil }
-        // A granule has at least 1 Wh, and one more may begin before the EAC.
-        let all = try await granules(of: eac, limit: eac.energy.count + 1)
-        return all.contains { $0.id == id } ? eac : nil
+        guard let number = GranuleRecord.number(in: id) else { return nil }
+        var candidates: [DRECRange] = try await eacs(numbered: number).map(\.eac)
+        if let own = GranuleRecord.eac(named: id) { candidates.insert(own, at: 0) }
+        for eac in candidates where id.hasPrefix("GC\(eac.series.project.rawValue)-") {
+            // A granule has at least 1 Wh, and one more may begin before the EAC.
+            let all = try await granules(of: eac, limit: eac.energy.count + 1)
+            if all.contains(where: { $0.id == id || $0.registryID == id }) { return eac }
+        }
+        return nil
+    }
+
+    /// The EACs to which registries gave a serial number, each with its run.
+    package func eacs(numbered number: UInt64) async throws -> [(
+        eac: DRECRange, run: ProtoCertificateValue
+    )] {
+        var query: ListQuery<CertificateRecord> = ListQuery()
+        query.numbers = number...number
+        var found: [(eac: DRECRange, run: ProtoCertificateValue)] = []
+        var position: LotPosition?
+        repeat {
+            let page = try await list(query, behind: position, limit: 200)
+            for run in page.items where run.hasSome(of: number...number) {
+                let own: UInt64 = run.first + (number - run.value.number)
+                guard let eac = DRECRange(series: run.series, eacs: own...own) else { continue }
+                found.append((eac, run.value))
+            }
+            position = page.next
+        } while position != nil
+        return found
     }
 }
 

@@ -34,3 +34,14 @@ extension [DRECRange] {
         sorted { ($0.series.vintage, $0) < ($1.series.vintage, $1) }
     }
 }
+
+extension DRECRange {
+    /// Two ranges of about the same length; one for a single D-REC.
+    package var halves: [DRECRange] {
+        let middle = first.rawValue + count / 2
+        return [
+            DRECRange(series: series, first: first, last: DRECSerial(middle - 1)),
+            DRECRange(series: series, first: DRECSerial(middle), last: last),
+        ].compactMap(\.self)
+    }
+}

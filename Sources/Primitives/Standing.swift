@@ -10,7 +10,8 @@ package struct Standing: Hashable, Sendable {
         case withdrawn
         /// Touches energy without valid evidence, even if redeemed.
         case frozen
-        /// Its quorum needs a banned attestor, or its energy was claimed twice.
+        /// Its device or producer is suspended for a reason that concerns the energy, its quorum
+        /// needs a banned attestor, or its energy was claimed twice.
         case doubted
         case redeemed
         /// By its holder or by the registry.

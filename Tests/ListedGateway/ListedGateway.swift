@@ -1,7 +1,7 @@
 package import Catalogue
 import Foundation
 package import Gateway
-import Ledger
+package import Ledger
 package import Primitives
 import SwiftProtobuf
 import Wire
@@ -27,6 +27,8 @@ package protocol ListedGateway: LedgerGateway {
 
 extension ListedGateway {
     package var toldCount: ListCount? { nil }
+
+    package func accountsAffected(by subject: OversightSubject) -> [AccountID: UInt64] { [:] }
 
     package func openAssignments(of devices: [DeviceID]) async throws -> [OpenAssignment?] {
         devices.map { _ in nil }

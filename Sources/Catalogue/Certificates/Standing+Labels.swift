@@ -94,8 +94,8 @@ extension Standing.Verdict: Phrased {
         case .doubted:
             Phrase(
                 """
-                Doubted energy relies on a banned attestor or was claimed before, and must not be \
-                sold or claimed.
+                Doubted energy comes from a suspended device or producer, relies on a banned \
+                attestor or was claimed before, and must not be sold or claimed.
                 """
             )
         case .redeemed, .retired, .requested, .offered, .available: nil
@@ -139,6 +139,12 @@ extension Standing.Note: Phrased {
         case .deviceSuspended: Phrase("from a suspended device")
         case .producerSuspended: Phrase("from a suspended producer")
         }
+    }
+}
+
+extension Standing.Part {
+    package var isFromSuspendedSource: Bool {
+        notes.contains(.deviceSuspended) || notes.contains(.producerSuspended)
     }
 }
 

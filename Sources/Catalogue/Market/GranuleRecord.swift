@@ -16,6 +16,8 @@ package struct GranuleRecord: Sendable {
     package let time: Timestamp
     /// The reading that backs it now; nil if none does, or several do after a correction.
     package var reading: ReadWindow?
+    /// The registry's number of the EAC; nil until a registry has issued it.
+    package var serial: UInt64?
 
     /// What a placement is in each EAC that it touches.
     package static func granules(
@@ -36,18 +38,33 @@ package struct GranuleRecord: Sendable {
         return found
     }
 
-    package var id: String {
-        func padded(_ number: UInt64, _ width: Int) -> String {
-            let text = String(number)
-            return String(repeating: "0", count: max(0, width - text.count)) + text
-        }
+    /// With drec's own number of the EAC, so it never changes.
+    package var id: String { id(eac: "\(series.vintage)\(Self.padded(eac, 4))") }
+
+    /// With the registry's number of the EAC.
+    package var registryID: String? { serial.map { id(eac: String($0)) } }
+
+    private func id(eac number: String) -> String {
         let moment = Timestamp(time.rawValue + offset / wattHours).description
             .filter { $0 != "-" && $0 != ":" }
-        return "GC\(series.project.rawValue)-\(moment)-\(series.vintage)\(padded(eac, 4))-"
-            + padded(wattHours, 7)
+        return "GC\(series.project.rawValue)-\(moment)-\(number)-\(Self.padded(wattHours, 7))"
     }
 
-    /// The EAC that an id names; nil if the text is not a granule's id.
+    private static func padded(_ number: UInt64, _ width: Int) -> String {
+        let text = String(number)
+        return String(repeating: "0", count: max(0, width - text.count)) + text
+    }
+
+    /// The number of the EAC in an id of either kind; nil if the text is not a granule's id.
+    package static func number(in id: String) -> UInt64? {
+        let parts: [Substring] = id.split(separator: "-", omittingEmptySubsequences: false)
+        guard parts.count == 4, parts[0].uppercased().hasPrefix("GC"),
+            UInt64(decimal: parts[0].dropFirst(2)) != nil
+        else { return nil }
+        return UInt64(decimal: parts[2])
+    }
+
+    /// The EAC that an id names by drec's own number; nil for other texts.
     package static func eac(named id: String) -> DRECRange? {
         let parts = id.split(separator: "-", omittingEmptySubsequences: false)
         guard parts.count == 4, parts[0].hasPrefix("GC"), parts[2].count >= 8,
@@ -73,5 +90,6 @@ extension GranuleRecord: Described {
         Field("device", "Device", .optional(.device)) { $0.reading?.device.rawValue }
         Field("start", "Generated from", .optional(.time)) { $0.reading?.start.rawValue }
         Field("end", "Generated until", .optional(.time)) { $0.reading?.end.rawValue }
+        Field("registryId", "With the registry’s number", .later(.text)) { $0.registryID }
     }
 }

@@ -64,13 +64,3 @@ package struct EnergyShares {
         shares += found
     }
 }
-
-extension DRECRange {
-    var halves: [DRECRange] {
-        let middle = first.rawValue + count / 2
-        return [
-            DRECRange(series: series, first: first, last: DRECSerial(middle - 1)),
-            DRECRange(series: series, first: DRECSerial(middle), last: last),
-        ].compactMap(\.self)
-    }
-}

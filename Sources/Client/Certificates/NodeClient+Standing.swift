@@ -45,12 +45,21 @@ extension NodeClient {
     /// Refuses D-RECs that must not be sold, exported, transferred or redeemed. The ledger itself
     /// accepts doubted ones. D-RECs that were never issued are left for the ledger to refuse.
     ///
+    /// - Parameter verdicts: the faults to refuse.
     /// - Throws: a refusal that names the first frozen or doubted part.
-    package func requireUsable(_ ranges: [DRECRange]) async throws {
-        let series = Dictionary(grouping: ranges.merged, by: \.series).sorted { $0.key < $1.key }
+    package func requireUsable(
+        _ ranges: [DRECRange], refusing verdicts: Set<Standing.Verdict> = [.frozen, .doubted]
+    ) async throws {
         var parts: [Standing.Part] = []
-        for (_, ranges) in series { parts += try await faults(in: ranges) }
-        let blocked = parts.faults.filter { $0.verdict != .withdrawn }
+        try await forEachHolding(of: ranges) { holding, wanted in
+            for part in holding.parts.faults {
+                parts += wanted.intersecting([part.range]).map {
+                    Standing.Part(
+                        range: $0, verdict: part.verdict, use: part.use, notes: part.notes)
+                }
+            }
+        }
+        let blocked = parts.filter { verdicts.contains($0.verdict) }
         guard let first = blocked.first(where: { $0.verdict == blocked.worst }) else { return }
         let more = blocked.kilowattHours - first.range.count
         let (range, count) = ("\(first.range)", first.range.count)
@@ -74,25 +83,44 @@ extension NodeClient {
         try await requireUsable(offer?.parts.map(\.range) ?? [])
     }
 
-    /// Asks for the span of ascending ranges of one series, so that hundreds of them take one
-    /// request. A span in too many lots is halved.
-    private func faults(in ranges: [DRECRange]) async throws -> [Standing.Part] {
-        guard let first = ranges.first, let last = ranges.last,
-            let span = DRECRange(series: first.series, first: first.first, last: last.last)
-        else { return [] }
-        let holding: V1.Holding?
-        do {
-            holding = try await find(.holding(span))
-        } catch ClientFailure.refused(let reason) where reason.status == 400 && span.count > 1 {
-            var parts: [Standing.Part] = []
-            for half in span.halves {
-                parts += try await faults(in: ranges.compactMap { $0.intersection(half) })
-            }
-            return parts
+    /// The issued parts of some ranges, ascending and divided where their lots end.
+    package func lots(in ranges: [DRECRange]) async throws -> [(part: DRECRange, lot: V1.HeldLot)] {
+        var found: [(part: DRECRange, lot: V1.HeldLot)] = []
+        try await forEachHolding(of: ranges) { holding, wanted in
+            for lot in holding.lots { found += wanted.intersecting([lot.part]).map { ($0, lot) } }
         }
-        return (holding?.parts ?? []).faults.flatMap { part in
-            ranges.compactMap { $0.intersection(part.range) }.map {
-                Standing.Part(range: $0, verdict: part.verdict, use: part.use, notes: part.notes)
+        return found
+    }
+
+    /// The kWh that an entry transferred, redeemed or withdrew; 0 for other entries.
+    package func kilowattHours(movedBy entry: LogIndex) async throws -> UInt64 {
+        let ranges: [DRECRange] =
+            switch try await get(.entry(entry)).action {
+            case .trade(let action): action.ranges
+            case .redeem(let action): action.ranges
+            case .retire(let action): action.ranges
+            default: []
+            }
+        return ranges.reduce(0) { $0 + $1.count }
+    }
+
+    /// Requests the span of each series' ranges, so that hundreds of them take one request. A span
+    /// in too many lots is halved.
+    ///
+    /// - Parameter body: gets the lots of a span, and the ranges within it.
+    private func forEachHolding(
+        of ranges: [DRECRange], _ body: (V1.Holding, [DRECRange]) -> Void
+    ) async throws {
+        let series = Dictionary(grouping: ranges.merged, by: \.series).sorted { $0.key < $1.key }
+        var open: [[DRECRange]] = series.map(\.value).reversed()
+        while let wanted = open.popLast() {
+            guard let first = wanted.first, let last = wanted.last,
+                let span = DRECRange(series: first.series, first: first.first, last: last.last)
+            else { continue }
+            do {
+                if let holding = try await find(.holding(span)) { body(holding, wanted) }
+            } catch ClientFailure.refused(let reason) where reason.status == 400 && span.count > 1 {
+                open += span.halves.reversed().map { wanted.intersecting([$0]) }
             }
         }
     }

@@ -13,8 +13,9 @@ package struct Unconfirmed: Error, CustomStringConvertible {
 /// Checks every action before it is signed.
 ///
 /// Under rules below 7 it refuses what L31, L32, L34 and L36 would prevent. After the switch it
-/// still covers the meters, spellings and holes that the old state forgot. It sends no request for
-/// an action that none of this concerns.
+/// still covers the meters, spellings and holes that the old state forgot. Under any rules it
+/// refuses to anchor or deliver doubted D-RECs, whose standing the ledger does not know. It sends no
+/// request for an action that none of this concerns.
 struct ClaimGuard {
     let signer: Signer
     let genesis: GenesisDocument
@@ -36,15 +37,18 @@ struct ClaimGuard {
             switch submission.action {
             case .assignDevices(let action): assignments.append(action)
             case .anchorCertificates: others.append(submission)
+            case .settleSale(let action) where action.step == .deliver: others.append(submission)
             default: if hasOldState { others.append(submission) }
             }
         }
         try await checkAssignments(assignments)
         try await forEachAtOnce(others) { submission in
-            if case .anchorCertificates(let action) = submission.action {
+            switch submission.action {
+            case .anchorCertificates(let action):
+                try await checkStanding(action)
                 try await checkNumbers(action)
-            } else {
-                try await checkOldState(submission)
+            case .settleSale(let action): try await checkStanding(action)
+            default: try await checkOldState(submission)
             }
         }
         if hasOldState { try await checkEstimates(submissions) }

@@ -33,13 +33,14 @@ struct GatewayLedger: HostLedger {
                 }
             }
         } catch is RangeTooWideError {}
-        let middle: UInt64 = first + (last - first) / 2
-        guard
-            let low = DRECRange(series: range.series, first: range.first, last: DRECSerial(middle)),
-            let high = DRECRange(
-                series: range.series, first: DRECSerial(middle + 1), last: range.last)
-        else { return [:] }
-        return try await holdings(of: low).merging(holdings(of: high), uniquingKeysWith: +)
+        guard range.count > 1 else { return [:] }
+        var sums: [AccountID: UInt64] = [:]
+        for half in range.halves { sums.merge(try await holdings(of: half), uniquingKeysWith: +) }
+        return sums
+    }
+
+    func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64] {
+        try await gateway.accountsAffected(by: subject)
     }
 
     func members() async throws -> Set<AccountID> {

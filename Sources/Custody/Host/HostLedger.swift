@@ -1,4 +1,5 @@
 package import Catalogue
+package import Ledger
 package import Primitives
 
 /// Queries that the portal makes for every entry or every page, and therefore without HTTP.
@@ -8,6 +9,9 @@ package protocol HostLedger: Sendable {
 
     /// The number of a range's D-RECs that each account holds or has redeemed.
     func holdings(of range: DRECRange) async throws -> [AccountID: UInt64]
+
+    /// The kWh that a suspension puts in doubt now, by holder, buyer in escrow and registrar.
+    func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64]
 
     /// The accounts with a seat among the authorities.
     func members() async throws -> Set<AccountID>

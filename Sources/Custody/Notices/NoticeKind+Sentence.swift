@@ -22,6 +22,10 @@ extension NoticeKind {
         case .codesTurnedOff: Phrase("Two-factor login was turned off")
         case .webhookAdded: Phrase("A webhook to {name} was added", ["name": name])
         case .certificatesFrozen: Phrase("Certificates that you hold or redeemed were frozen")
+        case .certificatesDoubted:
+            Phrase(
+                "A suspension puts {amount} kWh in doubt: do not sell, pay for or claim them",
+                ["amount": amount])
         case .certificatesWithdrawn:
             Phrase(
                 "{name} withdrew {amount} kWh of your certificates",

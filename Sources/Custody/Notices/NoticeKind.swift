@@ -5,7 +5,7 @@ package import Localization
 package enum NoticeKind: String, CaseIterable, Sendable {
     case accessGranted, accessEnded, accountRecovered, accountSuspended, accountApproved
     case passwordChanged, codesTurnedOn, codesTurnedOff, webhookAdded
-    case certificatesFrozen, certificatesWithdrawn, registryCancelled
+    case certificatesFrozen, certificatesDoubted, certificatesWithdrawn, registryCancelled
 
     case certificatesReceived, certificatesSold, unitsReceived, orderDone, orderFailed
     case reservationRequested, reservationAccepted, reservationDeclined, reservationChanged
@@ -73,6 +73,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
         case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
             Rule(.security, .trading, .summed, .certificates)
+        case .certificatesDoubted: Rule(.security, [.trading, .attesting], .summed, .certificates)
         case .certificatesReceived, .registryIssued, .registryRefused:
             Rule(.trading, .trading, .summed, .certificates)
         case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)
@@ -117,7 +118,7 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
             .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
             .deviceSuspended, .pageWithdrawn, .approvalRevoked, .paymentOverdue, .sourceStopped,
-            .sourceSilent, .sourceRefused, .sourceDiffers:
+            .sourceSilent, .sourceRefused, .sourceDiffers, .certificatesDoubted:
             true
         default: false
         }

@@ -6,10 +6,26 @@ package enum OversightSubject: Hashable, Sendable {
     case account(AccountID)
     case device(DeviceID)
 
+    /// Nil for a key of another kind.
+    package init?(suspensionKey key: StateKey) {
+        guard key.kind == .suspension else { return nil }
+        self = key.word0 == 0 ? .account(AccountID(key.word1)) : .device(DeviceID(key.word1))
+    }
+
     fileprivate func key(_ kind: StateKind) -> StateKey {
         switch self {
         case .account(let id): StateKey(kind, 0, id.rawValue)
         case .device(let id): StateKey(kind, 1, id.rawValue)
+        }
+    }
+}
+
+extension ProtoSuspensionReason {
+    /// Whether the energy may be false. A stolen key says nothing about earlier readings.
+    package var doubtsEnergy: Bool {
+        switch self {
+        case .underInvestigation, .falseData, .duplicate, .falseIdentity: true
+        case .keyCompromised, .other, .unspecified, .UNRECOGNIZED: false
         }
     }
 }

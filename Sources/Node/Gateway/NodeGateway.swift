@@ -211,6 +211,11 @@ extension NodeGateway {
         try await readNow { try $0.lots(holding: range, at: $1) }
     }
 
+    package func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64]
+    {
+        try await readNow { try $0.accountsAffected(by: subject, at: $1) }
+    }
+
     package func provenance(of range: DRECRange) async throws -> ProvenanceRecord? {
         try await readNow { try $0.provenance(of: range, at: $1) }
     }

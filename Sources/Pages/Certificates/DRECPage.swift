@@ -132,9 +132,11 @@ struct DRECPage: Sendable {
             let unknown = tr("An attestation was revoked, or the readings were corrected.")
             return "\(HTML.badge(parts)) \(causes.isEmpty ? unknown : reasons)"
         case .doubted:
-            return .sentences([
-                .badge(parts), tr("An attestor was banned, or the energy was claimed before."),
-            ])
+            let reason: HTML =
+                parts.faults.contains(where: \.isFromSuspendedSource)
+                ? tr("Its device or producer is suspended.")
+                : tr("An attestor was banned, or the energy was claimed before.")
+            return .sentences([.badge(parts), reason])
         case .redeemed, .retired, .requested, .offered, .available: break
         }
         let attestors = verified.verifications.flatMap(\.value.attestations)

@@ -54,22 +54,29 @@ struct EvidencePage: Sendable {
             json: "/v1\(path)", path: path)
     }
 
-    /// The doubted D-RECs that lie wholly in its energy. Doubt applies to all of them or to none,
-    /// so one of each place is enough to ask for.
+    /// The doubted D-RECs that lie wholly in its energy.
     private func doubted(of value: ProtoVerificationValue) async throws -> [Standing.Part] {
         var parts: [Standing.Part] = []
         for place in value.standing {
             let first = DRECSerial((place.offset + WattHours.perDREC - 1) / WattHours.perDREC + 1)
             let last = DRECSerial((place.offset + place.length) / WattHours.perDREC)
             let series = SeriesID(project: ProjectID(value.project), vintage: place.vintage)
-            guard let range = DRECRange(series: series, first: first, last: last),
-                let one = DRECRange(series: series, first: first, last: first),
-                let lots = try await gateway.lots(holding: one),
-                Standing(of: one, in: lots).worst == .doubted
-            else { continue }
-            parts += Standing(of: range, facts: [.verdict(.doubted, range)]).parts
+            guard let range = DRECRange(series: series, first: first, last: last) else { continue }
+            parts += try await doubted(in: range)
         }
         return parts
+    }
+
+    /// Halves a range that has too many lots for one query.
+    private func doubted(in range: DRECRange) async throws -> [Standing.Part] {
+        do {
+            let lots: [LotRecord] = try await gateway.lots(holding: range) ?? []
+            return Standing(of: range, in: lots).parts.filter { $0.verdict == .doubted }
+        } catch is RangeTooWideError where range.count > 1 {
+            var parts: [Standing.Part] = []
+            for half in range.halves { parts += try await doubted(in: half) }
+            return parts
+        }
     }
 
     private static func meaning(of record: VerificationRecord) -> HTML {

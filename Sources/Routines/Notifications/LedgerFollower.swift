@@ -86,6 +86,7 @@ actor LedgerFollower: Chore {
         let accounts: [AccountID]
         switch news.audience {
         case .holders(let range): return try await node.ledger.holdings(of: range)
+        case .affected(let subject): return try await node.ledger.accountsAffected(by: subject)
         case .account(let account): accounts = [account]
         case .members: accounts = Array(try await node.ledger.members())
         case .sellers(let reservation):

@@ -11,6 +11,8 @@ struct LedgerNews: Equatable, Sendable {
         case account(AccountID)
         /// Each with its share as the amount.
         case holders(DRECRange)
+        /// The accounts whose certificates a suspension puts in doubt, each with its amount.
+        case affected(by: OversightSubject)
         case deviceOwners([ProtoDeviceRange])
         /// The owners of a reservation's devices.
         case sellers(reservation: LogIndex)
@@ -96,6 +98,11 @@ struct LedgerNews: Equatable, Sendable {
                     .certificatesFrozen, part.project, part.vintage, part.offset / unit + 1,
                     (part.offset + part.length - 1) / unit + 1)
             }
+        case .suspensionChanged(let change) where change.reason.doubtsEnergy:
+            let subject: OversightSubject =
+                change.device > 0
+                ? .device(DeviceID(change.device)) : .account(AccountID(change.account))
+            return [LedgerNews(kind: .certificatesDoubted, audience: .affected(by: subject))]
         case .certificatesMoved(let moved):
             let kinds: [ProtoCertificateStatus: NoticeKind] = [
                 .issued: .registryIssued, .refused: .registryRefused,

@@ -42,6 +42,7 @@ extension ChainAccess {
         try accountTotals.finish(block)
         try indexRetirements(in: block.changes)
         try indexDoubles(of: block)
+        try indexSuspendedRuns(of: block)
         try write(block.tree.changedBuckets)
         if block.tree.hasGrown { try writeBucketCount(block.tree.bucketCount) }
         follower?.append(block.tree)

@@ -99,6 +99,10 @@ enum ChainSchema {
             try db.execute(sql: TotalsIndex.tables)
             try TotalsIndex.build(ChainAccess(db))
         }
+        migrator.registerMigration("energy of suspended devices and producers") { db in
+            try db.execute(sql: ChainAccess.suspendedRunTable)
+            try ChainAccess(db).indexAllSuspendedRuns()
+        }
     }
 
     private static func addLapses(_ db: Database) throws {
@@ -206,6 +210,7 @@ enum ChainSchema {
         "device_total", "total", "profile_root", "posting", "source_run", "tally", "withdrawn",
         "name", "standing", "registry_retirement", "suspect", "serial", "double_claim",
         "freeze", "cancellation", "footprint", "account_sum", "device_summary", "read_period",
+        "suspended_run",
     ]
 
     private static let tables = [

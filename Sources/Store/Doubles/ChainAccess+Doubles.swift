@@ -258,5 +258,5 @@ extension ChainAccess {
 }
 
 extension DRECRange {
-    fileprivate var serials: ClosedRange<Int64> { Int64(first.rawValue)...Int64(last.rawValue) }
+    var serials: ClosedRange<Int64> { Int64(first.rawValue)...Int64(last.rawValue) }
 }

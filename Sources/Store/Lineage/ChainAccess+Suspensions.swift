@@ -44,12 +44,17 @@ extension ChainAccess {
     /// The D-RECs of a range that have any energy of some devices.
     func drecs(in range: DRECRange, from devices: [UInt64]) throws -> [DRECRange] {
         guard !devices.isEmpty else { return [] }
-        return try Row.fetchAll(
-            db,
-            sql: """
-                SELECT offset, offset + length \(placementsBehind(range))
-                AND device IN (SELECT value FROM json_each(?5))
-                """, arguments: Self.arguments(range) + ["\(devices)"]
+        return try drecs(
+            in: range, where: "device IN (SELECT value FROM json_each(?5))", ["\(devices)"])
+    }
+
+    /// The D-RECs of a range that have any placement that meets a condition with arguments from `?5`.
+    func drecs(in range: DRECRange, where condition: String, _ arguments: StatementArguments) throws
+        -> [DRECRange]
+    {
+        try Row.fetchAll(
+            db, sql: "SELECT offset, offset + length \(placementsBehind(range)) AND \(condition)",
+            arguments: Self.arguments(range) + arguments
         ).compactMap {
             DRECRange(series: range.series, touching: unsigned($0[0])..<unsigned($0[1]))?
                 .intersection(range)

@@ -14,6 +14,7 @@ final class StandingReader {
         let hasCertificates: Bool
         /// Energy that older rules allowed to be claimed a second time.
         let hasLaterClaims: Bool
+        let hasSuspendedRuns: Bool
     }
 
     private let access: ChainAccess
@@ -51,6 +52,7 @@ final class StandingReader {
         if known.hasLaterClaims {
             facts += try access.laterClaims(in: range).map { .verdict(.doubted, $0) }
         }
+        if known.hasSuspendedRuns { facts += try access.suspensionFacts(in: range) }
         // A request locks D-RECs, so active ones have no certificate.
         if known.hasCertificates, lot.status != .active {
             for (first, value) in try access.certificateValues(of: range, limit: .max) {
@@ -93,7 +95,8 @@ final class StandingReader {
             hasHoles: try access.series(id)?.frozenWattHours ?? 0 > 0,
             hasCertificates: try access.first(
                 atOrAfter: .certificate(id, first: 0), upTo: .certificate(id, first: .max)) != nil,
-            hasLaterClaims: try access.hasLaterClaims(in: id))
+            hasLaterClaims: try access.hasLaterClaims(in: id),
+            hasSuspendedRuns: try access.hasSuspendedRuns(in: id))
         series[id] = found
         return found
     }

@@ -55,6 +55,7 @@ struct SnapshotReadModels {
         }
         try access.indexState()
         try access.indexAllDoubles()
+        try access.indexAllSuspendedRuns()
     }
 
     private mutating func add(_ name: String, _ amount: UInt64) {

@@ -6,8 +6,8 @@ import Wire
 
 /// The network's frozen and doubted D-RECs, by account.
 ///
-/// A ban or a revocation changes the standing of lots without touching them, so these amounts are
-/// not stored. They are found from their causes, at the cost of the affected lots.
+/// A ban, a revocation or a suspension changes the standing of lots without touching them, so these
+/// amounts are not stored. They are found from their causes, at the cost of the affected lots.
 struct AccountFaults {
     /// D-RECs whose lots' status hides a fault.
     struct Holding {
@@ -23,7 +23,8 @@ struct AccountFaults {
 
     init(_ access: ChainAccess, at time: Timestamp) throws {
         let reader = StandingReader(access, at: time)
-        let suspects = try findFrozen(access) + reader.doubtedByBans() + Self.doubleClaims(access)
+        var suspects = try findFrozen(access) + reader.doubtedByBans()
+        suspects += try Self.doubleClaims(access) + access.suspendedRuns()
         for range in suspects.merged {
             let lots = try access.lots(meeting: range).filter { $0.status != .retired }
             for lot in try reader.assessed(lots) {

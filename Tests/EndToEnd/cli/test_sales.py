@@ -194,6 +194,9 @@ class SaleTests(SalesNetwork):
         self.assertEqual(bank, record)
         self.assertIn(b"KCB-1234", enclosure)
         self.drec("account", "suspend", seller[3], "--reason", "under-investigation", *self.initiative)
+        self.refused("sale", "deliver", sale, *self.initiative, says="doubted")
+        self.drec("account", "approve", seller[3], *self.initiative)
+        self.drec("account", "suspend", seller[3], "--reason", "key-compromised", *self.initiative)
         self.drec("sale", "deliver", sale, *self.initiative)
         self.assertEqual((self.show(sale)["stage"], self.holdings(seller)), ("delivered", (900, 0)))
 
@@ -269,8 +272,10 @@ class MarketTests(SalesNetwork):
         self.assertEqual(self.search(seller), {"Schools": 0})
         self.refused(*self.order(page, 10), says="--page")
         self.refused("device", "reinstate", device, *self.aggregator, says="initiative")
-        self.drec("trade", "10kWh", "--to", "A3", "--yes", *seller)
+        transfer = ("trade", "10kWh", "--to", "A3", "--yes", *seller)
+        self.refused(*transfer, says="1000 kWh more are doubted")
         self.drec("device", "reinstate", device, *self.initiative)
+        self.drec(*transfer)
         self.submit(seller, reading)
         self.await_available(page, 1_090)
 

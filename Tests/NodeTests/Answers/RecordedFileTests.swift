@@ -110,6 +110,20 @@ struct RecordedFileTests {
         #expect(try store.differences(from: copy).isEmpty)
     }
 
+    @Test("Energy of devices that were suspended before an upgrade is doubted after it")
+    func suspensionsIndexedLater() throws {
+        try store.copy(to: copy)
+        try change("DELETE FROM suspended_run")
+        #expect(try store.differences(from: copy) == ["suspended_run"])
+        try change(
+            """
+            DROP TABLE suspended_run;
+            DELETE FROM grdb_migrations WHERE identifier LIKE 'energy of suspended devices%'
+            """)
+        try ChainStore(path: copy, genesis: sample.genesis, creating: false).close()
+        #expect(try store.differences(from: copy).isEmpty)
+    }
+
     @Test("An audit compares every table that blocks fill")
     func audited() throws {
         try store.copy(to: copy)

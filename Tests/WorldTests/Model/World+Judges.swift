@@ -120,12 +120,20 @@ extension World {
     }
 
     func suspend(_ account: String) throws -> Bool {
-        try run("account suspend \(account)", as: Cast.initiative) { suspended.append(account) }
+        let isImpostor = rules >= 8 && account == Cast.owner && seen.logSize.isMultiple(of: 2)
+        let reason = isImpostor ? " --reason false-identity" : ""
+        return try run("account suspend \(account)\(reason)", as: Cast.initiative) {
+            suspended.append(account)
+            if isImpostor { impostors.append(account) }
+        }
     }
 
     func approve() throws -> Bool {
         guard let account = suspended.last else { return false }
-        return try run("account approve \(account)", as: Cast.initiative) { suspended.removeLast() }
+        return try run("account approve \(account)", as: Cast.initiative) {
+            suspended.removeLast()
+            impostors.removeAll { $0 == account }
+        }
     }
 
     func delegate() throws -> Bool {
@@ -161,11 +169,11 @@ extension World {
         return isAccepted
     }
 
-    /// Changes the network's rules from 6 to 8.
+    /// Changes the network's rules from 6 to 9.
     func switchRules() throws -> Bool {
         guard rules < 7 else { return false }
-        return try run("parameters set --rules 8", as: Cast.initiative) {
-            rules = 8
+        return try run("parameters set --rules 9", as: Cast.initiative) {
+            rules = 9
             switchEntry = seen.logSize
             // Old rules did not record whose the frozen places were, so their readings may move.
             remembered.formIntersection(seen.places)

@@ -25,6 +25,10 @@ extension World {
         suspended.contains(sale.seller) || suspended.contains(sale.buyer)
     }
 
+    func hasSuspectEnergy(_ sale: Sale) -> Bool {
+        suspectEnergy(in: seen).contains { sale.ranges.contains(where: $0.overlaps) }
+    }
+
     private static func euros(_ cents: Int) -> String {
         "\(cents / 100).\(cents / 10 % 10)\(cents % 10)"
     }
@@ -146,7 +150,8 @@ extension World {
     func settleHonestly(_ sale: Sale, _ step: Settlement) throws -> Bool {
         let isAccepted = try settle(sale, step, as: step == .deliver ? sale.seller : sale.buyer)
         require(
-            isAccepted || hasSuspendedParty(sale), .recovery, "an honest sale cannot be settled")
+            isAccepted || hasSuspendedParty(sale) || step == .deliver && hasSuspectEnergy(sale),
+            .recovery, "an honest sale cannot be settled")
         return isAccepted
     }
 
@@ -157,7 +162,9 @@ extension World {
         let step: Settlement = oneIn(2) ? .deliver : .cancel
         let isAccepted = try settle(sale, step, as: Cast.initiative)
         require(
-            isAccepted || step == .deliver && suspended.contains(sale.buyer), .recovery,
+            isAccepted
+                || step == .deliver && (suspended.contains(sale.buyer) || hasSuspectEnergy(sale)),
+            .recovery,
             "the initiative cannot decide a dispute")
         return isAccepted
     }
@@ -182,7 +189,7 @@ extension World {
         guard let sale = pick(sales.filter { !$0.ranges.isEmpty }) else { return false }
         let attempts: [(Settlement, String)] =
             sale.isInEscrow
-            ? [(.deliver, sale.buyer), (.paid, sale.seller)]
+            ? [(.deliver, sale.buyer), (.paid, Cast.initiative)]
                 + (daysLate(sale) < 0 ? [(.cancel, sale.seller)] : [])
                 + Settlement.allCases.map { ($0, Cast.registrar) }
             : [(.deliver, sale.seller), (.cancel, sale.buyer), (.paid, sale.buyer)]

@@ -30,8 +30,45 @@ extension World {
         return isAccepted
     }
 
+    /// The D-RECs with any energy of a plant whose readings or owner are under suspicion.
+    func suspectEnergy(in state: Observation) -> [Span] {
+        let suspects = devices.filter {
+            suspendedDevices.contains($0.id) || impostors.contains($0.owner)
+        }
+        return state.places(of: suspects.map(\.id)).map(\.touched).merged
+    }
+
+    /// Suspect energy is never called sound. It stays with its holder, who can only take it off the
+    /// market or give it up.
+    private func checkSuspectEnergy(since before: Observation) {
+        let sound = seen.verdicts.filter { $0.standing == $0.use }.map(\.range)
+        require(
+            !suspectEnergy(in: seen).contains { sound.contains(where: $0.overlaps) }, .sanctions,
+            "energy of a suspended plant is shown as sound")
+        let suspect = suspectEnergy(in: before)
+        for lot in seen.lots where lot.status != "retired" && !before.lots.contains(lot) {
+            for old in before.lots where old.range.overlaps(lot.range) {
+                let shared = Span(lot.range.series, old.range.units.clamped(to: lot.range.units))
+                guard suspect.contains(where: shared.overlaps) else { continue }
+                let isTakenBack = old.status == "listed" || lot.status == "active"
+                require(
+                    old.owner == lot.owner && (old.status == lot.status || isTakenBack), .sanctions,
+                    "energy of a suspended plant was sold, requested or redeemed", "\(shared)")
+            }
+        }
+        for run in seen.certificates where run.issued != nil {
+            let wasRequested = before.certificates.contains {
+                $0.issued == nil && $0.range.overlaps(run.range)
+            }
+            require(
+                !wasRequested || !suspect.contains(where: run.range.overlaps), .sanctions,
+                "energy of a suspended plant got a registry's number", "\(run.range)")
+        }
+    }
+
     func checkSuspensions(since before: Observation) {
         guard rules >= 8 else { return }
+        checkSuspectEnergy(since: before)
         for reading in seen.readings where suspendedDevices.contains(reading.device) {
             require(
                 reading.wattHours == 0 || before.readings.contains(reading), .sanctions,

@@ -72,15 +72,18 @@ extension World {
         let proved = try decoder.decode(Checked.self, from: outcome.output).statement.standingParts
         let shown = (try get("/v1/drecs/\(span)") as Statement).standingParts
         require(
-            Self.runs(proved) == Self.runs(shown), .truth,
+            runs(proved) == runs(shown), .truth,
             "a proof gives another verdict than the node",
             "\(proved ?? []), but the node \(shown ?? [])")
         report.proofs.append(response.body)
     }
 
-    /// The D-RECs of each verdict. A proof may divide them otherwise, since it has fewer notes.
-    private static func runs(_ parts: [Verdict]?) -> [String: [Span]] {
-        Dictionary(grouping: parts ?? []) { "\($0.standing), \($0.use)" }
-            .mapValues { Span.joined($0.map(\.range)) }
+    /// The D-RECs of each verdict. A proof may divide them otherwise, since it has fewer notes, and
+    /// it shows no suspensions.
+    private func runs(_ parts: [Verdict]?) -> [String: [Span]] {
+        let suspect = suspectEnergy(in: seen)
+        return Dictionary(grouping: parts ?? []) { "\($0.standing), \($0.use)" }
+            .mapValues { Span.joined($0.map(\.range)).subtracting(suspect) }
+            .filter { !$0.value.isEmpty }
     }
 }

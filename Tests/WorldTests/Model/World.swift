@@ -57,6 +57,8 @@ final class World {
     var devices: [Device] = []
     var meters: [Meter] = []
     var suspended: [String] = []
+    /// Suspended accounts that are not who they claimed to be.
+    var impostors: [String] = []
     var suspendedDevices: [String] = []
     var banned: [String] = []
     var delegations: [(from: String, to: String)] = []
