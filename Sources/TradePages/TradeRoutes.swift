@@ -34,7 +34,7 @@ package struct TradeRoutes: Sendable {
         router.get(.statementSheet) { try await StatementsPage(visit: $0).sheet($0.values) }
         router.get(.receipt.route) {
             try await ReceiptPages(visit: $0).receipt(
-                $0.id, wasRepeated: $0.values["before"] == "yes")
+                $0.id, wasRepeated: $0.values["before"] == "yes", transactions: $0.values["of"])
         }
         router.get(.pendingTransaction.route) { try await ReceiptPages(visit: $0).sent($0.id) }
     }

@@ -18,6 +18,9 @@ extension OpenAPI {
         "ReservationRequest": reservation,
         "FinalRequest": .object([
             "entry": .described(.small, "The log entry: a redemption's or reservation's number.")
+        ]).with(optional: [
+            "entries": .described(
+                .list(.small), "All entries, if the certificates took several transactions.")
         ]),
         "PendingRequest": .object(["transaction": .text("The URL to poll.")]),
         "Job": job,
@@ -98,6 +101,7 @@ extension OpenAPI {
         "kilowattHours": .described(.natural, "The target; 0 for all of the devices' energy."),
         "from": .described(day, "The first day."), "to": .described(day, "The last day."),
     ]).with(optional: [
+        "devices": .text("Devices by number, such as D5..9, D12, instead of a search."),
         "country": .text("The devices' country, by code or name."),
         "offTaker": offTaker, "kind": deviceKind,
         "leastKilowatts": .described(.decimal, "The minimum capacity."),

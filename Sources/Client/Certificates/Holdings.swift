@@ -28,9 +28,9 @@ package struct Holdings {
         ranges.sorted { ($0.series.vintage, $1.count) < ($1.series.vintage, $0.count) }
     }
 
-    /// Exactly `count` D-RECs that are wholly of some origin, for one transaction.
+    /// Exactly `count` D-RECs that are wholly of some origin.
     ///
-    /// - Throws: a refusal if the account holds fewer, or in too many runs.
+    /// - Throws: a refusal if the account holds fewer.
     package static func matching(
         _ origin: EnergyOrigin, of account: AccountID, _ count: UInt64, _ client: NodeClient
     ) async throws -> [DRECRange] {
@@ -41,13 +41,6 @@ package struct Holdings {
                 Phrase(
                     "The account holds {held} kWh that are wholly of that origin, not {wanted}.",
                     ["held": held, "wanted": count]))
-        }
-        guard runs.count <= LedgerLimits.rangesPerAction else {
-            let most = runs.prefix(LedgerLimits.rangesPerAction).reduce(0) { $0 + $1.count }
-            throw ClientFailure.refused(
-                Phrase(
-                    "Only {energy} kWh of that origin can be moved at once. Request less.",
-                    ["energy": most]))
         }
         return runs.sorted()
     }
@@ -90,6 +83,14 @@ package struct Holdings {
         return runs.sorted()
     }
 
+    /// Divides lots into as few transactions as their order allows.
+    package static func portions(of lots: [DRECRange]) -> [[DRECRange]] {
+        var rest: ArraySlice<DRECRange> = lots[...]
+        var portions: [[DRECRange]] = []
+        while !rest.isEmpty { portions.append(portion(of: &rest, upTo: .max)) }
+        return portions
+    }
+
     private static func runs(
         of origin: EnergyOrigin, of account: AccountID, upTo count: UInt64, _ client: NodeClient
     ) async throws -> [DRECRange] {
@@ -118,7 +119,7 @@ package struct Holdings {
 
     /// Exactly `count` D-RECs, in few ranges.
     ///
-    /// - Throws: if the account holds less, or in too many pieces for one transaction.
+    /// - Throws: if the account holds less.
     package func take(_ count: UInt64) throws -> [DRECRange] {
         let held = ranges.reduce(0) { $0 + $1.count }
         guard held >= count else {
@@ -133,21 +134,9 @@ package struct Holdings {
         }
         // The largest lots consume the fewest lots; the longest runs of neighbours need the fewest
         // ranges. A transaction limits both.
-        var taken = Holdings.take(count, from: ranges)
-        if taken.count > LedgerLimits.rangesPerAction {
-            taken = Holdings.take(count, from: Holdings.ordered(ranges.merged))
-        }
-        guard taken.count <= LedgerLimits.rangesPerAction else {
-            throw ClientFailure.refused(
-                Phrase(
-                    """
-                    These {energy} kWh are in {pieces} pieces, and {limit} at most can be \
-                    moved at once. Request less.
-                    """,
-                    ["energy": count, "pieces": taken.count, "limit": LedgerLimits.rangesPerAction])
-            )
-        }
-        return taken
+        let taken = Holdings.take(count, from: ranges)
+        guard taken.count > LedgerLimits.rangesPerAction else { return taken }
+        return Holdings.take(count, from: Holdings.ordered(ranges.merged))
     }
 
     private func shortage(_ held: UInt64, of wanted: UInt64) -> Phrase {

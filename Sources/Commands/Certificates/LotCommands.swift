@@ -29,8 +29,9 @@ struct TradeCommand: AsyncParsableCommand {
             """
             \(count) kWh will be transferred from \(owner) to \(receiver). This cannot be undone.
             """, mustBeAnswered: false)
-        try await signing.submit(
-            preview.action, saying: "\(count.counted("D-REC")) transferred to \(to)")
+        try await signing.move(preview.certificates, by: preview.actions) {
+            "\($0.counted("D-REC")) transferred to \(to)"
+        }
     }
 }
 
@@ -73,7 +74,9 @@ struct RedeemCommand: AsyncParsableCommand {
                 + "\(preview.scope.years.commaSeparated) will be redeemed for \(beneficiary) in "
                 + "\(country.code), \(purpose), \(ClaimedPeriod.words(period)). "
                 + "This is public and permanent.", mustBeAnswered: false)
-        try await signing.submit(preview.action, saying: "\(count) kWh redeemed for \(beneficiary)")
+        try await signing.move(preview.certificates, by: preview.actions) {
+            "\($0) kWh redeemed for \(beneficiary)"
+        }
     }
 }
 
@@ -102,7 +105,8 @@ struct RetireCommand: AsyncParsableCommand {
                 + named
                 + (ranges.count > 3 ? " and \((ranges.count - 3).counted("more range"))." : "."),
             mustBeAnswered: false)
-        try await signing.submit(
-            preview.action, saying: "\(ranges.kilowattHours) kWh withdrawn without a claim")
+        try await signing.move(preview.certificates, by: preview.actions) {
+            "\($0) kWh withdrawn without a claim"
+        }
     }
 }

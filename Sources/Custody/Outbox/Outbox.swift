@@ -14,7 +14,7 @@ package final class Outbox: Sendable {
     /// A piece of work that is done once.
     package struct Operation: Sendable {
         /// At least four random or hashed bytes.
-        package let number: [UInt8]
+        package var number: [UInt8]
         /// A fingerprint of the input, stored with the transactions.
         package var request: String
         /// Nil for an operation that is not requested again after a restore.

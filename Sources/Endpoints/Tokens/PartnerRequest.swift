@@ -6,6 +6,7 @@ import HTTPTypes
 import Hummingbird
 import Intake
 import Ledger
+import Localization
 import NIOCore
 import Primitives
 import Recording
@@ -59,17 +60,41 @@ struct PartnerRequest {
             try await http.body.collect(upTo: TradingBody.byteLimit).readableBytesView)
         let body = try TradingBody(kind, parsing: bytes)
         let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.action)
+        let signer: Signer = context.signer(account, caller.key)
+        let created: CreatedResource
         do {
-            let created: CreatedResource = try await once(bytes, scope: scope) {
+            created = try await once(bytes, scope: scope) {
                 let action = try await body.action(Trading(account, context.client))
-                let receipt = try await context.signer(account, caller.key).submit(
-                    action, channel: .api)
+                let receipt = try await signer.submit(action, channel: .api)
                 return CreatedResource(path: Resource.entry(receipt.index).path)
             }
-            return TransactionResponse(url: created.path)
         } catch ClientFailure.unsettled(let transaction, _) {
             return TransactionResponse(url: "\(TransactionRecord.list.path)/\(transaction)")
         }
+        guard let move = try body.move(), let first = created.number else {
+            return TransactionResponse(url: created.path)
+        }
+        do {
+            let entries: [LogIndex] = try await context.outbox.finishMove(
+                move, after: LogIndex(UInt64(first)),
+                of: operation(bytes, scope: scope) ?? Outbox.Operation(number: Seal.random()),
+                by: signer, channel: .api)
+            return TransactionResponse(url: created.path, entries: entries)
+        } catch let interruption as MoveInterrupted {
+            throw PartnerProblem(
+                interruption.isTemporary ? .serviceUnavailable : .conflict,
+                "\(interruption.phrase) The same Idempotency-Key moves only the rest.")
+        }
+    }
+
+    /// Nil for a request without an Idempotency-Key.
+    private func operation(_ content: [UInt8], scope: Outbox.Scope?) -> Outbox.Operation? {
+        guard let name = HTTPField.Name("Idempotency-Key"), let key = http.headers[name] else {
+            return nil
+        }
+        return Outbox.Operation(
+            number: Digest.sha256(caller.token + Array(key.utf8)).bytes,
+            request: Digest.sha256(Array(http.uri.description.utf8) + content).hex, scope: scope)
     }
 
     /// Runs `work` once for each Idempotency-Key.
@@ -81,19 +106,15 @@ struct PartnerRequest {
     func once(
         _ content: [UInt8], scope: Outbox.Scope? = nil, _ work: () async throws -> CreatedResource
     ) async throws -> CreatedResource {
-        guard let name = HTTPField.Name("Idempotency-Key"), let key = http.headers[name] else {
-            return try await work()
-        }
-        let number = Digest.sha256(caller.token + Array(key.utf8)).bytes
-        let fingerprint = Digest.sha256(Array(http.uri.description.utf8) + content).hex
+        guard let operation = operation(content, scope: scope) else { return try await work() }
         let reused = PartnerProblem(
             .unprocessableContent,
             "This Idempotency-Key was already used for a different request; nothing was done.")
         let outcome: Outbox.Outcome<CreatedResource>
         do {
             outcome = try await context.outbox.once(
-                Outbox.Operation(number: number, request: fingerprint, scope: scope),
-                recovered: { CreatedResource(path: Resource.entry($0).path) }, work: work)
+                operation, recovered: { CreatedResource(path: Resource.entry($0).path) }, work: work
+            )
         } catch is Outbox.OtherRequest {
             throw reused
         }

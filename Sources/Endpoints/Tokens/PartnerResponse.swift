@@ -60,12 +60,18 @@ struct PartnerProblem: PartnerResponse, Error, Equatable {
 struct TransactionResponse: PartnerResponse {
     /// The URL of its log entry, or of the transaction while it is not final.
     let url: String
+    /// All entries of a transfer or redemption.
+    var entries: [LogIndex] = []
 
     private var entry: Int64? { url.numberAtEndOfPath }
     var status: HTTPResponse.Status { entry == nil ? .accepted : .ok }
     var location: String? { url }
     var json: CanonicalJSON {
-        entry.map { ["entry": .integer($0)] } ?? ["transaction": .string(url)]
+        guard let entry else { return ["transaction": .string(url)] }
+        guard entries.count > 1 else { return ["entry": .integer(entry)] }
+        return [
+            "entry": .integer(entry), "entries": .array(entries.map { .unsigned($0.rawValue) }),
+        ]
     }
 }
 

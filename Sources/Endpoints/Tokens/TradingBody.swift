@@ -36,7 +36,10 @@ struct TradingBody {
                         "period": .period,
                     ]
                 case .reservation:
-                    ["kilowattHours": .amount, "frequency": .frequency, "allBy": .answerBy]
+                    [
+                        "kilowattHours": .amount, "frequency": .frequency, "allBy": .answerBy,
+                        "devices": .devices,
+                    ]
                 }
             return own.merging(self == .reservation ? ReservationRequest.searchFields : selection) {
                 own, _ in own
@@ -85,14 +88,22 @@ struct TradingBody {
 
     func text(of field: RequestField) -> String? { members[field]?.text }
 
+    /// Nil for a reservation.
+    func move() throws -> (any MoveRequest)? {
+        switch kind {
+        case .transfer: try TransferRequest(parsing: text)
+        case .redemption: try RedemptionRequest(parsing: text)
+        case .reservation: nil
+        }
+    }
+
     /// Checks the request with the workflow that forms and commands use.
+    ///
+    /// - Returns: the action of its first transaction.
     func action(_ trading: Trading) async throws -> ProtoTransactionBody.OneOf_Action {
         do {
-            return switch kind {
-            case .transfer: try await trading.preview(TransferRequest(parsing: text)).action
-            case .redemption: try await trading.preview(RedemptionRequest(parsing: text)).action
-            case .reservation: try await trading.preview(ReservationRequest(parsing: text)).action
-            }
+            if let move = try move() { return try await move.actions(trading)[0] }
+            return try await trading.preview(ReservationRequest(parsing: text)).action
         } catch let invalid as InvalidRequest {
             var reasons: [String: String] = [:]
             // A field with two names is reported under the name that the client used.

@@ -93,11 +93,7 @@ struct MonthlyRun {
     }
 
     private func amount(of entry: LogIndex) async throws -> OrderAmount {
-        switch try await client.get(.entry(entry)).action {
-        case .redeem(let action): OrderAmount(action.ranges.kilowattHours)
-        case .trade(let action): OrderAmount(action.ranges.kilowattHours)
-        default: OrderAmount(0)
-        }
+        OrderAmount(try await client.kilowattHours(movedBy: entry))
     }
 
     private func move(_ ranges: [DRECRange], by signer: Signer) async throws {

@@ -23,18 +23,28 @@ enum CertificateForm: String {
 
     init?(_ values: FormValues) { self.init(rawValue: values["deed"]) }
 
-    static func preview(_ values: FormValues, _ trading: Trading) async throws -> CertificateReview
-    {
+    static func request(_ values: FormValues) throws -> any MoveRequest {
         let text = names.text(in: values)
         return switch CertificateForm(values) {
-        case .redeem:
-            .redeem(
-                try await trading.preview(
-                    RedemptionRequest(preferring: .yearAndCountry, parsing: text)))
-        case .transfer: .transfer(try await trading.preview(TransferRequest(parsing: text)))
-        case .withdraw: .withdraw(try await trading.preview(WithdrawalRequest(parsing: text)))
-        case nil: throw InvalidRequest([.ranges: Phrase("Choose an action.")])
+        case .redeem: try RedemptionRequest(preferring: .yearAndCountry, parsing: text)
+        case .transfer: try TransferRequest(parsing: text)
+        case .withdraw: try WithdrawalRequest(parsing: text)
+        case nil: throw noAction
         }
+    }
+
+    static func preview(_ values: FormValues, _ trading: Trading) async throws -> CertificateReview
+    {
+        switch try request(values) {
+        case let request as RedemptionRequest: .redeem(try await trading.preview(request))
+        case let request as TransferRequest: .transfer(try await trading.preview(request))
+        case let request as WithdrawalRequest: .withdraw(try await trading.preview(request))
+        default: throw noAction
+        }
+    }
+
+    private static var noAction: InvalidRequest {
+        InvalidRequest([.ranges: Phrase("Choose an action.")])
     }
 
     /// - Parameter holder: the default beneficiary, since most companies redeem for themselves.

@@ -21,14 +21,6 @@ enum CertificateReview: Sendable {
         case .withdraw(let preview): preview.certificates
         }
     }
-
-    var action: AnyAction {
-        switch self {
-        case .redeem(let preview): preview.action
-        case .transfer(let preview): preview.action
-        case .withdraw(let preview): preview.action
-        }
-    }
 }
 
 /// Shows exactly what a signature will do.
@@ -39,14 +31,22 @@ struct CertificateReviewView {
 
     var answer: PortalAnswer {
         let names = ["deed"] + CertificateForm.names.all
-        let ranges = model.certificates.ranges.map(\.description).joined(separator: " ")
+        let transactions: Int = model.certificates.portions.count
+        // The ranges of many transactions would not fit into a form, so those are selected again.
+        let ranges: String =
+            transactions > 1
+            ? values["drecs"] : model.certificates.ranges.map(\.description).joined(separator: " ")
+        let several: HTML = tr(
+            "These certificates are in many pieces, so it takes {count} transactions.",
+            ["count": transactions])
         let form: PortalURL =
             LogIndex(argument: values["sale"]).map { .sale($0) }
             ?? (values.filled("drecs") == nil
                 ? .certificates : .registryCertificates)
         return ConfirmationPage.review(
             """
-            <p class="lead">\(wording.summary)</p>\(facts)\(warning)
+            <p class="lead">\(wording.summary)</p>\(facts)\(warning)\
+            \(transactions > 1 ? HTML.notice(several, .waiting) : .empty)
             <p>\(tr("This is permanent and cannot be undone."))</p>
             """, values, sending: names.map { .hidden($0, $0 == "drecs" ? ranges : values[$0]) },
             to: .signCertificates, wording.button, place: .certificates,

@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Custody
 import FormData
@@ -6,6 +7,7 @@ import Localization
 import Markup
 import PortalKit
 import Primitives
+import Wire
 import Workflows
 
 /// Handles the three steps of moving certificates: the form, its review and the signature.
@@ -38,24 +40,31 @@ struct CertificatesPage: VisitorPage {
             return try await page()
         }
         // A user who goes back to the review sees other certificates under the same form number.
-        let request = String(Digest.sha256(Array(values["drecs"].utf8)).hex.prefix(16))
+        let input: String = values.filled("drecs") ?? values["amount"]
+        let operation: Outbox.Operation = Outbox.Operation(
+            number: number, request: String(Digest.sha256(Array(input.utf8)).hex.prefix(16)))
         func submit() async throws -> ReceiptResult {
-            let review = try await CertificateForm.preview(values, trading)
-            return ReceiptResult(entry: try await signed(review.action).index)
+            let actions: [AnyAction] = try await CertificateForm.request(values).actions(trading)
+            return ReceiptResult(entry: try await signed(actions[0]).index)
         }
         do {
             switch try await context.outbox.once(
-                Outbox.Operation(number: number, request: request),
-                recovered: { ReceiptResult(entry: $0) }, work: submit)
+                operation, recovered: { ReceiptResult(entry: $0) }, work: submit)
             {
             case .done(let receipt), .doneBefore(let receipt, isSameInput: true):
-                return .redirect(.receipt(receipt.entry))
+                let entries: [LogIndex] = try await context.outbox.finishMove(
+                    CertificateForm.request(values), after: receipt.entry, of: operation,
+                    by: signer, channel: .web)
+                let first: PortalURL = .receipt(receipt.entry)
+                return .redirect(entries.count > 1 ? first.with("of", "\(entries.count)") : first)
             case .doneBefore(let receipt, isSameInput: false):
                 return .redirect(.receipt(receipt.entry).with("before", "yes"))
             case .running: return .page(ReceiptView.inProgress.page)
             }
         } catch let invalid as InvalidRequest {
             return try await page(CertificateForm.names.state(values, invalid))
+        } catch let interruption as MoveInterrupted {
+            return .page(ReceiptView.interrupted(interruption).page)
         }
     }
 }

@@ -8,10 +8,15 @@ import Primitives
 struct ReceiptPages: VisitorPage {
     let visit: Visit
 
-    func receipt(_ id: String, wasRepeated: Bool) async throws -> PortalAnswer {
+    /// - Parameter transactions: their number, if the entry is the first of several.
+    func receipt(_ id: String, wasRepeated: Bool, transactions: String) async throws -> PortalAnswer
+    {
         guard let index = UInt64(decimal: id),
             let entry = try await client.find(.entry(LogIndex(index)))
         else { return .page(ReceiptView.unknownEntry.page) }
+        if let count = UInt64(decimal: transactions), count > 1 {
+            return .page(ReceiptView.several(transactions: count).page)
+        }
         let names = try await client.names(of: EntrySentence.accounts(in: entry))
         let isRedemption = if case .redeem = entry.action { true } else { false }
         let view = ReceiptView.final(

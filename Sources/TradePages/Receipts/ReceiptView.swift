@@ -9,6 +9,9 @@ import Primitives
 enum ReceiptView {
     /// `wasRepeated` means that the form had been signed before, and was not signed again.
     case final(LogIndex, summary: Phrase, isRedemption: Bool, wasRepeated: Bool)
+    /// A move of certificates that took several transactions.
+    case several(transactions: UInt64)
+    case interrupted(MoveInterrupted)
     case pending
     case refused(Phrase)
     /// Another request is still processing the same form.
@@ -34,6 +37,20 @@ enum ReceiptView {
                 : tr("It is signed, and final.")
             let title = wasRepeated ? Phrase("This was already done") : Phrase("Done")
             return card(title, .task(.check, .good, HTML(summary), state), link)
+        case .several(let count):
+            let summary: HTML = tr(
+                "All certificates were moved, in {count} transactions.", ["count": count])
+            return card(
+                Phrase("Done"), .task(.check, .good, summary, tr("It is signed, and final.")))
+        case .interrupted(let interruption):
+            let advice: HTML =
+                interruption.isTemporary
+                ? tr("Reload this page to move the rest. Nothing is moved twice.")
+                : tr(
+                    "Check <a>your certificates</a> before you move the rest.", link: .certificates)
+            return .problem(
+                Phrase("Only partly done"), "<p>\(interruption.phrase)</p><p>\(advice)</p>",
+                .conflict)
         case .pending: return pendingPage
         case .refused(let reason):
             return .problem(

@@ -11,6 +11,13 @@ package enum CertificateSelection: Equatable, Sendable {
     /// Available kWh of an origin, the oldest vintage first.
     case amount(UInt64, EnergyOrigin)
 
+    package var kilowattHours: UInt64 {
+        switch self {
+        case .ranges(let ranges): ranges.kilowattHours
+        case .amount(let count, _): count
+        }
+    }
+
     var field: RequestField {
         if case .ranges = self { .ranges } else { .amount }
     }
@@ -20,13 +27,13 @@ package enum CertificateSelection: Equatable, Sendable {
 package struct SelectedCertificates: Sendable {
     /// In the order that the ledger requires.
     package let ranges: [DRECRange]
+    /// The same ranges in the same order, divided among transactions.
+    package let portions: [[DRECRange]]
     /// The countries of generation.
     package let countries: [CountryCode]
 
     package var kilowattHours: UInt64 { ranges.kilowattHours }
     package var vintages: [UInt32] { Set(ranges.map(\.series.vintage)).sorted() }
-
-    var messages: [ProtoRange] { ranges.map { ProtoRange($0) } }
 }
 
 extension [DRECRange] {
@@ -58,12 +65,6 @@ extension Trading {
         let ranges: [DRECRange]
         switch selection {
         case .ranges(let named):
-            guard named.count <= LedgerLimits.rangesPerAction else {
-                throw ClientFailure.refused(
-                    Phrase(
-                        "At most {limit} ranges can be moved at once.",
-                        ["limit": LedgerLimits.rangesPerAction]))
-            }
             if !allowsFaults { try await client.requireUsable(named) }
             ranges = named.sorted()
         case .amount(let count, let origin):
@@ -71,8 +72,29 @@ extension Trading {
         }
         let countries = try await client.countries(of: ranges.map(\.series.project))
         return SelectedCertificates(
-            ranges: ranges,
+            ranges: ranges, portions: try await portions(of: ranges),
             countries: Set(countries.values).sorted { $0.description < $1.description })
+    }
+
+    /// The ledger checks a single transaction by itself. Several are checked here first, so that a
+    /// mistake in the last one does not leave the work half done.
+    private func portions(of ranges: [DRECRange]) async throws -> [[DRECRange]] {
+        let isShort: Bool = ranges.count <= LedgerLimits.rangesPerAction
+        let lotLimit: Int = LedgerLimits.lotsConsumedPerTransaction
+        if isShort, ranges.kilowattHours <= lotLimit { return [ranges] }
+        let lots: [(part: DRECRange, lot: V1.HeldLot)] = try await client.lots(in: ranges)
+        if isShort, lots.count <= lotLimit { return [ranges] }
+        let movable: [DRECRange] = lots.filter {
+            $0.lot.owner == account && [.active, .registryLocked].contains($0.lot.status)
+        }.map(\.part)
+        if let missing = ranges.merged.subtracting(movable.merged).first {
+            throw ClientFailure.refused(
+                Phrase("The account cannot move {range}.", ["range": missing.description]))
+        }
+        guard movable.kilowattHours == ranges.kilowattHours else {
+            throw ClientFailure.refused(Phrase("Some certificates are named twice."))
+        }
+        return Holdings.portions(of: movable)
     }
 
     private func take(

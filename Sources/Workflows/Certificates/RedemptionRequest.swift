@@ -1,8 +1,8 @@
 package import Catalogue
 import Client
+import Ledger
 import Localization
 import Primitives
-import SwiftProtobuf
 import Wire
 
 /// A public and permanent claim to the energy of certificates.
@@ -16,7 +16,7 @@ package struct RedemptionRequest: Equatable, Sendable {
         case yearAndCountry
     }
 
-    package let certificates: CertificateSelection
+    package var certificates: CertificateSelection
     package let claim: Claim
     /// The time of consumption.
     package let period: Period
@@ -79,16 +79,18 @@ package struct RedemptionPreview: Sendable {
     /// Has a warning if the energy is from another market or year.
     package let scope: ClaimScope
 
-    package var action: AnyAction {
-        .redeem(
-            .with {
-                $0.ranges = certificates.messages
-                $0.beneficiary = claim.beneficiary
-                $0.location = claim.location.description
-                $0.purpose = claim.purpose
-                $0.periodStart = period.start.rawValue
-                $0.periodEnd = period.end.rawValue
-            })
+    /// Each has a statement of its own.
+    package var actions: [AnyAction] {
+        certificates.portions.map { ranges in
+            var action: ProtoRedeem = ProtoRedeem()
+            action.ranges = ranges.map { ProtoRange($0) }
+            action.beneficiary = claim.beneficiary
+            action.location = claim.location.description
+            action.purpose = claim.purpose
+            action.periodStart = period.start.rawValue
+            action.periodEnd = period.end.rawValue
+            return .redeem(action)
+        }
     }
 }
 

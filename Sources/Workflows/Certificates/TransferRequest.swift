@@ -1,12 +1,12 @@
 package import Catalogue
 package import Client
+import Ledger
 import Primitives
-import SwiftProtobuf
 import Wire
 
 /// A transfer of certificates to another account, without a price.
 package struct TransferRequest: Equatable, Sendable {
-    package let certificates: CertificateSelection
+    package var certificates: CertificateSelection
     package let recipient: Recipient
     /// The ledger accepts a transfer to the holder, which regroups its lots. Forms refuse it.
     package var allowsOwnAccount = false
@@ -29,8 +29,13 @@ package struct TransferPreview: Sendable {
     package let certificates: SelectedCertificates
     package let recipient: V1.Account
 
-    package var action: AnyAction {
-        .trade(.with { ($0.ranges, $0.to) = (certificates.messages, recipient.id.rawValue) })
+    package var actions: [AnyAction] {
+        certificates.portions.map { ranges in
+            var action: ProtoTrade = ProtoTrade()
+            action.ranges = ranges.map { ProtoRange($0) }
+            action.to = recipient.id.rawValue
+            return .trade(action)
+        }
     }
 }
 

@@ -1,10 +1,11 @@
 package import Catalogue
-import SwiftProtobuf
+import Ledger
+import Primitives
 package import Wire
 
 /// A withdrawal of certificates without a claim, which the ledger calls a retirement.
 package struct WithdrawalRequest: Equatable, Sendable {
-    package let certificates: CertificateSelection
+    package var certificates: CertificateSelection
     package let reason: ProtoRetirementReason
 
     package init(_ certificates: CertificateSelection, reason: ProtoRetirementReason) {
@@ -25,8 +26,13 @@ package struct WithdrawalPreview: Sendable {
     package let certificates: SelectedCertificates
     package let reason: ProtoRetirementReason
 
-    package var action: AnyAction {
-        .retire(.with { ($0.ranges, $0.reason) = (certificates.messages, reason) })
+    package var actions: [AnyAction] {
+        certificates.portions.map { ranges in
+            var action: ProtoRetire = ProtoRetire()
+            action.ranges = ranges.map { ProtoRange($0) }
+            action.reason = reason
+            return .retire(action)
+        }
     }
 }
 

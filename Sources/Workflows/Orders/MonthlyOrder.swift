@@ -67,15 +67,17 @@ extension Trading {
     }
 
     /// One transaction of a run, checked like a single redemption or transfer.
+    ///
+    /// - Parameter ranges: a result of ``Client/Holdings/portion(of:upTo:)``.
     package func action(
         of order: MonthlyOrder, moving ranges: [DRECRange], for month: CivilMonth
     ) async throws -> AnyAction {
         switch order.destination {
         case .redeem(let claim):
             try await preview(RedemptionRequest(.ranges(ranges), claim, period: Period(month)))
-                .action
+                .actions[0]
         case .transfer(let recipient):
-            try await preview(TransferRequest(.ranges(ranges), to: recipient)).action
+            try await preview(TransferRequest(.ranges(ranges), to: recipient)).actions[0]
         }
     }
 }
