@@ -21,7 +21,7 @@ struct ReservationForm: Sendable {
         ReservationRequest.searchFields.reduce(
             into: [
                 .amount: "amount", .frequency: "frequency", .answerBy: "allBy",
-                .programme: "programme", .schedule: "issuance",
+                .programme: "programme", .schedule: "issuance", .devices: "named",
             ]
         ) { $0[$1.value] = $1.key })
 
@@ -73,6 +73,10 @@ struct ReservationForm: Sendable {
 
     private var conditions: [HTML.FormField] {
         [
+            .init(
+                "named", tr("Only these devices"),
+                hint: tr("Such as D5..9, D12, instead of a country, type or size."),
+                isRequired: false),
             .init(
                 "frequency", tr("Minimum reading frequency"),
                 .choice(of: ProtoFrequency.self, or: Phrase("Any").localized),

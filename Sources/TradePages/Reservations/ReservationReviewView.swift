@@ -51,20 +51,20 @@ struct ReservationReviewView {
             (tr("Device type"), criteria.kind.map { HTML($0.phrase) }),
             (tr("Off-taker"), criteria.offTaker.map { HTML($0.phrase) }),
             (tr("Owners"), preview.found.map { "\(grouped: $0.owners)" }),
-            (
-                tr("Devices"),
-                .link(
-                    values.address(
-                        PortalURL(publicPage: "/find"),
-                        ReservationRequest.searchFields.keys.sorted()),
-                    tr("See the search"))
-            ),
+            (tr("Devices"), devices),
             (
                 tr("Registry requests"),
                 issuance.map { "\($0.frequency.schedule) (\(user: $0.programme.code))" }
             ),
         ]
         return .facts(facts.map { ($0, $1 ?? .empty) })
+    }
+
+    private var devices: HTML {
+        guard case .matching = request.devices else { return HTML(preview.devices.text) }
+        let search: PortalURL = values.address(
+            PortalURL(publicPage: "/find"), ReservationRequest.searchFields.keys.sorted())
+        return .link(search, tr("See the search"))
     }
 
     private var remarks: [HTML] {

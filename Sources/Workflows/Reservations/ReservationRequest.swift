@@ -52,10 +52,18 @@ package struct ReservationRequest: Equatable, Sendable {
             ProtoFrequency(word: $0)
         }
         let lastAnswerDay = text(.answerBy) == nil ? nil : reader.day(.answerBy)
+        let listed: DeviceRanges? = reader.devices()
+        let criteria: [RequestField] = Self.searchFields.values.filter {
+            $0 != .firstDay && $0 != .lastDay
+        }
+        if listed != nil, criteria.contains(where: { reader.text($0) != nil }) {
+            reader.invalid.problems[.devices] = Phrase("Name devices, or describe them, not both.")
+        }
         guard let amount, let start = search.criteria.freeFrom, let end = search.criteria.freeUntil
         else { throw reader.invalid }
         try reader.invalid.check()
-        self.init(.matching(search.criteria), period: Period(start: start, end: end))
+        let devices: Devices = listed.map { .listed($0) } ?? .matching(search.criteria)
+        self.init(devices, period: Period(start: start, end: end))
         kilowattHours = amount
         self.frequency = frequency ?? .unspecified
         answerBy = lastAnswerDay.map { Timestamp($0.rawValue + Timestamp.secondsPerDay) }
