@@ -77,6 +77,7 @@ extension ProtoTransactionBody {
             .buy, .transferUnits:
             .fourth
         case .reduceOffer: .fifth
+        case .setRate: nil
         case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey:
             nil
         }
@@ -107,6 +108,7 @@ extension ProtoTransactionBody {
             // The initiative takes back what a banned or suspended account had vouched for.
             action.attestor == account ? .ownRole(.attesting) : .role(.admin)
         case .issue: .ownKey
+        case .setRate: nil
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,

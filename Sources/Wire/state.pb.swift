@@ -1205,11 +1205,22 @@ package nonisolated struct ProtoOfferValue: Sendable {
   /// its unit is an EAC
   package var whole: Bool = false
 
+  /// of 1 EDM in its programme's currency, when it was made
+  package var rate: ProtoQuote {
+    get {_rate ?? ProtoQuote()}
+    set {_rate = newValue}
+  }
+  /// Returns true if `rate` has been explicitly set.
+  package var hasRate: Bool {self._rate != nil}
+  /// Clears the value of `rate`. Subsequent reads from it will return its default value.
+  package mutating func clearRate() {self._rate = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
   fileprivate var _terms: ProtoOffer? = nil
+  fileprivate var _rate: ProtoQuote? = nil
 }
 
 package nonisolated struct ProtoBalanceValue: Sendable {
@@ -3200,7 +3211,7 @@ nonisolated extension ProtoRegistryRetirementValue: SwiftProtobuf.Message, Swift
 
 nonisolated extension ProtoOfferValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".OfferValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}seller\0\u{1}terms\0\u{1}whole\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}seller\0\u{1}terms\0\u{1}whole\0\u{1}rate\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3211,6 +3222,7 @@ nonisolated extension ProtoOfferValue: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.seller) }()
       case 2: try { try decoder.decodeSingularMessageField(value: &self._terms) }()
       case 3: try { try decoder.decodeSingularBoolField(value: &self.whole) }()
+      case 4: try { try decoder.decodeSingularMessageField(value: &self._rate) }()
       default: break
       }
     }
@@ -3230,6 +3242,9 @@ nonisolated extension ProtoOfferValue: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if self.whole != false {
       try visitor.visitSingularBoolField(value: self.whole, fieldNumber: 3)
     }
+    try { if let v = self._rate {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -3237,6 +3252,7 @@ nonisolated extension ProtoOfferValue: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.seller != rhs.seller {return false}
     if lhs._terms != rhs._terms {return false}
     if lhs.whole != rhs.whole {return false}
+    if lhs._rate != rhs._rate {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

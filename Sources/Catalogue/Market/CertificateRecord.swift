@@ -113,6 +113,8 @@ package struct ProgrammeRecord: Sendable {
     package let number: UInt64
     package let effective: Timestamp
     package let value: ProtoProgramme
+    /// The value of 1 EDM in the programme's currency; nil if the initiative has published none.
+    package var rate: ProtoQuote?
 
     package init(number: UInt64, effective: Timestamp, value: ProtoProgramme) {
         self.number = number
@@ -126,6 +128,7 @@ extension ProgrammeRecord: Described {
         Field("number", "Programme", .number) { $0.number }
         Field("effective", "In force from", .time) { $0.effective.rawValue }
         RouteActions.programme.of { $0.value }
+        Field("rate", "Value of 1 EDM", .later(.record(MarketActions.quote))) { $0.rate }
     }
 }
 

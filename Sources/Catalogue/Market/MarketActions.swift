@@ -118,7 +118,15 @@ package enum MarketActions {
         Field("amount", "Amount", .units, at: \.micro, hint: Phrase("EDM, such as 173.4."))
     }
 
-    private static let quote = Fields<ProtoQuote>("Quote") {
+    package static let setRate = Action(
+        AnyAction.setRate, Phrase("Publish a rate for EDM"),
+        sentence: Phrase("{who} published a rate for EDM")
+    ) {
+        Field("currency", "Currency", .text) { $0.currency }
+        Field("micro", "Value of 1 EDM", .number, scale: .millionths) { $0.micro }
+    }
+
+    static let quote = Fields<ProtoQuote>("Quote") {
         Field("currency", "Currency", .text) { $0.currency }
         Field("micro", "Price", .number, scale: .millionths) { $0.micro }
     }

@@ -29,6 +29,10 @@ extension OfferRecord: NumberedItem {
         Field("units", "Units left", .number) { $0.value.units }
         MarketActions.offer.fields.of { $0.value.terms }
         Standing.fields.of { (offer: Self) in offer.parts }
+        Field(
+            "rate", "Value of 1 EDM", .later(.record(MarketActions.quote)),
+            about: "In the programme's currency, when the offer was made."
+        ) { (offer: Self) in offer.value.hasRate ? offer.value.rate : nil }
     }
 
     package static let list = ListDescription<OfferRecord>(

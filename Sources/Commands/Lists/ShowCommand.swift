@@ -26,7 +26,7 @@ struct ShowCommand: AsyncParsableCommand {
         if text.lowercased().hasPrefix("did:") {
             return try await show(did: text, node)
         }
-        if GranuleRecord.eac(named: text.uppercased()) != nil {
+        if GranuleRecord.number(in: text) != nil {
             return try await search(text, node)
         }
         guard let id = Identifier(text) else {

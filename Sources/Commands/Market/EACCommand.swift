@@ -59,6 +59,7 @@ struct EACCommand: AsyncParsableCommand {
                 if let device = record.device, let start = record.start, let end = record.end {
                     line += "  \(device)  \(start) to \(end)"
                 }
+                if let id = record.registryId { line += "  \(id)" }
                 Output.line(line)
             }
             if response.truncated == true {

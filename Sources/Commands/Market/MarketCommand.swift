@@ -156,7 +156,7 @@ struct MarketCommand: AsyncParsableCommand {
 struct UnitsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "units", abstract: "Units of account, EDM, in which sales are paid.",
-        subcommands: [Balance.self, Send.self, Found.self])
+        subcommands: [Balance.self, Send.self, Rate.self, Found.self])
 
     struct Balance: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
@@ -192,6 +192,34 @@ struct UnitsCommand: AsyncParsableCommand {
 
         func sentence(_ action: ProtoTransferUnits, _ receipt: FinalReceipt) -> String {
             "\(action.micro.millionth) EDM sent to \(AccountID(action.to))"
+        }
+    }
+
+    struct Rate: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "rate",
+            abstract: "Publish the value of 1 EDM in a currency, as the initiative.",
+            discussion: """
+                New offers capture the rate, and show their price in their programme's currency.
+
+                Example: drec units rate 0.85 USD --key initiative.key --account A1
+                """)
+        @OptionGroup var signing: SigningOptions
+        @Argument(help: "The value of 1 EDM; 0 withdraws the rate.") var value: UnitsArgument
+        @Argument(help: "The currency, such as USD.") var currency: String
+
+        func run() async throws {
+            guard let known = Currency(currency.uppercased()) else {
+                throw ValidationError("\(currency) is not a currency's code, such as USD")
+            }
+            var action: ProtoSetRate = ProtoSetRate()
+            action.currency = known.code
+            action.micro = value.micro
+            let sentence: String =
+                value.micro > 0
+                ? "1 EDM is \(value.micro.millionth) \(known.code)"
+                : "EDM has no rate in \(known.code)"
+            try await signing.submit(.setRate(action), saying: sentence)
         }
     }
 

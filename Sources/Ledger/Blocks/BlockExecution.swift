@@ -156,6 +156,7 @@ package struct BlockExecution {
         switch action {
         case .setRoutePolicy(let action): try setRoutePolicy(action, by: account)
         case .setProgramme(let action): try setProgramme(action, by: account)
+        case .setRate(let action): try setRate(action, by: account)
         case .setAttestor(let action): try setAttestor(action, by: account)
         case .openProject(let action): try openProject(action, of: account)
         case .assignDevices(let action): try assignDevices(action, of: account)

@@ -9,9 +9,9 @@ extension BlockExecution {
         let project = try state.message(
             ProtoProjectValue.self, for: .project(range.series.project))
         let modes: [ProtoPriceMode] = hasRules7 ? [.spot, .fixed, .tariff] : [.spot, .fixed]
-        guard let project, project.kind == .attested,
-            modes.contains(try requireProgramme(project.programme, "range").priceMode)
-        else { throw Refusal(.notOfferable, "range") }
+        guard let project, project.kind == .attested else { throw Refusal(.notOfferable, "range") }
+        let programme: ProtoProgramme = try requireProgramme(project.programme, "range")
+        guard modes.contains(programme.priceMode) else { throw Refusal(.notOfferable, "range") }
         try move([range], LotMovement(.offer, from: id, into: .listed, takesIssued: true))
         let kinds = Set(lastMovement?.consumed.map(\.status) ?? [])
         guard kinds.count == 1, let kind = kinds.first else {
@@ -21,6 +21,7 @@ extension BlockExecution {
         value.seller = id.rawValue
         value.terms = action
         value.whole = kind == .registryLocked
+        if hasRules9, let rate = try state.rate(in: programme.currency) { value.rate = rate }
         let latest = context.time.rawValue + LedgerLimits.offerSeconds
         guard action.price > 0, (1...value.units).contains(action.least),
             (context.time.rawValue...latest).contains(action.until),

@@ -46,6 +46,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case review = 48
     case suspension = 49
     case recovery = 50
+    case rate = 60
     // Others up to 63 by later rules.
 
     /// The name in a leaf's path.
@@ -89,6 +90,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .offer: "offer"
         case .balance: "balance"
         case .supply: "supply"
+        case .rate: "rate"
         case .document: "document"
         case .sale: "sale"
         case .review: "review"
@@ -101,6 +103,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     package var wordCount: Int {
         switch self {
         case .counters, .supply: 0
+        case .rate: 1
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
             .verification, .offer, .balance, .document, .sale, .recovery:

@@ -16,6 +16,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case setProgramme = 27
     case setAttestor = 28
     case suspendDevice = 29
+    case setRate = 30
     case registerAccount = 40
     case changeKeys = 41
     case changeDelegation = 42
@@ -109,6 +110,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .extendOffer: .extendOffer
             case .reduceOffer: .reduceOffer
             case .suspendDevice: .suspendDevice
+            case .setRate: .setRate
             case .commitDocument: .commitDocument
             case .reviewDocument: .reviewDocument
             case .replaceTakeoverKey: .replaceTakeoverKey
@@ -138,6 +140,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
         case .suspendDevice, .commitDocument, .reviewDocument, .replaceTakeoverKey, .openSale,
             .settleSale:
             8
+        case .setRate: 9
         }
     }
 }

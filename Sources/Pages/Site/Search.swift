@@ -27,13 +27,14 @@ struct Search: Sendable {
 
     func answer(_ asked: PageRequest) async throws -> Answer {
         guard let asked = asked.parameter("q") else { return .page(Notices.search) }
-        if GranuleRecord.eac(named: asked.uppercased()) != nil {
+        if GranuleRecord.number(in: asked) != nil {
             return try await granule(asked)
         }
         let text = Search.certificates(asked) ?? asked
-        if let entry = Search.statement(text), try await gateway.redemption(entry) != nil {
-            return .redirect("/redemptions/\(entry.rawValue)")
-        }
+        var statement: LogIndex? = Search.statement(text)
+        if let entry = statement, try await gateway.redemption(entry) == nil { statement = nil }
+        if let found = try await serial(text, statement: statement) { return found }
+        if let statement { return .redirect("/redemptions/\(statement.rawValue)") }
         let identifier = gateway.network.identifier
         // No id has blanks; a hash that was broken over two lines of a sheet has.
         guard let id = identifier(text) ?? identifier(text.filter { !$0.isWhitespace }) else {
@@ -115,7 +116,11 @@ struct Search: Sendable {
             max(matches.accounts.count, matches.beneficiaries.count) >= Search.shown
             || projects?.matches ?? 0 > query.limit
         let more = isCut ? HTML.note(tr("There may be more. Type more of the name.")) : .empty
-        return .page(
+        return Search.results(rows, for: text, more: more)
+    }
+
+    static func results(_ rows: [HTML], for text: String, more: HTML = .empty) -> Answer {
+        .page(
             Page(
                 title: Phrase("Search"),
                 heading: tr("Results for “{text}”", ["text": HTML(user: text)]),
@@ -153,7 +158,7 @@ struct Search: Sendable {
     /// Most accounts, and most beneficiaries, of an answer.
     private static let shown = 20
 
-    private static func row(_ icon: Icon, _ path: String, _ name: HTML, _ more: HTML) -> HTML {
+    static func row(_ icon: Icon, _ path: String, _ name: HTML, _ more: HTML) -> HTML {
         """
         <li>\(icon.badge())<span>\(HTML.link(path, name))<span class="sub">\(more)</span></span>
         </li>

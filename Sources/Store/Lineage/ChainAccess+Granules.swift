@@ -37,11 +37,15 @@ extension ChainAccess {
         }
         let eacs = first / size + 1...max(first / size + 1, last / size)
         let table = try isAttested(range.series) ? "standing" : "placement"
+        let runs: [CertificateRecord] = try certificates(of: range, limit: .max)
         return try found.filter { eacs.contains($0.eac) }.prefix(limit).map { granule in
             var granule = granule
             let start = (granule.eac - 1) * size + granule.offset
             granule.reading = try reading(
                 covering: start..<start + granule.wattHours, of: range.series, in: table)
+            if let eac = DRECRange(series: range.series, eacs: granule.eac...granule.eac) {
+                granule.serial = runs.lazy.compactMap { $0.numbers(within: eac) }.first?.lowerBound
+            }
             return granule
         }
     }
@@ -88,6 +92,10 @@ extension ChainAccess {
                 number: leaf.key.word0, effective: Timestamp(leaf.key.word1),
                 value: try decode(ProtoProgramme.self, leaf.value, leaf.key))
         }
-        return latest.values.sorted { $0.number < $1.number }
+        return try latest.values.sorted { $0.number < $1.number }.map { programme in
+            var programme: ProgrammeRecord = programme
+            programme.rate = try rate(in: programme.value.currency)
+            return programme
+        }
     }
 }

@@ -24,7 +24,7 @@ class AttestedCommandTests(AttestedNetwork):
         self.drec("eac", "request", f"EAC{project}-2025-1..2", "--programme", "3", *self.owner)
         self.anchor(f"EAC{project}-2025-1..2", 1)
         result = self.drec("market", "sell", f"EAC{project}-2025-1..2", *sell)
-        self.assertIn("85 USD per MWh.\nYou offer", result.stderr)
+        self.assertIn("85 USD per MWh. There is no rate for EDM", result.stderr)
         self.assertIn("2000 kWh at 85 EDM per MWh, 170 EDM in all", result.stderr)
         result = self.drec("market", "buy", self.last_entry(), "--units", "2", "--at-most", "174", *self.buyer)
         for output in (result.stderr, result.stdout):
@@ -52,9 +52,53 @@ class AttestedCommandTests(AttestedNetwork):
         sell = ("market", "sell", eacs, "--until", SOON, *seller)
         self.drec(*sell, "--price", "0.03", says="0.03 EDM for each MWh is far below")
         self.drec("market", "withdraw", self.last_entry(), *seller)
+        self.refused("units", "rate", "1.5", "US$", *self.initiative, code=USAGE, says="not a currency")
+        self.drec("units", "rate", "1.5", "usd", *self.initiative)
+        self.drec(*sell, "--price", "40.01", says=("60.02 USD per MWh", "it is above that"))
+        self.drec("market", "withdraw", self.last_entry(), *seller)
         self.assertNotIn("Check the price", self.drec(*sell, "--price", "30").stderr)
-        self.drec("market", "buy", self.last_entry(), "--units", "18", "--at-most", "550.8", *self.buyer)
+        offer = self.last_entry()
+        self.drec("units", "rate", "0", "USD", *self.initiative)
+        self.assertEqual(self.get(f"/v1/offers/{offer}")["rate"], {"currency": "USD", "micro": 1_500_000})
+        self.drec("market", "buy", offer, "--units", "18", "--at-most", "550.8", *self.buyer, says="45 USD per MWh")
         self.assertEqual(self.json("units", "balance", seller[3])["amount"], "529.2")
+
+    def test_a_registry_s_number_finds_its_certificate_and_names_its_granules(self):
+        project, _ = self.project("SERIAL")
+        self.issued(self.readings("SERIAL", june=2_500_000))
+        eacs = f"EAC{project}-2025-1..2"
+        self.drec("eac", "request", eacs, "--programme", "3", *self.owner)
+        self.assertNotIn("registryId", self.get(f"/v1/eacs/{eacs}")["records"][0])
+        self.anchor(eacs, 86_501, "--block", "NJ-7")
+        granule = self.get(f"/v1/eacs/{eacs}")["records"][1]
+        self.assertEqual(granule["registryId"], granule["id"].replace("-20250002-", "-86502-"))
+        self.drec("show", granule["registryId"], says=f"EAC{project}-2025-2")
+        for text in "86502", "nj7-86502", "PJM-GATS+86502", granule["registryId"], granule["id"]:
+            self.assertIn(f"DREC{project}-2025-1001..2000", self.page(f"/search?q={text}"), text)
+        for text in "86503", "MA-7+86502":
+            self.assertNotIn(f"DREC{project}", self.page(f"/search?q={text}"), text)
+
+    def test_a_suspension_stops_offers_and_registries_until_it_is_lifted(self):
+        project, device = self.project("SUSPECT")
+        self.issued(self.readings("SUSPECT", june=3_000_000))
+        series = f"{project}-2025"
+        self.drec("eac", "request", f"EAC{series}-1", "--programme", "3", *self.owner)
+        sell = ("--price", "0.085", "--until", SOON, *self.owner)
+        self.drec("market", "sell", f"DREC{series}-2001..2010", *sell)
+        steps = (
+            ("market", "buy", self.last_entry(), "--units", "1", "--at-most", "1", *self.buyer),
+            ("market", "sell", f"DREC{series}-2011..2020", *sell),
+            ("eac", "request", f"EAC{series}-2", "--programme", "3", *self.owner),
+            ("eac", "anchor", f"EAC{series}-1", "--number", "87001", "--issued", "2025-08-01",
+             "--document", self.programmes, *self.registrar))
+        self.drec("device", "suspend", device, "--reason", "duplicate", *self.initiative)
+        for step in steps:
+            self.refused(*step, says="doubted")
+        self.assertNotIn(f"EAC{series}", self.drec("eac", "due").stdout)
+        self.drec("eac", "list", "--series", series, says="from a suspended device")
+        self.drec("device", "reinstate", device, *self.initiative)
+        for step in steps:
+            self.drec(*step)
 
     def test_cancelled_numbers_stay_in_the_history(self):
         project, _ = self.project("CANCEL")

@@ -57,6 +57,7 @@ struct RecordedHistory {
         try refuseCertificate()
         if sharingMeter { try shareMeter() }
         try sellAndOversee()
+        try useRules9()
     }
 
     /// The time of the next block, in seconds.

@@ -12,7 +12,7 @@ extension PublicRoutes {
                 further: ["404": .problem])
         ) { asked in
             let text = asked.parameter("q") ?? ""
-            if GranuleRecord.eac(named: text.uppercased()) != nil {
+            if GranuleRecord.number(in: text) != nil {
                 guard let eac = try await gateway.eac(withGranule: text) else {
                     throw await gateway.missing("granular certificate", text, at: .nowhere)
                 }

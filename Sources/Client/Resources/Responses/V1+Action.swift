@@ -48,6 +48,7 @@ extension V1 {
         case offer(MakeOffer)
         case withdrawOffer(WithdrawOffer)
         case buy(Buy)
+        case setRate(Quote)
         case transferUnits(TransferUnits)
         case extendOffer(ExtendOffer)
         case reduceOffer(ReduceOffer)
@@ -114,6 +115,7 @@ extension V1.Action {
         case .offer: self = .offer(try .init(from: decoder))
         case .withdrawOffer: self = .withdrawOffer(try .init(from: decoder))
         case .buy: self = .buy(try .init(from: decoder))
+        case .setRate: self = .setRate(try .init(from: decoder))
         case .transferUnits: self = .transferUnits(try .init(from: decoder))
         case .extendOffer: self = .extendOffer(try .init(from: decoder))
         case .reduceOffer: self = .reduceOffer(try .init(from: decoder))
@@ -175,6 +177,7 @@ extension V1.Action {
         case .offer: .offer
         case .withdrawOffer: .withdrawOffer
         case .buy: .buy
+        case .setRate: .setRate
         case .transferUnits: .transferUnits
         case .extendOffer: .extendOffer
         case .reduceOffer: .reduceOffer

@@ -9,6 +9,8 @@ extension V1 {
         package let price: Units
         package let quote: Quote?
         package let range: DRECRange
+        /// The value of 1 EDM in the programme's currency, when the offer was made.
+        package let rate: Quote?
         package let seller: AccountID
         package let unit: OfferUnit?
         package let units: UInt64
@@ -45,6 +47,8 @@ extension V1 {
         package let maximumWatts: UInt64?
         package let number: UInt64
         package let priceMode: ProtoPriceMode
+        /// The value of 1 EDM in the programme's currency.
+        package let rate: Quote?
         package let region: String?
         package let registrars: [AccountID]
         package let registry: String
@@ -93,6 +97,7 @@ extension V1 {
         package let device: DeviceID?
         package let end: Timestamp?
         package let kind: GranuleKind?
+        package let registryId: String?
         package let start: Timestamp?
         package let time: Timestamp
         package let wattHours: UInt64
