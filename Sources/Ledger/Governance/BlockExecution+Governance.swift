@@ -17,7 +17,7 @@ package enum ParameterBounds {
     package static let sigmasPpm: ClosedRange<UInt64> = 0...10_000_000
 
     /// Up to which number this program knows the rules.
-    package static let rules: ClosedRange<UInt64> = 0...8
+    package static let rules: ClosedRange<UInt64> = 0...9
 
     /// The name of the first parameter that is out of bounds, or nil.
     package static func violation(in value: ProtoParameters) -> String? {
@@ -73,6 +73,9 @@ extension BlockExecution {
 
     /// Whether L39 to L44 hold.
     var hasRules8: Bool { context.parameters.rules >= 8 }
+
+    /// Whether the rules from L45 on hold.
+    var hasRules9: Bool { context.parameters.rules >= 9 }
 
     mutating func setParameters(_ action: ProtoSetParameters, by id: AccountID) throws {
         try requireInitiative(id)
