@@ -170,7 +170,11 @@ let package = Package(
             dependencies: [
                 "Primitives", "Wire", "Merkle", "Verifier",
                 .product(name: "HeapModule", package: "swift-collections"),
-            ], resources: [.embedInCode("Report/report-1.html")], swiftSettings: house),
+            ],
+            resources: [
+                .embedInCode("Report/report-1.html"), .embedInCode("Report/report-2.html"),
+            ],
+            swiftSettings: house),
         .target(
             name: "Replica",
             dependencies: ["Primitives", "Wire", "Merkle", "Consensus", "Ledger", protobuf],

@@ -131,7 +131,13 @@ package struct ClaimForm {
         if values.filled("country") != nil {
             claim.record.country = values.country("country", &problems)?.code.description
         }
+        if let answer = values.filled("add"), !["yes", "no"].contains(answer) {
+            problems["add"] = Phrase("Choose one of the options.").localized
+        }
         guard problems.isEmpty else { throw Invalid(problems: problems) }
+        if uploads["consumption"] != nil || values.filled("add") != nil {
+            claim.record.addsSites = values["add"] == "yes"
+        }
         // A column that was chosen for another file would switch off the checks of this one.
         if uploads["consumption"] != nil || values.filled(ReadChoices.completeName) != nil {
             claim.record.choices = ReadChoices()

@@ -7,8 +7,25 @@ import Testing
     @Test("The page's template never changes, or earlier reports would stop verifying")
     func frozenTemplate() {
         #expect(
-            Digest.sha256(ReportTemplate.bytes).hex
+            Digest.sha256(ReportTemplate.bytes(of: .first)).hex
                 == "af33533d1613d85ca8489ce66216ed276813689857091392d95c7c32866a74d7")
+    }
+
+    @Test(
+        "From format 2 on, a piece counts by the month only if its whole reading would",
+        arguments: [
+            (ReportFormat.first, 366, 3_000), (.second, 366, 0), (.second, 36, 0),
+            (.second, 35, 3_000),
+        ])
+    func cutReading(format: ReportFormat, days: Int, monthly: Int) throws {
+        var day = try Day(use: [5_000])
+        day.generate(3_000, at: 0, lasting: 48)
+        var piece = day.energy[0]
+        piece.readingSeconds = days * Seconds.day
+        var tally = ClaimTally(day.file, format: format)
+        _ = tally.add(piece, location: "KEN", isBound: true)
+        let total = ClaimReport(tally, Declarations()).total
+        #expect([total.matched, total.monthly] == [3_000, monthly])
     }
 
     @Test("An extreme number anywhere in a claim is refused, or gives a consistent report")

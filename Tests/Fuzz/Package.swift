@@ -57,7 +57,10 @@ let package = Package(
                 "Primitives", "Merkle", "Verifier",
                 .product(name: "HeapModule", package: "swift-collections"),
             ],
-            resources: [.embedInCode("Report/report-1.html")], swiftSettings: fuzzed),
+            resources: [
+                .embedInCode("Report/report-1.html"), .embedInCode("Report/report-2.html"),
+            ],
+            swiftSettings: fuzzed),
         .target(
             name: "Intake",
             dependencies: [

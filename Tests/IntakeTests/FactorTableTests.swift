@@ -32,6 +32,14 @@ struct FactorTableTests {
         #expect([grid?.average, grid?.residual, grid?.margin] == [80_250, nil, 400_000])
     }
 
+    @Test("a country's source is optional, and a long one is abridged")
+    func sources() throws {
+        let long = String(repeating: "é", count: 150)
+        let table = try read("country,average,source\nKEN,85,EPRA 2025\nUGA,50,\nDEU,342,\(long)")
+        let found = ["KEN", "UGA", "DEU"].compactMap { CountryCode($0) }.map { table.sources[$0] }
+        #expect(found == ["EPRA 2025", nil, long.prefix(98) + "…"])
+    }
+
     @Test("the lowest tier of a kind counts, with its source")
     func lowestTier() throws {
         let found = try read(Self.tiers).offGrid[.solarHomeSystem]

@@ -41,10 +41,10 @@ def check_factors(holder: dict) -> None:
         check_number(holder.get(name, 0), most=LARGEST_FACTOR)
 
 
-def read_object(raw: bytes, names: str) -> dict:
+def read_object(raw: bytes, names: str, optional: str = "") -> dict:
     value = parse(raw)
     need(canonical(value) == raw, "not in canonical form")
-    check_members(value, names)
+    check_members(value, names, optional)
     return value
 
 
@@ -127,9 +127,12 @@ def read_claim(raw: bytes) -> dict:
 
 
 def read_declared(raw: bytes) -> dict:
-    declared = read_object(raw, "countries offGrid projects")
+    declared = read_object(raw, "countries offGrid projects", "format")
+    check_number(declared.get("format", 2), 2, 2)
     for country in items(declared["countries"]):
-        check_members(country, "code name", "average residual margin")
+        check_members(country, "code name", "average residual margin" + " source" * ("format" in declared))
+        if "source" in country:
+            check_name(country["source"])
         check_text(country["code"], COUNTRY)
         check_name(country["name"])
         check_factors(country)

@@ -44,6 +44,7 @@ class Group:
 class Figures:
     def __init__(self, claim: dict, declared: dict) -> None:
         self.claim, self.projects = claim, declared["projects"]
+        self.format = declared.get("format", 1)
         self.countries = {country["code"]: country for country in declared["countries"]}
         self.off_grid = {item["kind"]: item for item in declared["offGrid"]}
         self.markets: list[Market] = []
@@ -63,7 +64,8 @@ class Figures:
             group.watt_hours += pieces.watt_hours
             group.year_of_device[pieces.read["device"]] = pieces.commissioned
         market = self.market_of.get(pieces.country)
-        if not market or market is not self.market_of.get(pieces.redemption["location"]) or not market.admits(pieces):
+        if pieces.given or not market or market is not self.market_of.get(pieces.redemption["location"]) \
+                or not market.admits(pieces):
             self.contribution += pieces.watt_hours
             return False
         market.add(pieces)
@@ -97,8 +99,11 @@ class Figures:
     def summary(self) -> dict:
         markets = [market.summary(self.countries) for market in self.markets]
         sites = [site for market in markets for site in market["sites"]]
+        sources = [{"country": code, "name": label(code, self.countries), "source": country["source"]}
+                   for code, country in self.countries.items() if "source" in country]
         return {
-            **{name: self.claim[name] for name in ("format", "beneficiary", "policy", "restates")}, **self.impact(),
+            **known(format=self.format, sources=sources if self.format > 1 else None),
+            **{name: self.claim[name] for name in ("beneficiary", "policy", "restates")}, **self.impact(),
             "firstDay": timestamp(self.claim["start"])[:10], "lastDay": timestamp(self.claim["end"] - DAY)[:10],
             "markets": markets, "total": with_shares(summed([market["figures"] for market in markets])),
             "eligible": sum(market.eligible for market in self.markets), "contribution": self.contribution,

@@ -76,6 +76,8 @@ class Slots:
         return found
 
     def add(self, pieces: Pieces) -> None:
+        if pieces.seconds > self.longest:
+            return
         for size, count in pieces.sizes():
             for slot, share in self.shares(size, pieces.read["start"], pieces.read["end"]):
                 self.eligible[slot] += count * share

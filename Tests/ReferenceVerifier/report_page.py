@@ -9,7 +9,7 @@ from typing import Any
 
 from proof_axes import EPOCH
 
-TEMPLATE = pathlib.Path(__file__).resolve().parents[2] / "Sources/Claims/Report/report-1.html"
+TEMPLATES = pathlib.Path(__file__).resolve().parents[2] / "Sources/Claims/Report"
 TAG = re.compile(r"\{\{(?:(?P<sign>[#^])(?P<section>[\w.]+)\}\}(?P<inside>.*?)\{\{/(?P=section)"
                  r"|(?P<name>[\w.]+)(?:\|(?P<filter>\w+))?)\}\}", re.DOTALL)
 ESCAPES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;"})
@@ -65,4 +65,4 @@ def filled(template: str, current: Any) -> Iterator[str]:
 
 
 def page(report: dict) -> Iterator[str]:
-    return filled(TEMPLATE.read_bytes().decode(), report)
+    return filled((TEMPLATES / f"report-{report['format']}.html").read_bytes().decode(), report)

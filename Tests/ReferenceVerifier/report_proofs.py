@@ -42,6 +42,9 @@ class Pieces(typing.NamedTuple):
     derived: bool
     registered: bool
     redemption: dict
+    given: bool
+    #: The length by which hours and months judge it.
+    seconds: int
 
     @property
     def watt_hours(self) -> int:
@@ -54,18 +57,24 @@ class Pieces(typing.NamedTuple):
         return [(size, count) for size, count in ((head, 1), (1000, whole), (tail, 1)) if size and count]
 
 
-def widened(read: dict) -> dict:
-    """A placement with the window of its pieces: an hour that was cut from a longer reading proves no hour."""
+def widened(read: dict, is_attested: bool) -> dict:
+    """A placement with the window of its pieces, and the length of its whole reading.
+
+    An hour that was cut from a longer reading proves no hour.
+    """
     start, end = read["window"]
-    if read["kind"] == 3 or read["kind"] == 2 and start == 0:
+    if not is_attested and (read["kind"] == 3 or read["kind"] == 2 and start == 0):
         start = read["start"]
+    read = {**read, "seconds": end - start}
     return {**read, "start": start, "end": end} if read["end"] - read["start"] <= HOUR < end - start else read
 
 
 class Parts:
     """Takes proofs one at a time. Its memory grows with the devices and redemptions, but not with the readings."""
 
-    def __init__(self, claim: dict, claim_id: str, declared: bytes, genesis: bytes) -> None:
+    def __init__(self, claim: dict, claim_id: str, declared: bytes, genesis: bytes, report_format: int) -> None:
+        self.format = report_format
+        self.contributions: set[int] = set()
         self.claim, self.ids, self.genesis = claim, {claim_id, *claim["restates"]}, genesis
         self.inputs = hashlib.sha256(H(declared))
         self.network = ""
@@ -120,6 +129,8 @@ class Parts:
              "a redemption for another period")
         binding = re.search(rf"claim:({HASH})\Z", body["purpose"])
         need(not binding or binding[1] in self.ids, "a redemption of another claim")
+        if self.format > 1 and re.fullmatch(f"Contribution claim:{HASH}", body["purpose"]):
+            self.contributions.add(entry)
         self.redemptions[entry] = {
             "entry": entry, "location": body["location"], "bound": bool(binding),
             "kilowattHours": sum(part["last"] - part["first"] + 1 for part in body["ranges"])}
@@ -135,7 +146,8 @@ class Parts:
 
     def pieces(self, proof: Proof) -> Iterator[Pieces]:
         lots, spans = [part for part, _ in proof.held], [energy_of(read) for read in proof.placed]
-        reads = list(map(widened, proof.placed))
+        is_attested = bool(proof.attested(proof.ranges[0][0]))
+        reads = [widened(read, is_attested) for read in proof.placed]
         for place, verdict, _, notes in proof.parts():
             if verdict in FAULTS:
                 self.left_out += 1000 * (place[3] - place[2] + 1)
@@ -147,9 +159,10 @@ class Parts:
                     in_effect = bisect.bisect_right(revisions, read["start"], key=lambda one: one.since)
                     revision = revisions[max(in_effect - 1, 0)]
                     derived = revision.derived or proof.is_from_payments(proof.by_index[read["entry"]])
+                    seconds = read["seconds"] if self.format > 1 else read["end"] - read["start"]
                     yield Pieces(read, *common(energy, energy_of(read))[2:], proof.projects[place[0]]["country"],
                                  revisions[-1].commissioned, revision, derived, "registryNumber" in notes,
-                                 self.redemptions[lot["entry"]])
+                                 self.redemptions[lot["entry"]], lot["entry"] in self.contributions, seconds)
 
     def check_complete(self) -> None:
         need(max(self.times) - min(self.times) <= DAY, "heads more than a day apart")

@@ -58,14 +58,14 @@ struct HelpView {
                 "<a>Reserve</a> the future energy of devices that you choose.",
                 link: .reservations),
             tr(
-                """
-                <a>Redeem certificates</a> for a beneficiary and a period. That is public and \
-                cannot be undone.
-                """,
-                link: .certificates),
-            tr(
                 "For your annual report, <a>match your consumption</a> with certificates.",
                 link: .reports),
+            tr(
+                """
+                If you need no report, <a>redeem certificates</a> for a beneficiary and a period. \
+                That is public and cannot be undone.
+                """,
+                link: .certificates),
             tr("Give your auditor the <a>redemption statement</a>.", link: .statements))
     }
 

@@ -33,6 +33,7 @@ package enum ClaimOperation: String, CaseIterable, Codable, Sendable {
                 "from": "The first day of another period.", "through": "Its last day.",
                 "policy": "annual, re100 or hourly.", "policyFile": "A policy of your own.",
                 "contribute": "kWh to redeem outside the policy.",
+                "add": "yes keeps the claim's sites that the table lacks.",
                 "restates": "An earlier report that was made elsewhere.",
                 "country": "For a table without that column.", "time-zone": "Such as Asia/Kolkata.",
                 "unit": "For a table without one.", "column": "The column of consumption.",

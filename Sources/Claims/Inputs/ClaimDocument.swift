@@ -52,7 +52,9 @@ extension ClaimDocument {
         guard bytes.count <= ClaimLimits.documentBytes,
             let value = try? JSONDecoder().decode(Self.self, from: Data(bytes)),
             (try? value.canonicalJSON().canonicalBytes) == bytes
-        else { throw ClaimFailure(.claim, "\(name) is not in the canonical form of format 1") }
+        else {
+            throw ClaimFailure(.claim, "\(name) is not in the canonical form of a known format")
+        }
         if let violation = value.violation { throw ClaimFailure(.claim, "\(name): \(violation)") }
         self = value
     }

@@ -10,6 +10,8 @@ package struct Declarations: ClaimDocument, Equatable {
         package var residual: Int?
         /// For avoided emissions.
         package var margin: Int?
+        /// The document that states them.
+        package var source: String?
 
         package init(code: String, name: String) { (self.code, self.name) = (code, name) }
     }
@@ -36,6 +38,8 @@ package struct Declarations: ClaimDocument, Equatable {
         }
     }
 
+    /// The report's format; nil for the first.
+    package var format: ReportFormat?
     package var countries: [Country] = []
     package var offGrid: [OffGrid] = []
     package var projects: [Project] = []
@@ -50,12 +54,15 @@ package struct Declarations: ClaimDocument, Equatable {
     }
 
     package var violation: String? {
+        guard format != .first, format != nil || countries.allSatisfy({ $0.source == nil }) else {
+            return "format 1 has no member format, and no source of a country"
+        }
         guard countries.map(\.code).ascendsStrictly, offGrid.map(\.kind).ascendsStrictly else {
             return "countries and kinds must ascend"
         }
         guard
             countries.allSatisfy({
-                $0.code.isCountry && $0.name.isName
+                $0.code.isCountry && $0.name.isName && $0.source?.isName != false
                     && [$0.average, $0.residual, $0.margin].areFactors
             }),
             offGrid.allSatisfy({ $0.source.isName && ClaimLimits.factors.contains($0.factor) })

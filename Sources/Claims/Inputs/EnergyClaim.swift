@@ -85,6 +85,7 @@ package struct EnergyClaim: ClaimDocument, Equatable {
 /// A valid claim with its exact bytes, whose hash binds redemptions to it.
 package struct ClaimFile: Sendable {
     private static let marker: String = "claim:"
+    private static let contribution: String = "Contribution "
 
     package let claim: EnergyClaim
     package let bytes: [UInt8]
@@ -98,6 +99,16 @@ package struct ClaimFile: Sendable {
 
     /// The end of a redemption's purpose.
     package var binding: String { Self.marker + id }
+
+    /// The purpose of one of its redemptions.
+    package func purpose(isContribution: Bool) -> String {
+        (isContribution ? Self.contribution : "Electricity consumption ") + binding
+    }
+
+    /// Whether a purpose gives its energy for impact only.
+    package static func isContribution(_ purpose: String) -> Bool {
+        id(in: purpose).map { purpose.isIdentical(to: contribution + marker + $0) } == true
+    }
 
     package func includes(claim other: String) -> Bool {
         other == id || claim.restates.contains(other)

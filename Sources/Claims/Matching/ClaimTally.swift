@@ -19,6 +19,7 @@ package struct ClaimTally: Sendable {
     }
 
     package let file: ClaimFile
+    let format: ReportFormat
     package private(set) var markets: [MarketBalance]
     private(set) var origins: [ProvedEnergy.Origin: Sum] = [:]
     private(set) var series: [SeriesID: Sum] = [:]
@@ -29,9 +30,11 @@ package struct ClaimTally: Sendable {
     private(set) var unbound: Int = 0
     /// The D-RECs of each redemption that no proof has shown yet.
     private(set) var missing: [LogIndex: Int] = [:]
+    private var contributions: Set<LogIndex> = []
 
-    package init(_ file: ClaimFile) {
+    package init(_ file: ClaimFile, format: ReportFormat = .latest) {
         self.file = file
+        self.format = format
         markets = file.claim.markets.map { MarketBalance($0, of: file.claim) }
     }
 
@@ -42,7 +45,8 @@ package struct ClaimTally: Sendable {
 
     /// Counts the D-RECs of a proof, and returns their eligible energy.
     ///
-    /// - Parameter planned: the location for D-RECs that are yet to be redeemed.
+    /// - Parameter planned: the location for D-RECs that are yet to be redeemed; empty for a
+    ///   contribution.
     @discardableResult
     package mutating func add(
         _ statement: ProofStatement, _ devices: ProvedDevices, planned: String? = nil
@@ -59,11 +63,10 @@ package struct ClaimTally: Sendable {
         }
         for one in statement.registryRetirements { retirements["\(one.run)"] = one.id }
         return try devices.energy(of: statement).filter { energy in
-            let redemption: ClaimReport.Redemption? =
-                planned == nil ? redemptions[energy.entry] : nil
-            return add(
-                energy, location: planned ?? redemption?.location ?? "",
-                isBound: redemption?.bound ?? true)
+            if let planned { return add(energy, location: planned, isBound: true) }
+            guard let redemption = redemptions[energy.entry], !contributions.contains(energy.entry)
+            else { return add(energy, location: "", isBound: true) }
+            return add(energy, location: redemption.location, isBound: redemption.bound)
         }
     }
 
@@ -74,7 +77,9 @@ package struct ClaimTally: Sendable {
         guard let index = markets.indices.first(where: { markets[$0].members.contains(location) }),
             markets[index].exclusion(of: energy) == nil
         else { return false }
-        markets[index].add(energy)
+        var counted: ProvedEnergy = energy
+        if format == .first { counted.readingSeconds = 0 }
+        markets[index].add(counted)
         if !isBound { unbound += energy.axis.count }
         return true
     }
@@ -97,6 +102,9 @@ package struct ClaimTally: Sendable {
                 entry: one.entry.rawValue, location: one.location, kilowattHours: count,
                 bound: id != nil)
             missing[one.entry] = count
+            if format != .first, ClaimFile.isContribution(one.purpose) {
+                contributions.insert(one.entry)
+            }
         }
         for lot in statement.holdings {
             guard lot.status == "redeemed" else {

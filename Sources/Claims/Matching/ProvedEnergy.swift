@@ -24,6 +24,8 @@ package struct ProvedEnergy: Sendable {
     var entry: LogIndex = LogIndex(0)
     /// Tells the readings of one proof apart.
     var reading: Int = 0
+    /// The length of the whole reading, which New Year or a reservation may have cut.
+    var readingSeconds: Int = 0
 
     /// The D-RECs that it reaches into, as up to three runs with the same watt-hours in each.
     var pieces: [(serial: UInt64, count: Int, wattHours: Int)] {
@@ -99,7 +101,7 @@ package struct ProvedDevices: Sendable {
                         commissioningYear: CivilDay(latest.commissioned).year,
                         isDerived: source.isDerived || revision.isDerived,
                         isRegistered: part.notes.contains(.registryNumber), entry: lot.entry,
-                        reading: index))
+                        reading: index, readingSeconds: source.wholeWindow.count))
             }
         }
         return found

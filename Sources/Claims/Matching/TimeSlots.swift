@@ -32,6 +32,11 @@ struct TimeSlots: Sendable {
         return found
     }
 
+    /// A piece of a long reading shows no more about its time than the reading does.
+    func shares(of wattHours: Int, from energy: ProvedEnergy) -> [(slot: Int, wattHours: Int)] {
+        energy.readingSeconds <= longest ? shares(of: wattHours, in: energy.time) : []
+    }
+
     /// The demand of some rows, by slot.
     func demand(of rows: [ConsumptionSite.Row]) -> [Int: Int] {
         Dictionary(rows.flatMap { shares(of: $0.demand, in: $0.time) }, uniquingKeysWith: +)
@@ -40,7 +45,7 @@ struct TimeSlots: Sendable {
     /// Each D-REC is rounded by itself, so that its worth does not depend on its neighbours.
     mutating func add(_ energy: ProvedEnergy) {
         for piece in energy.pieces {
-            for (slot, share) in shares(of: piece.wattHours, in: energy.time) {
+            for (slot, share) in shares(of: piece.wattHours, from: energy) {
                 eligible[slot] += share * piece.count
             }
         }

@@ -36,9 +36,10 @@ package struct ClaimAudit {
         }
         let bytes: [UInt8] = try read(ReportFiles.declared, ClaimLimits.documentBytes)
         declared = try Declarations(parsing: bytes, name: ReportFiles.declared)
-        (self.files, self.read, tally, hashes) = (
-            files, read, ClaimTally(file), Digest.sha256(bytes).bytes
-        )
+        self.files = files
+        self.read = read
+        tally = ClaimTally(file, format: declared.format ?? .first)
+        hashes = Digest.sha256(bytes).bytes
     }
 
     /// - Parameter output: gets the computed files one after the other, `hours.csv` in many chunks.
@@ -64,7 +65,7 @@ package struct ClaimAudit {
         let report: ClaimReport = try finish(network: FoundingDocument(parsing: genesis).network)
         let json: CanonicalJSON = try report.canonicalJSON()
         try output(ReportFiles.report, json.canonicalBytes)
-        try output(ReportFiles.page, Array(ReportTemplate.page(json).utf8))
+        try output(ReportFiles.page, Array(ReportTemplate.page(json, in: tally.format).utf8))
         try output(ReportFiles.cdp, Array(ReportTables.cdp(tally.markets).utf8))
         try output(ReportFiles.match, Array(ReportTables.match(tally.markets).utf8))
         return report

@@ -7,6 +7,7 @@ extension ClaimReport {
 
     package init(_ tally: ClaimTally, _ declared: Declarations) {
         let source: EnergyClaim = tally.file.claim
+        format = tally.format
         (claim, beneficiary, policy, restates) = (
             tally.file.id, source.beneficiary, source.policy, source.restates
         )
@@ -42,6 +43,12 @@ extension ClaimReport {
         retirements = tally.retirements.sorted(by: <).map { Retirement(run: $0, id: $1) }
         (projects, goals) = (declared.projects, Set(declared.projects.flatMap(\.goals)).sorted())
         peopleServed = declared.projects.reduce(0) { $0 + $1.peopleServed }
+        let stated: [Source] = declared.countries.compactMap { country in
+            country.source.map {
+                Source(country: country.code, name: declared.label(country.code), source: $0)
+            }
+        }
+        sources = tally.format == .first ? nil : stated
     }
 }
 

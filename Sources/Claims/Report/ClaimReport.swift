@@ -107,7 +107,14 @@ package struct ClaimReport: Codable, Sendable {
         package let id: String
     }
 
-    private var format: Int = 1
+    /// The document that states a country's factors.
+    package struct Source: Codable, Sendable {
+        package let country: String
+        package let name: String
+        package let source: String
+    }
+
+    package let format: ReportFormat
     private var basis: [String: [String]] = [
         "computed": [
             "avoided", "gap", "hourly", "locationBased", "marketBased", "marketBasedHourly",
@@ -153,4 +160,6 @@ package struct ClaimReport: Codable, Sendable {
     package let projects: [Declarations.Project]
     package let goals: [Int]
     package let peopleServed: Int
+    /// Nil in the first format.
+    package let sources: [Source]?
 }

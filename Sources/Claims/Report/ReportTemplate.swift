@@ -1,14 +1,20 @@
 import Primitives
 
 /// The page in a report's ZIP file. Every verifier fills the same template and compares the bytes,
-/// so it can never change, and shares nothing with the portal's pages.
+/// so a format's template never changes, and shares nothing with the portal's pages.
 package enum ReportTemplate {
-    package static var bytes: [UInt8] { PackageResources.report_1_html }
+    package static func bytes(of format: ReportFormat) -> [UInt8] {
+        switch format {
+        case .first: PackageResources.report_1_html
+        case .second: PackageResources.report_2_html
+        }
+    }
 
     private typealias Token = (tag: Substring, text: Substring)
 
-    static func page(_ report: CanonicalJSON) -> String {
-        let chunks: [Substring] = String(decoding: bytes, as: UTF8.self).split(separator: "{{")
+    static func page(_ report: CanonicalJSON, in format: ReportFormat) -> String {
+        let template: String = String(decoding: bytes(of: format), as: UTF8.self)
+        let chunks: [Substring] = template.split(separator: "{{")
         let tokens: [Token] = chunks.dropFirst().map { chunk in
             let tag: Substring = chunk.prefix { $0 != "}" }
             return (tag, chunk.dropFirst(tag.count + 2))

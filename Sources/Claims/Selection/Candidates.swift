@@ -36,7 +36,7 @@ struct Candidates: Sendable {
         let size: Int = energy.isRegistered ? Int(WattHours.drecsPerEAC) : 1
         for piece in energy.pieces {
             let each: [(slot: Int, wattHours: Int)] = slots.shares(
-                of: piece.wattHours, in: energy.time
+                of: piece.wattHours, from: energy
             ).filter { slots.demand[$0.slot] > 0 }
             var (serial, left): (UInt64, Int) = (piece.serial, piece.count)
             while left > 0 {

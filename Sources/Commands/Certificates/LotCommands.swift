@@ -39,7 +39,8 @@ struct RedeemCommand: AsyncParsableCommand {
         commandName: "redeem", abstract: "Redeem D-RECs, publicly and permanently.",
         discussion: """
             On a terminal it first shows what will be public and asks for confirmation. It warns \
-            if the energy was generated outside the market or the period of consumption.
+            if the energy was generated outside the market or the period of consumption. For a \
+            report, use drec claim instead: it binds the redemptions to your claim.
 
             Example: drec redeem 120kWh --beneficiary "Acme Kenya Ltd" --location KEN \
             --purpose "Scope 2 report 2025" --year 2025 --key buyer.key --account A3

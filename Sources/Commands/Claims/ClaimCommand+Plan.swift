@@ -33,6 +33,8 @@ extension ClaimCommand {
             String?
         @Option(help: "The report (ZIP) or claim.json of an earlier claim that this one replaces.")
         var restates: String?
+        @Flag(help: "Add the file's sites to the claim, and keep its other sites.")
+        var add: Bool = false
         @Option(help: "The account that holds the D-RECs, or environment DREC_ACCOUNT.")
         var account: AccountID?
         @Option(help: "The directory for the claim and its plan.") var out: String
@@ -68,7 +70,7 @@ extension ClaimCommand {
             let zone: Zone? =
                 try reading.choices().timeZone == nil ? nil : reading.options().timeZone
             let notes: [Phrase] = try await steps.define(
-                request, consumption, zone: zone, secret: KeyFile.random().seed)
+                request, consumption, zone: zone, adding: add, secret: KeyFile.random().seed)
             try folder.add(factors: tables)
             let plan: ClaimPlan = try await steps.plan(contributing: amount, notes: notes)
             node.answer(try plan.json(), or: plan.text(in: out))

@@ -31,8 +31,8 @@ extension ClaimReport {
 
             \(aligned([methods] + emissions))
             \(fallback ? "Without a residual factor, the average is the fallback.\n" : "")\
-            Avoided, never subtracted: \(avoided.map { thousandth($0) + " kg" } ?? "unknown")\
-            \(withoutFactor > 0 ? "; \(thousandth(withoutFactor)) kWh have no factor" : "").
+            Avoided, never subtracted: \(avoided.map { thousandth($0) + " kg" } ?? "unknown").\
+            \(missingFactors.map { " \($0)" } ?? "")
 
             """
     }
@@ -46,6 +46,7 @@ extension ClaimPlan {
             lines += self.lines(market, figures) + [""]
         }
         lines += warnings.map { "warning: \($0)" }
+        if lostSites != nil { lines.append("To keep those sites, plan again with --add.") }
         if outsidePolicy > 0, contribute == 0 {
             lines.append(
                 """

@@ -31,7 +31,7 @@ package struct ConsumptionFile: Sendable {
     static let siteLimit = 10_000
     static let rowLimit = 2_000_000
     private static let wattHourLimit: UInt128 = 500_000_000_000_000
-    private static let nameLimit = 200
+    static let nameLimit = 200
 
     /// In the order of the file.
     package private(set) var sites: [Site] = []

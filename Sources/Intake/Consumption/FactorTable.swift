@@ -20,6 +20,8 @@ package struct FactorTable: Sendable {
     private static let rowLimit = 10_000
 
     package private(set) var countries: [CountryCode: Grid] = [:]
+    /// The document that states a country's factors, from the first row that names one.
+    package private(set) var sources: [CountryCode: String] = [:]
     package private(set) var offGrid: [ProtoDeviceKind: OffGrid] = [:]
 
     /// - Throws: ``IntakeError``, also for the first invalid row.
@@ -34,7 +36,7 @@ package struct FactorTable: Sendable {
                     let record = try result.get()
                     guard record.line > columns.header.line, !record.isEmpty else { continue }
                     try record.checkSurplus(columns: columns.header.fields.count)
-                    if columns.source == nil {
+                    if columns.hasCountries {
                         try addCountry(record, columns)
                     } else {
                         try addKind(record, columns)
@@ -60,6 +62,14 @@ package struct FactorTable: Sendable {
                 message: Phrase(
                     "an earlier row has other factors for {country}", ["country": country]))
         }
+        if sources[country] == nil { sources[country] = Self.source(record.text(columns.source)) }
+    }
+
+    /// Nil for a blank cell. A long citation ends in an ellipsis, and does not fail its table.
+    private static func source(_ text: String) -> String? {
+        var source = String(text.prefix(ConsumptionFile.nameLimit + 1))
+        while source.utf8.count > ConsumptionFile.nameLimit { source = source.dropLast(2) + "…" }
+        return try? ConsumptionFile.name(source)
     }
 
     private mutating func addKind(_ record: TableRecord, _ columns: Columns) throws(RowProblem) {
@@ -84,7 +94,8 @@ package struct FactorTable: Sendable {
         let header: TableRecord
         /// The country, or the kind of device.
         let key: Int
-        /// Nil in a table of countries.
+        let hasCountries: Bool
+        /// A table of countries may lack it.
         let source: Int?
         let factors: [FactorColumn.Kind: FactorColumn]
         let decimal: DecimalRule
@@ -99,12 +110,13 @@ package struct FactorTable: Sendable {
                     }
                 }
                 let country = find(ColumnName.country)
-                let source = country == nil ? find(["source", "fuente", "quelle"]) : nil
+                let source = find(["source", "fuente", "quelle"])
                 guard let key = country ?? find(["kind", "type", "tipo"]),
                     country == nil ? source != nil && factors[.average] != nil : !factors.isEmpty,
                     country == nil || find(["kind"]) == nil
                 else { continue }
                 (self.header, self.key, self.source, self.factors) = (header, key, source, factors)
+                hasCountries = country != nil
                 decimal = table.form.isByProgram ? .plain : .open
                 return
             }

@@ -19,7 +19,7 @@ import { DAY_SECONDS, HOUR_SECONDS } from "./claim.js";
  */
 
 const MOST_MARKETS = 250;
-const LONGEST_MONTHLY = 35 * DAY_SECONDS;
+export const LONGEST_MONTHLY = 35 * DAY_SECONDS;
 
 /**
  * ⌊amount · part / whole⌋, exactly; 0 if there is no whole.

@@ -11,7 +11,8 @@ import { canonical, parseJSON } from "./strict-json.js";
  *   daysAfter: number, offGrid: boolean, derived: boolean, unregistered: boolean}} Policy
  * @typedef {Interval & {beneficiary: string, restates: string[], policy: Policy,
  *   sites: Site[]}} Claim
- * @typedef {{countries: Map<string, Factors & {name: string, margin?: number}>,
+ * @typedef {{format: number,
+ *   countries: Map<string, Factors & {name: string, margin?: number, source?: string}>,
  *   offGrid: Map<string, {factor: number, source: string}>,
  *   projects: {name: string, goals: number[], peopleServed: number}[]}} Declared
  * @typedef {(value: unknown, path: string) => any} Shape Validates JSON and returns plain values.
@@ -88,8 +89,10 @@ const CLAIM_SHAPE = objectShape({
 });
 
 const DECLARED_SHAPE = objectShape({
+  format: optional(integerShape(2, 2)),
   countries: listShape(objectShape({
     code: COUNTRY_SHAPE, name: NAME_SHAPE, ...FACTOR_SHAPES, margin: optional(FACTOR_SHAPE),
+    source: optional(NAME_SHAPE),
   })),
   offGrid: listShape(objectShape({
     kind: valueShape((value) => typeof value === "string"), factor: FACTOR_SHAPE,
@@ -173,11 +176,14 @@ function checkSite(site, claim) {
 
 /** @type {(bytes: Uint8Array) => Declared} */
 export function readDeclared(bytes) {
-  const { countries, offGrid, projects } = DECLARED_SHAPE(parseCanonical(bytes), "declared");
+  const { format = 1, countries, offGrid, projects } =
+    DECLARED_SHAPE(parseCanonical(bytes), "declared");
+  need(format > 1 || countries.every(({ source }) => source === undefined),
+    "format 1 has no source of a country");
   need(isAscending(countries.map(({ code }) => code)), "the countries do not ascend");
   need(isAscending(offGrid.map(({ kind }) => kind)), "the off-grid factors do not ascend");
   return {
-    countries: new Map(countries.map((one) => [one.code, one])),
+    format, countries: new Map(countries.map((one) => [one.code, one])),
     offGrid: new Map(offGrid.map((one) => [one.kind, one])), projects,
   };
 }

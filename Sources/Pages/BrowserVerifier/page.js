@@ -192,7 +192,7 @@ function checkWithProgress(file, demands, number) {
   byId("state").append(bar);
   return checkReport({
     file, demands, genesisBytes: chosen.genesis.bytes,
-    template: textOf(fromBase64(byId("report-template").textContent)),
+    templateOf: (format) => textOf(fromBase64(byId(`report-template-${format}`).textContent)),
     progress(fraction) {
       if (number !== latest) throw new Error("another file was chosen");
       bar.value = fraction;

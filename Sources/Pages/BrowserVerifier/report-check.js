@@ -20,7 +20,7 @@ import { memberBytes, memberChunks, readZip } from "./zip.js";
  * @property {Blob} file
  * @property {Uint8Array} genesisBytes
  * @property {object} demands on each proof, as for `checkProof`
- * @property {string} template of report.html
+ * @property {(format: number) => string} templateOf report.html
  * @property {(fraction: number) => void} progress may throw to abandon the check
  *
  * @typedef {ReportRequest & {members: Map<string, Member>, proofs: {kind: string, name: string}[],
@@ -171,7 +171,7 @@ async function checkPart(run, kind, bytes) {
 
 /** @type {(run: ReportRun) => Promise<string>} */
 async function checkParts(run) {
-  run.parts = new ProofParts(run.claim, run.id);
+  run.parts = new ProofParts(run.claim, run.id, run.declared.format);
   run.tally = new Tally(run.claim, run.markets);
   // This file grows with the readings, so it is compared while they pass.
   run.hours = new Comparison(run.members.get("hours.csv"));
@@ -193,7 +193,7 @@ async function checkFigures(run) {
   const compare = (name, portions) => new Comparison(run.members.get(name)).finish(portions);
   run.report = reportOf(run);
   await compare("report.json", [canonical(run.report)]);
-  await compare("report.html", [filledTemplate(run.template, run.report)]);
+  await compare("report.html", [filledTemplate(run.templateOf(run.report.format), run.report)]);
   await compare("cdp.csv", cdpTable(run.markets));
   await compare("match.csv", matchTable(run.markets));
   await run.hours.finish();

@@ -147,6 +147,12 @@ function impactReport(tally, declared) {
   };
 }
 
+/** @type {(declared: Declared) => object[]} */
+function factorSources(declared) {
+  return [...declared.countries.values()].filter(({ source }) => source !== undefined)
+    .map(({ code, source }) => ({ country: code, name: countryLabel(code, declared), source }));
+}
+
 /** @type {(run: ReportRun) => object} */
 export function reportOf(run) {
   const { claim, declared, parts, tally } = run;
@@ -155,7 +161,7 @@ export function reportOf(run) {
   const eligible = sumOf(markets, (market) => market.eligible);
   const [firstBlock, lastBlock] = parts.extent("height").map(told);
   return {
-    format: 1, claim: run.id, beneficiary: claim.beneficiary, policy: claim.policy,
+    format: declared.format, claim: run.id, beneficiary: claim.beneficiary, policy: claim.policy,
     restates: claim.restates, firstDay: timeText(claim.start).slice(0, 10),
     lastDay: timeText(claim.end - 1).slice(0, 10), network: run.network, inputs: run.inputs,
     firstBlock, lastBlock, asOf: told(parts.extent("time")[0]),
@@ -169,5 +175,6 @@ export function reportOf(run) {
         ({ entry: told(entry), location, kilowattHours: told(redeemed), bound })),
     certificates: sortedBy(parts.certificates.values(), "run"),
     retirements: sortedBy(parts.retirements.values(), "run"), basis: BASIS,
+    sources: declared.format > 1 ? factorSources(declared) : undefined,
   };
 }

@@ -1,6 +1,6 @@
 // Checks that a report's proofs fit together, and cuts their energy into pieces.
 import { need } from "./bytes.js";
-import { ensured } from "./claim-markets.js";
+import { LONGEST_MONTHLY, ensured } from "./claim-markets.js";
 import { DAY_SECONDS, HOUR_SECONDS, MOST_WATT_HOURS, ZONE_SECONDS } from "./claim.js";
 import { yearOf } from "./energy.js";
 import { projectsOf } from "./mints.js";
@@ -13,12 +13,13 @@ import { FAULTS, isEstimated, runText, standingPartsOf } from "./verified.js";
 /**
  * @typedef {{effective: bigint, year: number, kind: string, offTaker: string, grid: boolean,
  *   isDerived: boolean}} Revision
- * @typedef {{entry: bigint, location: string, bound: boolean, redeemed: bigint,
- *   proved: bigint}} Redemption
+ * @typedef {{entry: bigint, location: string, bound: boolean, isContribution: boolean,
+ *   redeemed: bigint, proved: bigint}} Redemption
  *
  * @typedef {object} Pieces Adjacent pieces of one placement that differ only in their D-REC.
  * @property {{project: bigint, vintage: bigint, device: bigint}} read the placement
  * @property {Interval} window
+ * @property {boolean} hasSlots false if its reading is too long for hours and months
  * @property {bigint} offset on the axis
  * @property {number} wattHours
  * @property {string} series
@@ -71,8 +72,10 @@ export class ProofParts {
   /**
    * @param {Claim} claim
    * @param {string} id
+   * @param {number} format
    */
-  constructor(claim, id) {
+  constructor(claim, id, format) {
+    this.format = format;
     this.claim = claim;
     this.id = id;
   }
@@ -137,6 +140,7 @@ export class ProofParts {
       `redemption #${index} is bound to another claim`);
     return {
       entry: index, location: redeem.location, bound: id !== undefined, proved: 0n,
+      isContribution: this.format > 1 && /^Contribution claim:[0-9a-f]{64}$/.test(redeem.purpose),
       redeemed: kilowattHours({ ranges: ascending(redeem.ranges) }),
     };
   }
@@ -157,6 +161,7 @@ export class ProofParts {
         return {
           read, window, offset, wattHours: Number(end - offset), series, country,
           year: revisions.at(-1).year, revision,
+          hasSlots: this.format === 1 || read.recordEnd - read.recordStart <= LONGEST_MONTHLY,
           redemption: this.redemptions.get(lot.entry),
           isDerived: revision.isDerived || isEstimated(replay, read.entry),
           isRegistered: notes.includes("registryNumber"),

@@ -52,7 +52,7 @@ export class Tally {
     const start = market.start - policy.daysBefore * DAY_SECONDS;
     const end = market.end + policy.daysAfter * DAY_SECONDS;
     const middle = Math.floor((window.start + window.end) / 2);
-    return this.marketByCountry.get(redemption.location) === market
+    return this.marketByCountry.get(redemption.location) === market && !redemption.isContribution
       && start <= middle && middle < end
       && start - ZONE_SECONDS <= window.start && window.end <= end + ZONE_SECONDS
       && this.lastYear - year <= (policy.maxPlantYears ?? Infinity)
@@ -65,9 +65,13 @@ export class Tally {
     const { read: { vintage }, window, offset, wattHours, country, year, isRegistered } = pieces;
     // Each D-REC's piece is rounded by itself: the first, the complete ones, and the last.
     const first = Math.min(wattHours, 1000 - Number(offset % 1000n));
-    market.eligible.add(first, window);
-    market.eligible.add(1000, window, Math.floor((wattHours - first) / 1000));
-    market.eligible.add((wattHours - first) % 1000, window);
+    if (pieces.hasSlots) {
+      market.eligible.add(first, window);
+      market.eligible.add(1000, window, Math.floor((wattHours - first) / 1000));
+      market.eligible.add((wattHours - first) % 1000, window);
+    } else {
+      market.eligible.total += wattHours;
+    }
     ensured(market.groups, `${country} ${year} ${vintage} ${isRegistered}`,
       () => ({ country, year, vintage, isRegistered, wattHours: 0 })).wattHours += wattHours;
     if (!pieces.redemption.bound) this.unbound += wattHours;

@@ -25,7 +25,8 @@ enum VerifierPage {
         document += Array(policy.joined(separator: "; ").utf8)
         document += Array("\">\n<style>".utf8) + style
         document += Array("</style>\n</head>\n<body>\n".utf8) + body.bytes
-        document += ScriptCatalogue(language, patterns: patterns).element + reportTemplate
+        document += ScriptCatalogue(language, patterns: patterns).element
+        document += ReportFormat.allCases.flatMap(template)
         document += Array("<script type=\"module\">".utf8) + script
         return document + Array("</script>\n</body>\n</html>\n".utf8)
     }
@@ -56,9 +57,10 @@ enum VerifierPage {
     private static let patterns = ScriptCatalogue.patterns(in: script)
 
     /// A data block in base64, so that saving the page cannot change a byte of the template.
-    private static var reportTemplate: [UInt8] {
-        let text = Data(ReportTemplate.bytes).base64EncodedString()
-        return Array("<script type=\"text/plain\" id=\"report-template\">\(text)</script>\n".utf8)
+    private static func template(of format: ReportFormat) -> [UInt8] {
+        let text = Data(ReportTemplate.bytes(of: format)).base64EncodedString()
+        let id = "report-template-\(format.rawValue)"
+        return Array("<script type=\"text/plain\" id=\"\(id)\">\(text)</script>\n".utf8)
     }
 
     private static let style: [UInt8] =

@@ -1,4 +1,5 @@
 import Catalogue
+import Claims
 import Gateway
 import Ledger
 import Localization
@@ -127,7 +128,8 @@ struct RedemptionPage: Sendable {
         let energy = Words.energy(record.count &* WattHours.perDREC)
         let scope = record.scope(of: generation, in: countries)
         let origin = Words.countries(countries)
-        if scope.mismatch == nil, record.parts.faults.isEmpty {
+        let isContribution = ClaimFile.isContribution(record.value.purpose)
+        if scope.mismatch == nil, record.parts.faults.isEmpty, !isContribution {
             return .lead(
                 tr(
                     """
@@ -146,6 +148,12 @@ struct RedemptionPage: Sendable {
             ({countries}).
             """,
             ["beneficiary": beneficiary, "energy": energy, "years": years, "countries": origin])
+        if isContribution {
+            let contribution = tr(
+                "This contribution of {amount} kWh counts for impact, and covers no consumption.",
+                ["amount": record.count])
+            return .lead(claim, contribution)
+        }
         return .lead(claim, scope.mismatch.map { HTML($0) } ?? .empty)
     }
 

@@ -50,8 +50,11 @@ struct FirstSteps {
                 "Buy certificates on the <a>market</a>, or give a seller your number, {account}.",
                 ["account": account.id.description], link: .market),
             tr(
-                "<a>Redeem them</a> for your electricity when your report is due.",
-                link: .certificates),
+                """
+                When your report is due, <a>match your consumption</a> with them. That also \
+                redeems them.
+                """,
+                link: .reports),
             tr(
                 "Print the <a>statement</a>. Your auditor can check it without asking you or us.",
                 link: .statements),

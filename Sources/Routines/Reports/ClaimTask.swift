@@ -40,7 +40,8 @@ package struct ClaimTask: ChildTask {
                 country: record.country.flatMap { CountryCode($0) })
             let notes: [Phrase] = try await steps.define(
                 record.request, consumption,
-                zone: record.choices.timeZone == nil ? nil : options.timeZone, secret: secret)
+                zone: record.choices.timeZone == nil ? nil : options.timeZone,
+                adding: record.addsSites == true, secret: secret)
             _ = try await steps.plan(contributing: record.contribute, notes: notes)
             return
         }

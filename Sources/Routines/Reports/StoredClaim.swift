@@ -15,6 +15,8 @@ package struct StoredClaim: Codable, Sendable {
         package var choices: ReadChoices = ReadChoices()
         package var country: String?
         package var contribute: UInt64 = 0
+        /// Whether the upload adds to the claim's sites; nil in records of version 0.10.0.
+        package var addsSites: Bool?
         package var step: ClaimOperation = .plan
         package var isDone: Bool = false
         package var problem: ImportProblem?

@@ -46,7 +46,7 @@ struct CertificateReviewView {
                 ? .certificates : .registryCertificates)
         return ConfirmationPage.review(
             """
-            <p class="lead">\(wording.summary)</p>\(facts)\(warning)
+            <p class="lead">\(wording.summary)</p>\(facts)\(warning)\(advice)
             <p>\(tr("This is permanent and cannot be undone."))</p>
             """, values, sending: names.map { .hidden($0, $0 == "drecs" ? ranges : values[$0]) },
             to: .signCertificates, wording.button, place: .certificates,
@@ -93,6 +93,17 @@ struct CertificateReviewView {
         }
         facts.append((tr("Certificates"), .identifiers(certificates.ranges.map(\.description))))
         return .facts(facts + [(tr("Held by"), HTML(user: holder))])
+    }
+
+    private var advice: HTML {
+        guard case .redeem = model else { return .empty }
+        return .note(
+            tr(
+                """
+                If you need a report for an auditor, redeem under <a>Reports</a> instead. That \
+                chooses the certificates that fit your consumption, and binds them to your claim.
+                """,
+                link: .reports))
     }
 
     private var warning: HTML {

@@ -110,9 +110,15 @@ struct ClaimFigures {
             fallback.
             """
         )
+        let sources: [HTML] = (report.sources ?? []).map {
+            tr(
+                "Source of the factors for {country}: {source}.",
+                ["country": Language.current.country($0.country), "source": HTML(user: $0.source)])
+        }
         return .card(
             tr("Scope 2 emissions"),
-            note: .sentences([tr("Tonnes of CO₂e."), report.fallback ? fallback : .empty]),
+            note: .sentences(
+                [tr("Tonnes of CO₂e."), report.fallback ? fallback : .empty] + sources),
             .table(
                 tr("Scope 2 emissions"), columns, rows,
                 total: [tr("Total"), .empty, .empty] + cells(report.total), showsCaption: false))

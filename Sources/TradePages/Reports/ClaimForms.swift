@@ -22,6 +22,13 @@ struct ClaimForms {
             hidden(step) + (plan.map { .hidden("fingerprint", $0.fingerprint) } ?? .empty))
     }
 
+    /// Plans again, with the file's sites beside the earlier ones.
+    var addition: HTML {
+        .form(
+            claim.path, tr("Keep those sites, and add this file"), isPrimary: true,
+            hidden(.plan) + .hidden("add", "yes"))
+    }
+
     private func hidden(_ step: ClaimOperation) -> HTML {
         .hidden("do", step.rawValue) + .hidden("claim", claim.id)
     }

@@ -73,12 +73,20 @@ struct ClaimPlanView {
             tr("How should it be read?"), isOpen: forms.form.problems["country"] != nil,
             forms.reading([]))
         let parts: [HTML] = [
-            figures.headline, decision(plan), figures.byMarket,
+            sitesQuestion(plan), figures.headline, decision(plan), figures.byMarket,
             "\(zip(plan.markets, plan.forecast.markets).map { gap($0, $1, plan) })",
             figures.emissions, figures.gaps, .note(.sentences(plan.notes.map { HTML($0) })),
             forms.changes(outside: plan.outsidePolicy, more: reading),
         ]
         return "\(parts)"
+    }
+
+    private func sitesQuestion(_ plan: ClaimPlan) -> HTML {
+        guard let warning = plan.lostSites else { return .empty }
+        return .card(
+            tr("Add to the report, or replace it?"),
+            .paragraph(HTML(warning), tr("If that is intended, continue below."))
+                + .row(forms.addition))
     }
 
     private func decision(_ plan: ClaimPlan) -> HTML {

@@ -95,7 +95,7 @@ struct ClaimReportView {
             report.peopleServed == 0
                 ? .empty
                 : Basis.declared.stat(
-                    tr("People whom the projects serve"),
+                    tr("People whom the whole projects serve"),
                     "\(grouped: UInt64(report.peopleServed))"),
             report.goals.isEmpty
                 ? .empty
@@ -131,6 +131,10 @@ struct ClaimReportView {
                 tr(
                     "Projects: {names}.",
                     ["names": HTML.enumeration(report.projects.map { HTML(user: $0.name) })]))
+        let missing: HTML = report.missingFactors.map { .note(HTML($0)) } ?? .empty
+        let people: HTML =
+            report.peopleServed == 0
+            ? .empty : .note(tr("The number of people is not a share for this report’s energy."))
         return .card(
             tr("Impact"),
             note: tr(
@@ -139,7 +143,8 @@ struct ClaimReportView {
                 estimates, not carbon credits.
                 """
             ),
-            stats + .table(tr("Impact"), columns, rows, showsCaption: false) + projects)
+            stats + .table(tr("Impact"), columns, rows, showsCaption: false) + missing + projects
+                + people)
     }
 
     private var certificates: HTML {

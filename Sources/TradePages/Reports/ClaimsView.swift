@@ -81,7 +81,8 @@ struct ClaimsView {
                             tr(
                                 """
                                 A file for the same beneficiary and period as an existing report \
-                                replaces its consumption, so include all sites.
+                                restates it. If the file lacks some of its sites, you are asked \
+                                whether to keep them.
                                 """
                             ))) + form.html(main)
                     + form.folded(tr("Other period, policy or country"), more)))
@@ -101,7 +102,10 @@ struct ClaimsView {
                 )),
             sample("site, country, month, kWh", "Nairobi, KEN, 2025-01, 1200"),
             .paragraph(tr("Emission factors have a row for each country.")),
-            sample("country, average_g_per_kwh, residual_g_per_kwh, solar_margin_g_per_kwh"),
+            sample(
+                "country, average_g_per_kwh, residual_g_per_kwh, solar_margin_g_per_kwh, source"),
+            .paragraph(tr("Avoided emissions of off-grid devices need a second table.")),
+            sample("kind, factor_g_per_kwh, source"),
             .paragraph(
                 hasFactors
                     ? tr("Without your own, those of this portal’s operator apply.")

@@ -23,6 +23,7 @@ extension ClaimFolder {
     func declarations(for countries: Set<String>, standard: FactorTable?) throws -> Declarations {
         let own: Declarations = try load(Self.factorsName) ?? Declarations()
         var declared: Declarations = standard.map { own.completed(by: Declarations($0)) } ?? own
+        declared.format = .latest
         declared.countries = countries.sorted().map { declared[country: $0] ?? .init($0) }
         return declared
     }
@@ -37,6 +38,7 @@ extension Declarations {
                 grid.average.map(Int.init), grid.residual.map(Int.init)
             )
             country.margin = grid.margin.map(Int.init)
+            country.source = table.sources[code]
             return country
         }
         offGrid = table.offGrid.map {
@@ -54,6 +56,9 @@ extension Declarations {
                 own.average ?? old.average, own.residual ?? old.residual
             )
             country.margin = own.margin ?? old.margin
+            // A source is named only if it states all of the country's factors.
+            let inherits: Bool = country != own
+            if inherits, own.source != old.source { country.source = nil }
             return country
         }.values.sorted { $0.code < $1.code }
         both.offGrid = Dictionary((other.offGrid + offGrid).map { ($0.kind, $0) }) { $1 }.values

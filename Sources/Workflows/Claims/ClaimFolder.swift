@@ -50,7 +50,7 @@ package struct ClaimFolder: Codable, Sendable {
 
     static let warningsName: String = "warnings.json"
 
-    /// Keeps a claim that redemptions may be bound to, so that a later one can restate it.
+    /// Keeps a claim that is redeemed or reported, so that a later one restates it.
     package func keep(_ file: ClaimFile) throws {
         try write(file.bytes, as: Self.keptName(file.id))
     }
@@ -62,10 +62,7 @@ package struct ClaimFolder: Codable, Sendable {
         let bytes: [UInt8] =
             try archive?.contents(ReportFiles.claim, limit: limit)
             ?? KeyFile.readStart(of: path, count: limit + 1)
-        guard let file = try? ClaimFile(parsing: bytes),
-            file.claim.beneficiary == request.beneficiary,
-            file.claim.start..<file.claim.end == request.period
-        else {
+        guard let file = try? ClaimFile(parsing: bytes), request.isSubject(of: file.claim) else {
             throw ClientFailure.refused(
                 Phrase("The earlier report must be one for the same beneficiary and period."))
         }
@@ -82,5 +79,20 @@ package struct ClaimFolder: Codable, Sendable {
         try bytes(Self.keptName(id)).map { try ClaimFile(parsing: $0, name: Self.keptName(id)) }
     }
 
-    private static func keptName(_ id: String) -> String { "signed-\(id).json" }
+    /// Ascending by id.
+    func keptClaims() throws -> [ClaimFile] {
+        let start: URL = URL(filePath: prefix + Self.keptPrefix)
+        let names: [String] = try FileManager.default.contentsOfDirectory(
+            atPath: start.deletingLastPathComponent().path)
+        return try names.sorted().compactMap { name in
+            guard name.hasPrefix(start.lastPathComponent), name.hasSuffix(".json") else {
+                return nil
+            }
+            return try kept(String(name.dropFirst(start.lastPathComponent.count).dropLast(5)))
+        }
+    }
+
+    private static let keptPrefix: String = "signed-"
+
+    private static func keptName(_ id: String) -> String { "\(keptPrefix)\(id).json" }
 }

@@ -1,6 +1,7 @@
 package import Catalogue
 package import Claims
 import Client
+import Intake
 package import Localization
 package import Primitives
 
@@ -44,6 +45,8 @@ package struct ClaimPlan: Codable, Sendable {
     package let forecast: ClaimReport
     /// Remarks on the consumption file.
     package var notes: [Phrase] = []
+    /// The sites of the replaced claim that this one lacks; nil if there are none.
+    var droppedSites: [String]?
     var findings: [Phrase] = []
 
     package var kilowattHours: UInt64 { redemptions.reduce(0) { $0 + $1.kilowattHours } }
@@ -54,6 +57,18 @@ package struct ClaimPlan: Codable, Sendable {
         return String(Digest.sha256(Array((forecast.claim + lines.joined()).utf8)).hex.prefix(16))
     }
 
+    /// The warning that a file for other sites would take their place.
+    package var lostSites: Phrase? {
+        droppedSites.map { names in
+            Phrase(
+                """
+                This file lacks sites of the report that it replaces: {sites}. Their consumption \
+                will no longer be covered.
+                """,
+                ["sites": PhraseValue.abridged(names.map { PhraseValue.user($0) })])
+        }
+    }
+
     /// Everything that the buyer should know before signing.
     package var warnings: [Phrase] {
         let privacy: Phrase = Phrase(
@@ -62,7 +77,8 @@ package struct ClaimPlan: Codable, Sendable {
             upload monthly totals.
             """
         )
-        return findings + sharedZone + forecast.remarks
+        let lost: [Phrase] = [lostSites].compactMap(\.self)
+        return lost + findings + sharedZone + forecast.remarks
             + (markets.contains { $0.score.byHour && $0.kilowattHours > 0 } ? [privacy] : [])
     }
 
@@ -106,6 +122,7 @@ package struct ClaimPlan: Codable, Sendable {
             "outsidePolicy": .unsigned(outsidePolicy), "markets": try markets.canonicalJSON(),
             "redemptions": try redemptions.canonicalJSON(),
             "forecast": try forecast.canonicalJSON(),
+            "droppedSites": .array((droppedSites ?? []).map { .string($0) }),
             "notes": .array(notes.map { .string("\($0)") }),
             "warnings": .array(warnings.map { .string("\($0)") }),
         ]

@@ -12,6 +12,17 @@ extension ClaimReport {
         return Period(start: days[0], end: Timestamp(days[1].rawValue + Timestamp.secondsPerDay))
     }
 
+    /// The reason why avoided emissions are unknown or incomplete; nil if they are neither.
+    package var missingFactors: Phrase? {
+        guard withoutFactor > 0 else { return nil }
+        return Phrase(
+            """
+            {amount} kWh have no factor for avoided emissions. Energy on the grid needs its \
+            country’s solar margin, and off-grid energy a table with the header {header}.
+            """,
+            ["amount": withoutFactor.asKilowattHours, "header": "kind,factor_g_per_kwh,source"])
+    }
+
     /// The limits of its figures, in whole sentences.
     package var remarks: [Phrase] {
         (aboutConsumption + aboutCertificates).filter(\.applies).map(\.text)

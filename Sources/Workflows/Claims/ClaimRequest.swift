@@ -32,12 +32,20 @@ package struct ClaimRequest: Codable, Sendable {
         (self.beneficiary, self.period, self.policy) = (beneficiary, start..<end, policy)
     }
 
+    func isSubject(of claim: EnergyClaim) -> Bool {
+        claim.beneficiary.isIdentical(to: beneficiary) && claim.start..<claim.end == period
+    }
+
     /// The claim on a file's consumption, without its salt, and remarks on how the file was read.
     ///
-    /// - Parameter zone: of the period's days; nil takes each site's from its rows.
-    func claim(on file: ConsumptionFile, in zone: Zone?) throws -> (
-        claim: EnergyClaim, notes: [Phrase]
-    ) {
+    /// - Parameters:
+    ///   - zone: of the period's days; nil takes each site's from its rows.
+    ///   - earlier: sites that stay in the claim, unless the file has one of the same name.
+    func claim(on file: ConsumptionFile, in zone: Zone?, keeping earlier: [ConsumptionSite]) throws
+        -> (
+            claim: EnergyClaim, notes: [Phrase]
+        )
+    {
         var outside: Int = 0
         let sites: [ConsumptionSite] = try file.sites.map { source in
             let rows: [ConsumptionSite.Row] = source.rows.map {
@@ -63,7 +71,8 @@ package struct ClaimRequest: Codable, Sendable {
                     ["day": CivilDay(first)]))
         }
         let claim: EnergyClaim = EnergyClaim(
-            beneficiary: beneficiary, period: period, policy: policy, sites: sites)
+            beneficiary: beneficiary, period: period, policy: policy,
+            sites: earlier.updated(by: sites))
         if let site = claim.siteWithOtherHours {
             throw ClientFailure.refused(
                 Phrase(
@@ -110,6 +119,17 @@ package struct ClaimRequest: Codable, Sendable {
                 (($0.time.lowerBound - start) % Seconds.hour + Seconds.hour) % Seconds.hour
             } ?? 0
         return start + phase..<end + phase
+    }
+}
+
+extension [ConsumptionSite] {
+    /// Each name once, in the order of its first site, so that adding a file again changes nothing.
+    fileprivate func updated(by new: [ConsumptionSite]) -> [ConsumptionSite] {
+        guard !isEmpty else { return new }
+        var latest: [String: ConsumptionSite] = Dictionary(
+            (new + self).map { ($0.name.lowercased(), $0) }, uniquingKeysWith: { first, _ in first }
+        )
+        return (self + new).compactMap { latest.removeValue(forKey: $0.name.lowercased()) }
     }
 }
 

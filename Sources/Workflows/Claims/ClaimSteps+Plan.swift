@@ -22,9 +22,8 @@ extension ClaimSteps {
             tally: ClaimTally(file))
         try await planner.loader.count(counted.flatMap(\.ranges).merged, in: &planner.tally)
         let markets: [ClaimPlan.Market] = try await planner.selectInEachMarket()
-        let given: UInt64 = counted.filter {
-            $0.purpose.hasPrefix(Self.contributionPurpose + "claim:")
-        }.flatMap(\.ranges).kilowattHours
+        let given: UInt64 = counted.filter { ClaimFile.isContribution($0.purpose) }
+            .flatMap(\.ranges).kilowattHours
         if contribute > given { try await planner.contribute(contribute - given) }
         var plan: ClaimPlan = ClaimPlan(
             account: account, contribute: contribute, markets: markets,
@@ -34,7 +33,7 @@ extension ClaimSteps {
             forecast: ClaimReport(
                 planner.tally,
                 try folder.declarations(for: planner.tally.countries, standard: standardFactors)),
-            notes: notes)
+            notes: notes, droppedSites: try droppedSites(of: file))
         let others: UInt64 = all.filter { !file.counts($0) }.flatMap(\.ranges).kilowattHours
         if others > 0 {
             plan.findings.append(
@@ -152,7 +151,8 @@ private struct Planner {
     private mutating func take(_ ranges: [DRECRange], location: String, isContribution: Bool)
         async throws
     {
-        chosenDevices.formUnion(try await loader.count(ranges, in: &tally, planned: location))
+        chosenDevices.formUnion(
+            try await loader.count(ranges, in: &tally, planned: isContribution ? "" : location))
         var pieces: ArraySlice<DRECRange> = lots.map(\.range).intersecting(ranges)[...]
         while case let batch = Array(
             Array(pieces.prefix(LedgerLimits.lotsConsumedPerTransaction)).merged.prefix(

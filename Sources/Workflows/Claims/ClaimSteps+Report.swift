@@ -32,6 +32,7 @@ extension ClaimSteps {
         defer { try? handle.close() }
         guard try handle.seekToEnd() < ClaimLimits.archiveBytes else { throw Self.tooLarge }
         try handle.synchronize()
+        try folder.keep(file)
         guard rename(draft, path) == 0 else {
             throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO)
         }

@@ -3,16 +3,13 @@ import Claims
 package import Client
 package import Intake
 import Ledger
-package import Localization
+import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
 
 /// Defines, plans, redeems and reports a claim. Each step can be repeated after an interruption.
 package struct ClaimSteps: Sendable {
-    static let contributionPurpose: String = "Contribution "
-    private static let consumptionPurpose: String = "Electricity consumption "
-
     let folder: ClaimFolder
     let account: AccountID
     let client: NodeClient
@@ -21,52 +18,6 @@ package struct ClaimSteps: Sendable {
 
     package init(_ folder: ClaimFolder, _ account: AccountID, _ client: NodeClient) {
         (self.folder, self.account, self.client) = (folder, account, client)
-    }
-
-    /// Writes the claim. The same consumption keeps its id; another restates what is redeemed.
-    ///
-    /// - Parameter secret: gives the salt with the content, so a lost claim can be made again.
-    /// - Returns: remarks on the file.
-    package func define(
-        _ request: ClaimRequest, _ consumption: ConsumptionFile, zone: Zone?, secret: [UInt8]
-    ) async throws -> [Phrase] {
-        var (claim, notes): (EnergyClaim, [Phrase]) = try request.claim(on: consumption, in: zone)
-        _ = try await client.get(.account(account))
-        let bound: Set<String> = Set(
-            try await redemptions(during: claim).compactMap { ClaimFile.id(in: $0.purpose) })
-        let restated: [String] = try bound.filter {
-            try folder.kept($0)?.claim.hasSameSubject(as: claim) == true
-        }.sorted()
-        if try folder.bytes(ReportFiles.claim) != nil {
-            let old: ClaimFile = try folder.claim()
-            guard try old.claim.hasSameSubject(as: claim) || folder.kept(old.id) == nil else {
-                throw ClientFailure.refused(
-                    """
-                    this directory has a redeemed claim for another beneficiary or period: \
-                    choose a new one
-                    """
-                )
-            }
-            var same: EnergyClaim = claim
-            (same.salt, same.restates) = (old.claim.salt, old.claim.restates)
-            if same == old.claim, restated.allSatisfy(old.includes) { return notes }
-        }
-        guard restated.count <= ClaimLimits.restatements else {
-            throw ClientFailure.refused(Phrase("A claim can be restated 20 times at most."))
-        }
-        claim.restates = restated
-        claim.salt =
-            Digest.sha256(secret + Digest.sha256(try claim.canonicalJSON().canonicalBytes).bytes)
-            .hex
-        let bytes: [UInt8] = try claim.canonicalJSON().canonicalBytes
-        guard bytes.count <= ClaimLimits.documentBytes else {
-            throw ClientFailure.refused(
-                Phrase(
-                    "The consumption has too many separate rows. Add up the sites of each country.")
-            )
-        }
-        try folder.write(ClaimFile(parsing: bytes).bytes, as: ReportFiles.claim)
-        return notes
     }
 
     /// The account's redemptions for the beneficiary whose periods overlap the claim's.
@@ -141,9 +92,7 @@ package struct ClaimSteps: Sendable {
             var action: ProtoRedeem = ProtoRedeem()
             action.ranges = next.certificates.map { ProtoRange($0) }
             (action.beneficiary, action.location) = (file.claim.beneficiary, next.location)
-            action.purpose =
-                (next.contribution ? Self.contributionPurpose : Self.consumptionPurpose)
-                + file.binding
+            action.purpose = file.purpose(isContribution: next.contribution)
             (action.periodStart, action.periodEnd) = (
                 UInt64(file.claim.start), UInt64(file.claim.end)
             )

@@ -89,6 +89,11 @@ class ClaimTests(ClaimNetwork):
         self.assertHas(self.report("--factors", diesel), avoided=13 * 462 + 5 * 800, withoutFactor=0)
         self.assertOnPage("Diesel &lt;35 kW")
         self.assertHas(self.plan(EXAMPLE, *options), kilowattHours=0)
+        statements = [self.network.get(f"/redemptions/{one['entry']}")[1].decode() for one in self.redemptions()]
+        self.assertEqual([("for its electricity" in page, "This contribution of" in page) for page in statements],
+                         [(True, False), (False, True)])
+        # This policy would admit the contributed energy.
+        self.assertHas(self.claim(EXAMPLE, "--policy", "annual"), eligible=12_000, contribution=6000)
 
     def test_each_policy_admits_its_own_energy_and_daily_readings_match_no_hour(self):
         self.example()
@@ -113,6 +118,28 @@ class ClaimTests(ClaimNetwork):
         self.assertHas(third, restates=sorted([first, second["claim"]]), eligible=7000)
         self.assertEqual(self.table("cdp.csv", "mwh"), [("0.003000",)])
         self.assertEqual([one["kilowattHours"] for one in self.redemptions()], [4, 3])
+
+    def test_a_file_of_other_sites_replaces_every_earlier_report_with_a_warning_or_adds_to_them(self):
+        self.school()
+        ids = [self.claim(nairobi(4000))["claim"]]
+        mombasa, kisumu, nakuru = (f"{site},KEN,{WHOLE_DAY},4000\n" for site in ("Mombasa", "Kisumu", "Nakuru"))
+        for use, dropped in (mombasa, "Nairobi"), (kisumu, "Mombasa"):
+            self.refused(*self.planning(use), code=0, says=(f"replaces: {dropped}.", "--add"))
+            report = self.claim(use)
+            self.assertHas(report, restates=sorted(ids), eligible=4000)
+            ids.append(report["claim"])
+        self.assertHas(self.plan(nakuru), droppedSites=["Kisumu"], kilowattHours=0)
+        report = self.claim(nakuru, "--add")
+        self.assertHas(self.planned, droppedSites=[], kilowattHours=4)
+        self.assertCountEqual([site["name"] for site in report["markets"][0]["sites"]], ["Kisumu", "Nakuru"])
+        self.assertHas(self.plan(nakuru, "--add"), claim=report["claim"], kilowattHours=0)
+
+    def test_the_piece_that_new_year_cuts_from_a_long_reading_counts_for_no_month(self):
+        self.plant("quarterly")
+        self.plant("monthly")
+        self.generate("quarterly,2025-11-01,2026-02-01,92000\nmonthly,2025-12-15,2026-01-15,31000\n")
+        report = self.claim("Shop,KEN,2026-01-01,2026-02-01,90000\n", period=("--year", "2026"))
+        self.assertHas(report["total"], matched=45_000, monthly=14_000)
 
     def test_zero_consumption_has_no_score(self):
         series = self.school()
@@ -150,7 +177,10 @@ class ClaimTests(ClaimNetwork):
         self.assertHas(report["total"], hourly=1000, gap=15_000, locationBased=None, marketBased=None)
         self.assertOnPage("2026-06-01T09:00:00Z to 2026-06-01T12:00:00Z")
         later = self.report("--factors", self.write(
-            "uganda.csv", "country,average_g_per_kwh,residual_g_per_kwh\nUGA,50,70\n"))
+            "uganda.csv", "country,average_g_per_kwh,residual_g_per_kwh,source\nUGA,50,70,ERA <2026>\n"))
+        self.assertHas(later, sources=[{"country": "UGA", "name": "Uganda (UGA)", "source": "ERA <2026>"}])
+        self.assertOnPage("ERA &lt;2026&gt;")
+        self.assertOnPage("needs its country’s solar margin")
         self.assertHas(later, claim=report["claim"], fallback=False)
         self.assertHas(later["total"], locationBased=21 * 50, marketBased=15 * 70, marketBasedHourly=20 * 70)
 

@@ -125,6 +125,7 @@ INVALID = {
         ("sites", lambda sites: [{**sites[0], "name": code, "country": code} for code in
                                  (f"A{chr(65 + number // 26)}{chr(65 + number % 26)}" for number in range(251))])],
     "declared.json": [
+        ("format", 1), ("format", 3), ("countries.0.source", ""),
         ("countries", lambda countries: countries * 2), ("countries.0.margin", -1), ("countries.0.name", ""),
         ("offGrid", [{"kind": "miniGrid", "factor": 10**7 + 1, "source": "Guess"}]),
         ("projects", [{"name": "Schools", "goals": [18], "peopleServed": 1}]),
@@ -167,5 +168,9 @@ def random_inputs(chance: random.Random, claim: dict) -> Files:
                     for kind in ("lantern", "miniGrid") if chance.random() < 0.6],
         "projects": [{"name": "Schools", "goals": chance.sample(range(1, 18), chance.randrange(9)),
                       "peopleServed": chance.randrange(10**10)} for _ in range(chance.randrange(3))]}
+    if chance.random() < 0.5:
+        declared["format"] = 2
+        for country in declared["countries"][::2]:
+            country["source"] = "<IEA> & others"
     return {"claim.json": canonical({**claim, "start": start, "end": end, "policy": policy, "sites": sites}),
             "declared.json": canonical(declared)}

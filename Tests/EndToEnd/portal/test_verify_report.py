@@ -16,11 +16,12 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import sync_playwright
 
 import proof_pieces
+import verify_report
 from harness.browser_reports import choose_file
 from harness.claims import WHOLE_DAY, ClaimNetwork, hours, nairobi
 from harness.processes import PATIENCE
 from harness.running_network import REFUSED
-from harness.settings import CHROMIUM, ROOT, SEED
+from harness.settings import CHROMIUM, RELEASED, ROOT, SEED
 
 PICTURES = os.environ.get("DREC_SCREENSHOTS", "")
 SCRIPTS = pathlib.Path(ROOT, "Sources", "Pages", "BrowserVerifier")
@@ -136,6 +137,17 @@ class ReportPageTests(ClaimNetwork):
                      "one market: Kenya, Uganda.", "drec verify acme.zip --genesis genesis.json"):
             self.assertIn(text, shown)
         self.assertNotIn("complian", shown.lower())
+
+    def test_a_report_of_the_first_format_keeps_its_figures_in_every_verifier(self):
+        saved, genesis = RELEASED / "report-0.10.0.zip", RELEASED / "report-0.10.0.genesis.json"
+        self.open()
+        self.page.set_input_files("#genesis", genesis)
+        with saved.open("rb") as file:
+            report = verify_report.verify(file, genesis.read_bytes())["report"]
+        # The second format would count neither its yearly reading by the month, nor its contribution.
+        self.assertEqual((report["format"], report["total"]["monthly"]), (1, 3_500_000))
+        self.assertEqual(choose_file(self.page, saved)["report"], report)
+        self.assertEqual(self.json("verify", str(saved), "--genesis", str(genesis))["report"], report)
 
     def test_caveats_come_first_and_each_outcome_is_accessible(self):
         self.redeem_by_hand(f"{self.school()}-1")
