@@ -35,6 +35,7 @@ extension AnyAction {
         case .mint(let action): CertificateActions.mint.of(action)
         case .trade(let action): CertificateActions.trade.of(action)
         case .redeem(let action): CertificateActions.redeem.of(action)
+        case .recordClaim(let action): CertificateActions.recordClaim.of(action)
         case .retire(let action): CertificateActions.retire.of(action)
         case .reserve(let action): ReservationActions.reserve.of(action)
         case .changeReservation(let action): ReservationActions.change.of(action)

@@ -96,6 +96,8 @@ package protocol LedgerGateway: Sendable {
     func provenance(of range: DRECRange) async throws -> ProvenanceRecord?
     /// When and by which devices D-RECs were generated: exact, at the cost of their readings.
     func generation(of ranges: [DRECRange]) async throws -> GenerationSummary
+    /// The first readings behind some D-RECs, each once, as far as the node holds them.
+    func readings(behind ranges: [DRECRange], limit: Int) async throws -> [ReadWindow]
     /// The latest reading for attestors that has a claim id.
     func reading(claim id: Digest) async throws -> ReadRecord?
     /// What proves a subject to anybody who has the genesis document, as of the head; nil where
@@ -214,6 +216,15 @@ extension LedgerGateway {
 
     package func project(_ id: ProjectID) async throws -> ProjectRecord? {
         try await item(id.rawValue)
+    }
+
+    /// A redemption with the claim ids of its readings, which lists leave out.
+    package func statement(_ entry: LogIndex) async throws -> RedemptionRecord? {
+        guard var record = try await redemption(entry) else { return nil }
+        let first: [ReadWindow] = try await readings(
+            behind: record.ranges, limit: RedemptionRecord.readingLimit + 1)
+        record.name(readings: first, network: network.hash)
+        return record
     }
 
     package func redemption(_ entry: LogIndex) async throws -> RedemptionRecord? {

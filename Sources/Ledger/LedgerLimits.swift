@@ -18,6 +18,12 @@ package enum LedgerLimits {
     /// How long after that its devices stay assigned, for readings that wait to be minted.
     package static let mintSeconds: UInt64 = 366 * 86_400
     package static let lotsConsumedPerTransaction = 1_024
+    /// Claims that one transaction replaces, and the longest line of a claim's predecessors.
+    package static let restatements: Int = 20
+    /// Earlier redemptions that one transaction binds to a claim.
+    package static let bindingsAtOnce: Int = 256
+    /// The same in all, so that the claim's leaf fits a proof.
+    package static let bindingsPerClaim: Int = 10_000
     package static let keysPerAccount = 32
     package static let delegatesPerAccount = 16
     package static let nameBytes = 200

@@ -115,7 +115,7 @@ package struct TradeRoutes: Sendable {
         router.get(.reports) { try ClaimsPage(visit: $0, service: claims).list($0.form) }
         router.postFiles(.reports) { try await ClaimsPage(visit: $0, service: claims).change($1) }
         router.get(.report.route) {
-            try ClaimsPage(visit: $0, service: claims).page($0.id, $0.form)
+            try await ClaimsPage(visit: $0, service: claims).page($0.id, $0.form)
         }
         router.postFiles(.report.route) {
             try await ClaimsPage(visit: $0, service: claims).change($1)

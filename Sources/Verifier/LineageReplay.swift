@@ -38,6 +38,7 @@ struct LineageReplay {
         switch statement.subject {
         case .account, .device: return "as its entry made it"
         case .devices: return "\(statement.revisions.count) revisions"
+        case .claims: return "\(statement.claims.count) claims"
         case .drecs, .redemption, .energy: break
         }
         let count = statement.steps.count
@@ -53,6 +54,7 @@ struct LineageReplay {
         case .account(let id): try prove(id)
         case .energy(let ranges): statement.ranges = ranges
         case .devices(let runs): try prove(devices: runs)
+        case .claims(let ids, let account): try prove(claims: ids, of: account)
         }
         if !statement.subject.hasEnergy { try requireVersionOfOrigin() }
         for range in statement.ranges {

@@ -64,12 +64,12 @@ extension ProofFile {
     private static func subject(
         _ value: CanonicalJSON, in version: Version
     ) throws(ProofFailure) -> (ProofSubject, ProofDepth) {
-        let hasDepth = version >= .sixth && version != .eighth && value.object?["depth"] != nil
+        let hasDepth = version >= .sixth && version < .eighth && value.object?["depth"] != nil
         let named = try ProofMembers(
             value, "subject", hasDepth ? ["depth", "kind", "id"] : ["kind", "id"])
         guard
             let subject = ProofSubject(kind: try named.string("kind"), id: try named.string("id")),
-            subject.isPart == (version == .eighth)
+            subject.partVersion == (version < .eighth ? nil : version)
         else { throw ProofFailure(.format, "subject: no id of its kind") }
         guard hasDepth else { return (subject, .readings) }
         guard let depth = ProofDepth(rawValue: try named.string("depth")), depth != .readings,

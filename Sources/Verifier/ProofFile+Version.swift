@@ -24,6 +24,8 @@ extension ProofFile {
         case seventh
         /// The parts of a claim's report, and nothing else.
         case eighth
+        /// The ledger's record of claims.
+        case ninth
 
         package static func < (left: Version, right: Version) -> Bool {
             left.rawValue < right.rawValue
@@ -77,7 +79,8 @@ extension ProtoTransactionBody {
             .buy, .transferUnits:
             .fourth
         case .reduceOffer: .fifth
-        case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey:
+        case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
+            .recordClaim:
             nil
         }
     }
@@ -112,7 +115,7 @@ extension ProtoTransactionBody {
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,
             .reviewEvidence, .changeReservation, .setRoutePolicy, .setProgramme, .setAttestor,
             .openProject, .assignDevices, .transferUnits, .extendOffer, .commitDocument,
-            .reviewDocument, .suspendDevice, .replaceTakeoverKey, nil:
+            .reviewDocument, .suspendDevice, .replaceTakeoverKey, .recordClaim, nil:
             nil
         }
     }

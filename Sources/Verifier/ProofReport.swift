@@ -223,6 +223,8 @@ package struct ProofStatement: Sendable {
     package internal(set) var device: Device?
     /// For a subject of several devices; ascending by device and time.
     package internal(set) var revisions: [DeviceRevision] = []
+    /// For a subject of claims; ascending by id.
+    package internal(set) var claims: [ProvenClaim] = []
     package internal(set) var ranges: [DRECRange] = []
     /// One for each range.
     package internal(set) var standing: [Standing] = []

@@ -1,20 +1,35 @@
 import Primitives
 
-/// The subjects of the eighth version: the parts of a claim's report.
+/// The subjects of the eighth and ninth version: the parts of a claim's report.
 extension ProofSubject {
     package static let rangeLimit: Int = 256
     package static let deviceLimit: UInt64 = 10_000
+    /// A claim and the 20 that it may restate.
+    private static let claimLimit: Int = 21
 
-    package var isPart: Bool {
+    package var isPart: Bool { partVersion != nil }
+
+    /// The version of a part's file; nil for any other subject.
+    package var partVersion: ProofFile.Version? {
         switch self {
-        case .energy, .devices: true
-        case .drecs, .redemption, .device, .account: false
+        case .energy, .devices: .eighth
+        case .claims: .ninth
+        case .drecs, .redemption, .device, .account: nil
         }
     }
 
-    /// Nil unless the text is exactly the id of energy or devices.
+    /// Nil unless the text is exactly the id of energy, devices or claims.
     package init?(part id: String) {
-        if id.hasPrefix("DREC"), let dash = id.lastIndex(of: "-") {
+        if let colon = id.firstIndex(of: ":") {
+            let digits: [Substring] = id[colon...].dropFirst().split(separator: ",")
+            guard case .account(let account)? = Identifier(id[..<colon]),
+                (1...Self.claimLimit).contains(digits.count),
+                zip(digits, digits.dropFirst()).allSatisfy({ $0 < $1 })
+            else { return nil }
+            let ids: [Digest] = digits.compactMap { Digest(hex: $0) }
+            guard ids.count == digits.count else { return nil }
+            self = .claims(ids, of: account)
+        } else if id.hasPrefix("DREC"), let dash = id.lastIndex(of: "-") {
             guard let series = DRECRange(id[...dash] + "1")?.series,
                 let runs = Self.runs(id[dash...].dropFirst())
             else { return nil }

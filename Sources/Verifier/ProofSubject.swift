@@ -14,6 +14,8 @@ package enum ProofSubject: Hashable, Sendable {
     case energy([DRECRange])
     /// The revisions of devices.
     case devices([ClosedRange<UInt64>])
+    /// An account's claims, ascending by id: their successors, and what was bound to them later.
+    case claims([Digest], of: AccountID)
 
     /// The name in a file.
     package var kind: String {
@@ -24,6 +26,7 @@ package enum ProofSubject: Hashable, Sendable {
         case .account: "account"
         case .energy: "energy"
         case .devices: "devices"
+        case .claims: "claims"
         }
     }
 
@@ -31,7 +34,7 @@ package enum ProofSubject: Hashable, Sendable {
     package var hasEnergy: Bool {
         switch self {
         case .drecs, .redemption, .energy: true
-        case .device, .account, .devices: false
+        case .device, .account, .devices, .claims: false
         }
     }
 
@@ -46,6 +49,7 @@ package enum ProofSubject: Hashable, Sendable {
             (ranges.first.map { "DREC\($0.series)-" } ?? "")
                 + Self.text(ranges.map { $0.first.rawValue...$0.last.rawValue }, prefix: "")
         case .devices(let runs): Self.text(runs, prefix: "D")
+        case .claims(let ids, let account): "\(account):" + ids.map(\.hex).joined(separator: ",")
         }
     }
 

@@ -38,7 +38,7 @@ struct ProvenEntry {
         // One file for one proof: the oldest programs that can know it shall. The sixth version
         // may be needed for leaves instead, which the lineage step checks.
         let needed = entries.compactMap(\.version).max() ?? .first
-        guard needed == file.version || file.version == .sixth || file.version == .eighth else {
+        guard needed == file.version || file.version == .sixth || file.subject.isPart else {
             throw ProofFailure(.log, "an older version of the format can express all of this")
         }
         return entries

@@ -19,6 +19,7 @@ enum LeafKind: UInt8 {
     case verification = 38
     case certificate = 39
     case registryRetirement = 41
+    case claim = 53
 
     var name: String {
         switch self {
@@ -35,6 +36,7 @@ enum LeafKind: UInt8 {
         case .verification: "verification"
         case .certificate: "certificate"
         case .registryRetirement: "registry-retirement"
+        case .claim: "claim"
         }
     }
 
@@ -46,6 +48,7 @@ enum LeafKind: UInt8 {
             .registryRetirement:
             .fourth
         case .series: .sixth
+        case .claim: .ninth
         }
     }
 
@@ -55,7 +58,7 @@ enum LeafKind: UInt8 {
         case .account, .project, .attestor, .verification: 1
         case .delegation, .device, .programme, .series: 2
         case .lot, .frozen, .certificate, .registryRetirement: 3
-        case .key: 4
+        case .key, .claim: 4
         }
     }
 }

@@ -687,6 +687,39 @@ package nonisolated struct ProtoRedemptionValue: Sendable {
 
   package var time: UInt64 = 0
 
+  /// that it was bound to later; empty if its purpose names one
+  package var claim: Data = Data()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// A claim on consumption, by the hash of its account and its id.
+package nonisolated struct ProtoClaimValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var account: UInt64 = 0
+
+  package var claim: Data = Data()
+
+  /// entries that were bound to it later
+  package var redemptions: [UInt64] = []
+
+  /// the length of its longest line of predecessors
+  package var restatements: UInt32 = 0
+
+  /// empty while it is current
+  package var successor: Data = Data()
+
+  /// the entry that named the successor
+  package var replacedBy: UInt64 = 0
+
+  /// seconds
+  package var replacedAt: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -2079,7 +2112,7 @@ nonisolated extension ProtoLotValue: SwiftProtobuf.Message, SwiftProtobuf._Messa
 
 nonisolated extension ProtoRedemptionValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".RedemptionValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}ranges\0\u{1}beneficiary\0\u{1}location\0\u{1}purpose\0\u{3}period_start\0\u{3}period_end\0\u{1}time\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}ranges\0\u{1}beneficiary\0\u{1}location\0\u{1}purpose\0\u{3}period_start\0\u{3}period_end\0\u{1}time\0\u{1}claim\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2095,6 +2128,7 @@ nonisolated extension ProtoRedemptionValue: SwiftProtobuf.Message, SwiftProtobuf
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.periodStart) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.periodEnd) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 9: try { try decoder.decodeSingularBytesField(value: &self.claim) }()
       default: break
       }
     }
@@ -2125,6 +2159,9 @@ nonisolated extension ProtoRedemptionValue: SwiftProtobuf.Message, SwiftProtobuf
     if self.time != 0 {
       try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 8)
     }
+    if !self.claim.isEmpty {
+      try visitor.visitSingularBytesField(value: self.claim, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2137,6 +2174,67 @@ nonisolated extension ProtoRedemptionValue: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.periodStart != rhs.periodStart {return false}
     if lhs.periodEnd != rhs.periodEnd {return false}
     if lhs.time != rhs.time {return false}
+    if lhs.claim != rhs.claim {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoClaimValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ClaimValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}account\0\u{1}claim\0\u{1}redemptions\0\u{1}restatements\0\u{1}successor\0\u{3}replaced_by\0\u{3}replaced_at\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
+      case 2: try { try decoder.decodeSingularBytesField(value: &self.claim) }()
+      case 3: try { try decoder.decodeRepeatedUInt64Field(value: &self.redemptions) }()
+      case 4: try { try decoder.decodeSingularUInt32Field(value: &self.restatements) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.successor) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.replacedBy) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.replacedAt) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.account != 0 {
+      try visitor.visitSingularUInt64Field(value: self.account, fieldNumber: 1)
+    }
+    if !self.claim.isEmpty {
+      try visitor.visitSingularBytesField(value: self.claim, fieldNumber: 2)
+    }
+    if !self.redemptions.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.redemptions, fieldNumber: 3)
+    }
+    if self.restatements != 0 {
+      try visitor.visitSingularUInt32Field(value: self.restatements, fieldNumber: 4)
+    }
+    if !self.successor.isEmpty {
+      try visitor.visitSingularBytesField(value: self.successor, fieldNumber: 5)
+    }
+    if self.replacedBy != 0 {
+      try visitor.visitSingularUInt64Field(value: self.replacedBy, fieldNumber: 6)
+    }
+    if self.replacedAt != 0 {
+      try visitor.visitSingularUInt64Field(value: self.replacedAt, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoClaimValue, rhs: ProtoClaimValue) -> Bool {
+    if lhs.account != rhs.account {return false}
+    if lhs.claim != rhs.claim {return false}
+    if lhs.redemptions != rhs.redemptions {return false}
+    if lhs.restatements != rhs.restatements {return false}
+    if lhs.successor != rhs.successor {return false}
+    if lhs.replacedBy != rhs.replacedBy {return false}
+    if lhs.replacedAt != rhs.replacedAt {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

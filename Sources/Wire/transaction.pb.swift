@@ -1320,6 +1320,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .anchorRetirement(newValue)}
   }
 
+  package var recordClaim: ProtoRecordClaim {
+    get {
+      if case .recordClaim(let v)? = _storage._action {return v}
+      return ProtoRecordClaim()
+    }
+    set {_uniqueStorage()._action = .recordClaim(newValue)}
+  }
+
   /// Market, 110 to 129.
   package var offer: ProtoOffer {
     get {
@@ -1438,6 +1446,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case requestCertificates(ProtoRequestCertificates)
     case anchorCertificates(ProtoAnchorCertificates)
     case anchorRetirement(ProtoAnchorRetirement)
+    case recordClaim(ProtoRecordClaim)
     /// Market, 110 to 129.
     case offer(ProtoOffer)
     case withdrawOffer(ProtoWithdrawOffer)
@@ -2301,6 +2310,25 @@ package nonisolated struct ProtoRedeem: Sendable {
   package var periodStart: UInt64 = 0
 
   package var periodEnd: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// From rules 9 on. Claims are named by their ids, 32 bytes each.
+package nonisolated struct ProtoRecordClaim: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var claim: Data = Data()
+
+  /// claims of the account that it restates
+  package var replaces: [Data] = []
+
+  /// entries of the account's redemptions that have no claim yet
+  package var redemptions: [UInt64] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3187,7 +3215,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{4}\u{b}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{4}\u{d}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{2}\u{c}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{4}\u{b}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{4}\u{d}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{4}\u{2}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -3842,6 +3870,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
             _storage._action = .anchorRetirement(v)
           }
         }()
+        case 100: try {
+          var v: ProtoRecordClaim?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .recordClaim(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .recordClaim(v)
+          }
+        }()
         case 110: try {
           var v: ProtoOffer?
           var hadOneofValue = false
@@ -4166,6 +4207,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .anchorRetirement?: try {
         guard case .anchorRetirement(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 98)
+      }()
+      case .recordClaim?: try {
+        guard case .recordClaim(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 100)
       }()
       case .offer?: try {
         guard case .offer(let v)? = _storage._action else { preconditionFailure() }
@@ -5999,6 +6044,46 @@ nonisolated extension ProtoRedeem: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.purpose != rhs.purpose {return false}
     if lhs.periodStart != rhs.periodStart {return false}
     if lhs.periodEnd != rhs.periodEnd {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRecordClaim: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RecordClaim"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}claim\0\u{1}replaces\0\u{1}redemptions\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self.claim) }()
+      case 2: try { try decoder.decodeRepeatedBytesField(value: &self.replaces) }()
+      case 3: try { try decoder.decodeRepeatedUInt64Field(value: &self.redemptions) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.claim.isEmpty {
+      try visitor.visitSingularBytesField(value: self.claim, fieldNumber: 1)
+    }
+    if !self.replaces.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.replaces, fieldNumber: 2)
+    }
+    if !self.redemptions.isEmpty {
+      try visitor.visitPackedUInt64Field(value: self.redemptions, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecordClaim, rhs: ProtoRecordClaim) -> Bool {
+    if lhs.claim != rhs.claim {return false}
+    if lhs.replaces != rhs.replaces {return false}
+    if lhs.redemptions != rhs.redemptions {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -38,7 +38,8 @@ struct CSVTests {
         arguments: [
             ("/v1/accounts", ["review", "suspension", "recovery"]),
             ("/v1/devices", ["review", "suspension"]),
-            ("/v1/redemptions", ["claim"]), ("/v1/reservations/7/devices", ["suspended"]),
+            ("/v1/redemptions", ["claim", "boundClaim", "restatements"]),
+            ("/v1/reservations/7/devices", ["suspended"]),
         ])
     func newColumns(path: String, names: [String]) async throws {
         let text = try await ask(path + "?format=csv").text
@@ -79,7 +80,7 @@ struct CSVTests {
             // JSON leaves these out where they are empty; a table has every column.
             let later = [
                 "countsFrom", "predecessor", "buyer", "successor", "correctedRows", "localDays",
-                "review", "suspension", "recovery",
+                "review", "suspension", "recovery", "boundClaim", "restatements",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }

@@ -81,6 +81,9 @@ struct GoldenRecordTests {
         #expect(
             encodings(of: [.document, .sale, .review, .suspension, .recovery])
                 == "b6a34c2da91aab70ecd6f31bc733aa9cd85814ecf0b49a4008613587ca083497")
+        #expect(
+            encodings(of: [.claim])
+                == "8c167820df4fefebe82134c03f81764050691b03c0eab1f506060b4a82055291")
         let byBytes = keys.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }
         #expect(keys.sorted().map(\.bytes) == byBytes.map(\.bytes))
         #expect(StateKey(bytes: []) == nil && StateKey(bytes: [0]) == nil)
@@ -139,7 +142,8 @@ struct GoldenRecordTests {
         // Codes that came later have a hash of their own: that of the first ones stays.
         let latest: Set<RefusalCode> = [
             .submissionUnknown, .rowsInvalid, .rulesNotInForce, .saleInvalid, .claimedElsewhere,
-            .aboveYearLimit, .correctionInvalid, .underSerial,
+            .aboveYearLimit, .correctionInvalid, .underSerial, .claimInvalid, .claimReplaced,
+            .redemptionBound,
         ]
         let reservations = RefusalCode.allCases.filter { (624...636).contains($0.rawValue) }
         let first = RefusalCode.allCases.filter {
@@ -164,7 +168,8 @@ struct GoldenRecordTests {
             latest.map { "\($0.rawValue) \($0.name)" }.sorted() == [
                 "317 saleInvalid", "420 claimedElsewhere", "421 aboveYearLimit",
                 "422 correctionInvalid", "512 submissionUnknown", "513 rowsInvalid",
-                "514 underSerial", "623 rulesNotInForce",
+                "514 underSerial", "515 claimInvalid", "516 claimReplaced", "517 redemptionBound",
+                "623 rulesNotInForce",
             ])
         #expect(Set(RefusalCode.allCases.map(\.sentence)).count == RefusalCode.allCases.count)
         let project = #filePath.split(separator: "/", omittingEmptySubsequences: false).dropLast(3)

@@ -6,7 +6,7 @@ import SwiftProtobuf
 import Testing
 import Wire
 
-/// The formats of rules 8.
+/// The formats of rules 8 and 9.
 extension GoldenTests {
     /// Hashes the JSON too, so that two fields of one type cannot swap their numbers.
     private func encodings<Value: Message>(_ type: Value.Type, _ fields: [Field]) -> String {
@@ -73,6 +73,19 @@ extension GoldenTests {
                 [.bytes(1), .number(2), .number(3), .number(4), .short(5, 2), .number(6)]),
         ])
         #expect(found == "0507ae996d7ccdfaea196a31c0209675ff0e30f4c9a9c63e655d1e98ff6d2c4f")
+    }
+
+    @Test("the action and the state values of claims")
+    func claims() {
+        let action = Field.message(100, [.bytes(1), .bytes(2), .bytes(2), .packed(3)])
+        let claim: [Field] = [
+            .number(1), .bytes(2), .packed(3), .short(4, 21), .bytes(5), .number(6), .number(7),
+        ]
+        let found = combined([
+            encodings(ProtoTransactionBody.self, [action]), encodings(ProtoClaimValue.self, claim),
+            encodings(ProtoRedemptionValue.self, [.number(8), .bytes(9)]),
+        ])
+        #expect(found == "f7814cfb8d54e0e297a2db86632c2cfa95926e8f9f56fed77d592d949ebad5d1")
     }
 
     @Test("the signature of a consent")

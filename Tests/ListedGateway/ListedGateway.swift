@@ -1,7 +1,7 @@
 package import Catalogue
 import Foundation
 package import Gateway
-import Ledger
+package import Ledger
 package import Primitives
 import SwiftProtobuf
 import Wire
@@ -137,11 +137,16 @@ extension ListedGateway {
 
     package func verifiedEnergy(of range: DRECRange) async throws -> VerifiedEnergy? { nil }
 
-    package func generation(of ranges: [DRECRange]) async throws -> GenerationSummary {
+    package func readings(behind ranges: [DRECRange], limit: Int) async throws -> [ReadWindow] {
         var windows: [ReadWindow] = []
         for range in ranges {
             windows += try await provenance(of: range)?.sources.map(\.read) ?? []
         }
+        return Array(windows.prefix(limit))
+    }
+
+    package func generation(of ranges: [DRECRange]) async throws -> GenerationSummary {
+        let windows = try await readings(behind: ranges, limit: .max)
         var summary = GenerationSummary()
         summary.devices = Set(windows.map(\.device)).sorted()
         if let start = windows.map(\.start).min(), let end = windows.map(\.end).max() {

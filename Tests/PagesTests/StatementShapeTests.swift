@@ -1,4 +1,5 @@
 import Catalogue
+import Gateway
 import Ledger
 import Primitives
 import Testing
@@ -74,6 +75,17 @@ struct StatementShapeTests {
         #expect(body.contains("generated in 2021 (India). Energy in this redemption was"))
         #expect(body.contains("generated outside \(expected) its use.</p>"))
         #expect(!body.contains("for its electricity"))
+    }
+
+    @Test("A statement and its D-RECs name the claim ids of their readings")
+    func claimIDs() async throws {
+        let gateway = try MemoryGateway.sample()
+        let range = try #require(gateway.redemptionRecords.first?.ranges.first)
+        let reading = try #require(try await gateway.provenance(of: range)?.sources.first?.read)
+        let id = reading.claimID(network: gateway.network.hash).hex
+        for path in ["/redemptions/6", "/drecs/\(range)"] {
+            #expect(try await fetch(path, from: gateway).body.contains(id), "\(path)")
+        }
     }
 
     @Test(

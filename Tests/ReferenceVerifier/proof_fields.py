@@ -27,8 +27,8 @@ MESSAGES = {
         92: ("redeem", "Redeem"), 93: ("retire", "Retire"), 94: ("reserve", "Reserve"),
         95: ("change_reservation", "ChangeReservation"), 96: ("request_certificates", "RequestCertificates"),
         97: ("anchor_certificates", "AnchorCertificates"), 98: ("anchor_retirement", "AnchorRetirement"),
-        110: ("offer", "Offer"), 111: ("withdraw_offer", "WithdrawOffer"), 112: ("buy", "Buy"),
-        113: ("transfer_units", "TransferUnits"), 114: ("extend_offer", "ExtendOffer"),
+        100: ("record_claim", "RecordClaim"), 110: ("offer", "Offer"), 111: ("withdraw_offer", "WithdrawOffer"),
+        112: ("buy", "Buy"), 113: ("transfer_units", "TransferUnits"), 114: ("extend_offer", "ExtendOffer"),
         115: ("reduce_offer", "ReduceOffer"), 116: ("open_sale", "OpenSale"), 117: ("settle_sale", "SettleSale"),
     },
     "Receipt": {
@@ -94,6 +94,10 @@ MESSAGES = {
         1: ("issued_watt_hours", "u64"), 2: ("active", "u64"), 3: ("listed", "u64"), 4: ("registry_locked", "u64"),
         5: ("redeemed", "u64"), 6: ("retired", "u64"), 7: ("owner", "u64"), 8: ("frozen_watt_hours", "u64"),
         9: ("void_watt_hours", "u64"), 10: ("awaited_watt_hours", "u64"),
+    },
+    "ClaimValue": {
+        1: ("account", "u64"), 2: ("claim", "bytes"), 3: ("redemptions", "packed"), 4: ("restatements", "u32"),
+        5: ("successor", "bytes"), 6: ("replaced_by", "u64"), 7: ("replaced_at", "u64"),
     },
     "Signer": {
         1: ("public_key", "bytes"), 2: ("nonce", "u64"),
@@ -248,6 +252,9 @@ MESSAGES = {
     "AnchorRetirement": {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("first", "u64"), 4: ("last", "u64"), 5: ("id", "text"),
         6: ("retired", "u64"), 7: ("document", "bytes"),
+    },
+    "RecordClaim": {
+        1: ("claim", "bytes"), 2: ("replaces", ["bytes"]), 3: ("redemptions", "packed"),
     },
     "Offer": {
         1: ("range", "Range"), 2: ("price", "u64"), 3: ("least", "u64"), 4: ("until", "u64"), 5: ("quote", "Quote"),

@@ -1,4 +1,4 @@
-"""Version 8, for the verifier in Python: the subjects of a report's parts, and readings with shared paths."""
+"""Versions 8 and 9, for the verifier in Python: the subjects of a report's parts, and readings with shared paths."""
 
 import itertools
 import re
@@ -35,6 +35,15 @@ def devices_subject(text: str) -> list[int]:
     runs = runs_of(text, "D")
     need(sum(last - first + 1 for first, last in runs) <= MOST_DEVICES, "too many devices")
     return [device for first, last in runs for device in range(first, last + 1)]
+
+
+def claims_subject(text: str) -> tuple[int, list[str]]:
+    """The account and the ids of its claims."""
+    match = re.fullmatch("A([1-9][0-9]{0,19}):([0-9a-f]{64}(?:,[0-9a-f]{64}){0,20})", text)
+    need(match and int(match[1]) < 2**64, "no claims")
+    ids = match[2].split(",")
+    need(ids == sorted(set(ids)), "claims that do not ascend")
+    return int(match[1]), ids
 
 
 def shared_root(leaves: dict[int, bytes], size: int, path: list[bytes]) -> bytes:

@@ -122,7 +122,7 @@ def hashes(value):
 # What each version of proof files knows besides what those before it do, by number; all has been known of other
 # messages. The second one tells what was withdrawn, the third one what was reserved, the fourth one who verified,
 # the fifth one what was taken back of an offer. The sixth one adds fields to other messages, and the seventh one
-# sales in escrow. The eighth one has new subjects, but no new fields.
+# sales in escrow. The eighth and the ninth have new subjects, but no new fields.
 VERSIONS = [
     {"TransactionBody": [*range(1, 9), *range(16, 26), *range(40, 49), 70, *range(90, 94)],
      "Parameters": range(1, 15), "Event": range(1, 16)},
@@ -133,6 +133,7 @@ VERSIONS = [
     {"TransactionBody": [115]},
     {},
     {"TransactionBody": [116, 117], "Event": range(33, 38)},
+    {},
     {}]
 SIXTH = {"DeviceRegistration": [3, 4], "CloseDevice": [3], "SubmitReads": [2, 3], "SubmitEvidence": [3, 4],
          "Reserve": [9], "RoutePolicy": [8], "OpenProject": [4], "ReadsWithdrawn": [6], "EnergyPlaced": [5],

@@ -38,8 +38,10 @@ class Archive:
         self.members = {info.orig_filename: info for info in files}
         need(len(self.members) == len(files), "a name twice")
         self.devices, self.energy = self.parts("devices"), self.parts("energy")
+        self.claims = self.parts("claims")[:1]
         self.restated = {name for name in self.members if name.startswith("restated/")}
-        expected = {"claim.json", "declared.json", "proofs/energy-1.json", *COMPUTED, *self.devices, *self.energy}
+        expected = {"claim.json", "declared.json", "proofs/energy-1.json", *COMPUTED, *self.claims, *self.devices,
+                    *self.energy}
         odd = expected ^ (self.members.keys() - self.restated)
         need(not odd, f"{min(odd, default='')!r} is missing or does not belong")
         for name, info in self.members.items():

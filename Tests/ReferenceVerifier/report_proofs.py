@@ -8,7 +8,7 @@ import typing
 from collections.abc import Iterator
 
 from proof_axes import common, meeting, year
-from proof_pieces import H, Refused, need
+from proof_pieces import H, Refused, need, numbers
 from proof_standing import FAULTS
 from proof_verified import eacs_of, energy_of, watt_hours
 from report_claim import DAY, HASH, HOUR, MOST_WATT_HOURS, ZONES
@@ -88,6 +88,11 @@ class Parts:
         self.certificates: dict[str, dict] = {}
         self.retirements: dict[str, dict] = {}
         self.left_out = 0
+        self.claim_id = claim_id
+        # These three come from the proof of claims, if there is one.
+        self.current: dict[str, int] = {}
+        self.account: int | None = None
+        self.bound_later: set[int] = set()
 
     def proof(self, raw: bytes, kind: str) -> Proof:
         proof = Proof(raw, self.genesis).run()
@@ -99,6 +104,16 @@ class Parts:
         self.heights.append(proof.head["height"])
         self.times.append(proof.head["time_milliseconds"] // 1000)
         return proof
+
+    def add_claims(self, raw: bytes) -> None:
+        proof = self.proof(raw, "claims")
+        need(self.format > 1, "a proof of claims in format 1")
+        need(proof.recorded.keys() == self.ids, "the record of another claim")
+        for one, leaf in proof.recorded.items():
+            need(not leaf["successor"] if one == self.claim_id else leaf["successor"].hex() in self.ids,
+                 "a claim with another successor")
+            self.bound_later.update(numbers(leaf["redemptions"]))
+        self.current, self.account = {"currentAt": proof.head["height"]}, proof.account
 
     def add_devices(self, raw: bytes) -> None:
         for device, revisions in self.proof(raw, "devices").revisions.items():
@@ -115,7 +130,7 @@ class Parts:
         for part, lot in proof.held:
             need(lot["status"] == REDEEMED, "a D-REC that is not redeemed")
             if lot["entry"] not in self.redemptions:
-                self.add_redemption(lot["entry"], proof.by_index[lot["entry"]]["body"]["redeem"])
+                self.add_redemption(lot["entry"], proof.by_index[lot["entry"]]["body"])
             self.counted[lot["entry"]] += part[3] - part[2] + 1
         devices = {read["device"] for read in proof.placed}
         need(devices <= self.revisions.keys(), "a reading of a device without a proof")
@@ -123,16 +138,20 @@ class Parts:
         self.add_registry(proof)
         return self.pieces(proof)
 
-    def add_redemption(self, entry: int, body: dict) -> None:
+    def add_redemption(self, entry: int, transaction: dict) -> None:
+        body = transaction["redeem"]
         need(body["beneficiary"] == self.claim["beneficiary"], "a redemption for another beneficiary")
         need(self.claim["start"] - ZONES <= body["period_start"] and body["period_end"] <= self.claim["end"] + ZONES,
              "a redemption for another period")
         binding = re.search(rf"claim:({HASH})\Z", body["purpose"])
         need(not binding or binding[1] in self.ids, "a redemption of another claim")
+        is_bound = bool(binding) or entry in self.bound_later
+        need(self.account is None or is_bound and transaction["account"] == self.account,
+             "a redemption that is not the recorded claim's")
         if self.format > 1 and re.fullmatch(f"Contribution claim:{HASH}", body["purpose"]):
             self.contributions.add(entry)
         self.redemptions[entry] = {
-            "entry": entry, "location": body["location"], "bound": bool(binding),
+            "entry": entry, "location": body["location"], "bound": is_bound,
             "kilowattHours": sum(part["last"] - part["first"] + 1 for part in body["ranges"])}
 
     def add_registry(self, proof: Proof) -> None:
@@ -175,5 +194,5 @@ class Parts:
         """The members of report.json that need no pieces."""
         lists = {"redemptions": self.redemptions, "certificates": self.certificates, "retirements": self.retirements}
         return {"network": self.network, "inputs": self.inputs.hexdigest(), "firstBlock": min(self.heights),
-                "lastBlock": max(self.heights), "asOf": min(self.times), "leftOut": self.left_out,
+                "lastBlock": max(self.heights), "asOf": min(self.times), "leftOut": self.left_out, **self.current,
                 **{name: [found[key] for key in sorted(found)] for name, found in lists.items()}}

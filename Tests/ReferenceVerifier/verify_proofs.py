@@ -28,9 +28,9 @@ from proof_axes import (
     check_placed, check_range, check_runs, common, event, meeting, missing, placed_by, ranges, read_of, span_of,
     touched, version_of, withdrawal, withdraws)
 from proof_pieces import (
-    ACCOUNT, AUTHORITY_SET, BODY, DELEGATION, DETAILS, DEVICE, FINALIZATION, H, HEADER, KEY, LOT, RECEIPT, VERSIONS,
-    Refused, canonical, data, decode, encode_authorities, has_sixth_field, hashes, is_consistent, is_in_state,
-    is_signed, is_signed_as, items, log_root, members, need, number, parse, pieces, tagged, u64)
+    ACCOUNT, AUTHORITY_SET, BODY, DELEGATION, DETAILS, DEVICE, FINALIZATION, H, HEADER, KEY, LOT, MESSAGES, RECEIPT,
+    VERSIONS, Refused, canonical, data, decode, encode_authorities, has_sixth_field, hashes, is_consistent,
+    is_in_state, is_signed, is_signed_as, items, log_root, members, need, number, parse, pieces, tagged, u64)
 from proof_verified import energy_issued, energy_of, is_within, watt_hours
 
 STEPS = ["format", "genesis", "authorities", "head", "log", "signatures", "state", "keys",
@@ -158,7 +158,11 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         self.kind = kind
         digits = "(0|[1-9][0-9]{0,19})"
         need((self.version == 8) == (kind in ("energy", "devices")), "a subject of another version")
-        if kind == "energy":
+        need((self.version == 9) == (kind == "claims"), "a subject of another version")
+        if kind == "claims":
+            self.ranges = []
+            self.account, self.claim_ids = proof_parts.claims_subject(text)
+        elif kind == "energy":
             self.ranges, self.depth = proof_parts.energy_subject(text), "origins"
         elif kind == "devices":
             self.ranges, self.revisions = [], {device: [] for device in proof_parts.devices_subject(text)}
@@ -267,7 +271,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             last_index, last_height = entry["index"], receipt["height"]
         # The sixth version may be needed for leaves instead, which the lineage step checks.
         needed = max([1, *(entry["version"] for entry in self.entries)])
-        need(self.version in (needed, max(needed, 6), 8), "not the first version that knows all of it")
+        need(self.version in (needed, max(needed, 6), 8, 9), "not the first version that knows all of it")
 
     def check_signatures(self):
         for entry in self.entries:
@@ -287,6 +291,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         if self.version >= 4:
             kinds.update({kind: (name, size) for kind, (name, size, _) in proof_verified.LEAVES.items()
                           if kind != proof_verified.SERIES or self.version >= 6})
+        if self.version >= 9:
+            kinds[53] = ("claim", 32)
         last, self.state, self.lots = b"", {}, []
         for key, value, bitmap, siblings in self.leaves:
             need(key > last and value, "leaves that do not ascend")
@@ -384,6 +390,10 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                  "not the first version that knows all of it")
         if self.kind == "devices":
             self.check_revisions()
+        if self.kind == "claims":
+            self.recorded = {one: self.leaf(bytes([53]) + H(u64(self.account), bytes.fromhex(one)),
+                                            MESSAGES["ClaimValue"]) for one in self.claim_ids}
+            need(all(self.recorded.values()), "a claim without a leaf")
         pending, self.retired, self.held = [], [], []
         for wanted, lots in zip(self.ranges, self.by_range(self.lots, lambda lot: lot["range"])):
             place = wanted[2]

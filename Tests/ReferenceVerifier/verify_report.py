@@ -54,6 +54,8 @@ class Recomputation:
     def texts(self) -> Iterator[tuple[str, str]]:
         """Pairs of a computed file's name and its next piece of text."""
         yield from HEADINGS.items()
+        for name in self.archive.claims:
+            self.parts.add_claims(self.archive.read(name))
         for name in self.archive.devices:
             self.parts.add_devices(self.archive.read(name))
         for name in self.archive.energy:

@@ -121,6 +121,18 @@ extension SampleNetwork {
             })
     }
 
+    /// Claims are named by texts, whose hashes are their ids.
+    package static func recordClaim(
+        _ name: String, replacing earlier: [String] = [], binding redemptions: [UInt64] = []
+    ) -> Action {
+        .recordClaim(
+            .with {
+                $0.claim = hash(name)
+                $0.replaces = earlier.map { hash($0) }
+                $0.redemptions = redemptions
+            })
+    }
+
     package static func retire(
         _ ranges: [ProtoRange], _ reason: ProtoRetirementReason = .voluntary
     ) -> Action {

@@ -4,11 +4,12 @@ enum Sizes {
     static let functionLines = 60
     static let columns = 100
 
-    /// Files with one switch over all refusals. Split up, it would need a `default`, and the
-    /// compiler would no longer report a refusal that has no text.
+    /// Files with one switch over all refusals or actions. Split up, it would need a `default`, and
+    /// the compiler would no longer report a case that is missing.
     private static let tables = [
         "Sources/Catalogue/Chain/RefusalCode+Cause.swift",
         "Sources/Client/Failures/RefusalCode+Remedy.swift",
+        "Sources/Client/Resources/Responses/V1+Action.swift",
     ]
 
     static func violations(in files: [SourceFile]) -> [Violation] {

@@ -56,11 +56,41 @@ import Verifier
         try plant.chain.remove()
     }
 
+    @Test("A proof of claims shows their successors and bindings, for one account only")
+    func claims() throws {
+        var plant = try MeteredChain(rules: 9)
+        let reading = SampleNetwork.history(1, "2021-03-01", 5_000)
+        try plant.chain.make([plant.chain.reads([reading], as: MeteredChain.developer)])
+        let entry = try plant.make(SampleNetwork.redeem([SampleNetwork.range(1, 2)]))
+        try plant.make(SampleNetwork.recordClaim("old", binding: [entry]))
+        try plant.make(SampleNetwork.recordClaim("new", replacing: ["old"]))
+        let old = Digest.sha256(Array("old".utf8))
+        let new = Digest.sha256(Array("new".utf8))
+        let ids = [old, new].sorted { $0.hex < $1.hex }
+        let owner = AccountID(MeteredChain.developer)
+        var file = try #require(try plant.chain.proof(of: .claims(ids, of: owner)))
+        let claims = try #require(plant.chain.report(file.bytes).statement).claims
+        #expect(file.version == .ninth && claims.map(\.id) == ids)
+        for claim in claims {
+            #expect(claim.successor == (claim.id == old ? new : nil))
+            #expect(claim.redemptions == (claim.id == old ? [LogIndex(entry)] : []))
+        }
+        let foreign = ProofSubject.claims(ids, of: AccountID(MeteredChain.buyer))
+        #expect(try plant.chain.proof(of: foreign) == nil)
+        for subject in [foreign, .claims([new], of: owner)] {
+            file.subject = subject
+            #expect(!plant.chain.report(file.bytes).holds)
+        }
+        try plant.chain.remove()
+    }
+
     @Test(
         "Ids have one spelling and bounded ranges",
         arguments: [
             "DREC101-2026-1,2", "DREC101-2026-3..3", "DREC101-2026-5,1", "DREC101-2026-", "D0",
-            "D1..5", "D1..D10001", "D1..D18446744073709551615",
+            "D1..5", "D1..D10001", "D1..D18446744073709551615", "A3:", "A3:ab",
+            "D3:" + Digest.zero.hex,
+            "A3:\(Digest.zero.hex),\(Digest.zero.hex)",
             (1...257).map { "D\(2 * $0)" }.joined(separator: ","),
         ])
     func invalidIDs(id: String) {

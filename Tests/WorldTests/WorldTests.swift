@@ -28,7 +28,7 @@ struct WorldTests {
             var run = Run(stage: Stage(driver))
             for seed in seeds {
                 let switches = seed % 4 == 2
-                var story = Story(seed: seed, length: length, rules: switches ? 6 : 8)
+                var story = Story(seed: seed, length: length, rules: switches ? 6 : 9)
                 story.switches = switches
                 story.isLive = [0, 3].contains(seed % 4)
                 try run.play(story)
@@ -75,6 +75,13 @@ struct WorldTests {
                 "a reading cannot be replaced although its D-RECs are with its owner",
                 "an unfinished certificate is stranded at New Year",
             ])
+    }
+
+    @Test("Under rules 8 the auditor finds energy in two current reports", .enabled(if: !isQuick))
+    func unrecordedClaims() async throws {
+        let story = Story(seed: 7, rules: 8, actions: [.submit, .attestAndIssue], isTour: true)
+        let report = try await InProcessDriver.drive { try Stage($0).play(story) }
+        #expect(report.findings.map(\.fault) == ["energy counts in two current reports"])
     }
 
     /// Once a fault is mended, its action gets a weight and joins a tour.

@@ -13,7 +13,8 @@ package enum CSVText {
     /// Columns that were added after release 0.6.0, by schema and in the order of their addition.
     /// They come last, so that the earlier ones keep their positions.
     private static let trailing: [String: [String]] = [
-        "Lot": standing, "Redemption": standing + ["claim"], "OpenOffer": standing,
+        "Lot": standing, "Redemption": standing + ["claim", "boundClaim", "restatements"],
+        "OpenOffer": standing,
         "Certificate": standing,
         "Retirement": standing + ["registryRetirement"],
         "StatisticsMonth": ["withdrawnKilowattHours"],
@@ -27,6 +28,8 @@ package enum CSVText {
         "Reservation": ["localDays"],
     ]
 
+    /// Members that only the response for a single item has.
+    private static let unlisted: [String] = ["claimIds", "hasMoreClaimIds"]
     private static let standing = ["standing", "standingParts"]
     private static let oversight: [String] = ["review", "suspension"]
 
@@ -40,7 +43,8 @@ package enum CSVText {
         guard case .object(let members, _)? = OpenAPI.schemas[schema] else { return [] }
         let first = leading.filter { members[$0] != nil }
         let last = trailing[schema] ?? []
-        return first + members.keys.filter { !(first + last).contains($0) }.sorted() + last
+        return first + members.keys.filter { !(first + last + unlisted).contains($0) }.sorted()
+            + last
     }
 
     static func line(_ cells: [String]) -> String {

@@ -1,3 +1,4 @@
+import Foundation
 import Ledger
 import Localization
 import Primitives
@@ -76,6 +77,15 @@ package enum CertificateActions {
         Field("purpose", "Purpose", .text, about: "For what.") { $0.purpose }
         Field("periodStart", "Period from", .time) { $0.periodStart }
         Field("periodEnd", "Period until", .time) { $0.periodEnd }
+    }
+
+    static let recordClaim = Action(
+        AnyAction.recordClaim, Phrase("Record a claim"),
+        sentence: Phrase("{who} recorded a claim for a report")
+    ) {
+        Field("claim", "Claim id", .hash) { $0.claim }
+        Field("replaces", "Replaces", .list(.hash)) { $0.replaces }
+        Field("redemptions", "Redemption statements", .list(.redemption)) { $0.redemptions }
     }
 
     static let retire = Action(

@@ -1,4 +1,5 @@
-import Ledger
+import Foundation
+package import Ledger
 package import Localization
 package import Primitives
 package import Wire
@@ -13,11 +14,32 @@ package struct RedemptionRecord: Sendable {
     package var findings: [DRECRange: [Standing.Fact]] = [:]
     /// The redeemer's legal name or id, if that is not the beneficiary.
     package var agent: String?
+    /// The replaced claims that have counted it, from its own to the last before the current one.
+    package var restatements: [ProtoClaimValue] = []
+    /// The first readings behind it, with their claim ids. Lists have none.
+    package private(set) var readings: [ReadWindow] = []
+    package private(set) var claimIDs: [Digest] = []
+
+    /// The readings that a statement names.
+    package static let readingLimit: Int = 20
 
     package init(entry: LogIndex, transaction: Digest?, value: ProtoRedemptionValue) {
         self.entry = entry
         self.transaction = transaction
         self.value = value
+    }
+
+    /// - Parameter readings: one more than the limit, if there are more.
+    package mutating func name(readings: [ReadWindow], network: Digest) {
+        self.readings = readings
+        claimIDs = ReadWindow.claimIDs(
+            of: Array(readings.prefix(Self.readingLimit)), network: network)
+    }
+
+    /// The claim whose report may count it now; nil if it is bound to none.
+    package var currentClaim: Digest? {
+        guard let last = restatements.last else { return value.boundClaim }
+        return Digest(bytes: last.successor)
     }
 
     /// Anybody can name any beneficiary, so another's name never stands alone.
@@ -65,6 +87,29 @@ extension RedemptionRecord: NumberedItem {
         Field(
             "claim", "Redeemed by", .text, about: "`X`, or `X, on behalf of Y` for another's name."
         ) { $0.claim.description }
+        Field(
+            "boundClaim", "Bound to claim", .later(.digest),
+            about: "The id of the claim on consumption that it was redeemed for, or bound to later."
+        ) { $0.value.boundClaim }
+        Field(
+            "restatements", "Restatements", Kind.list(.record(restatement)).later { $0.isEmpty },
+            about: "The claims that counted it and were replaced, oldest first."
+        ) { $0.restatements }
+        Field(
+            "claimIds", "Readings and their claim ids", Kind.list(.digest).later { $0.isEmpty },
+            about: "The `claimId` of each of its first 20 readings. Lists leave it out."
+        ) { $0.claimIDs }
+        Field(
+            "hasMoreClaimIds", "More readings", Kind.flag.later { !$0 },
+            about: "The provenance of its ranges has the others."
+        ) { $0.readings.count > readingLimit }
+    }
+
+    private static let restatement = Fields<ProtoClaimValue>("Restatement") {
+        Field("claim", "Claim id", .hash) { $0.claim }
+        Field("successor", "Replaced by", .hash) { $0.successor }
+        Field("entry", "Ledger entry", .entry) { $0.replacedBy }
+        Field("time", "Time", .time) { $0.replacedAt }
     }
 
     package static let list = ListDescription<RedemptionRecord>(
@@ -113,6 +158,13 @@ extension RedemptionRecord: NumberedItem {
         let name: String =
             try records.message(ProtoAccountValue.self, for: .account(account))?.legalName ?? ""
         if name != value.beneficiary { record.agent = name.isEmpty ? "\(account)" : name }
+        // The ledger limits the length of this line.
+        while let id = record.currentClaim,
+            let claim = try records.message(ProtoClaimValue.self, for: .claim(id, of: account)),
+            !claim.successor.isEmpty
+        {
+            record.restatements.append(claim)
+        }
         for range in record.ranges {
             record.findings[range] = try records.findings(
                 about: LotRecord(

@@ -119,6 +119,10 @@ extension RefusalCode {
         case .rowsInvalid:
             Phrase("Some rows are out of order, not in the entry, or already withdrawn.")
         case .underSerial: Phrase("A registry has issued these D-RECs, or was asked to.")
+        case .claimInvalid:
+            Phrase("A claim's id is invalid, or an entry is not a redemption of the account.")
+        case .claimReplaced: Phrase("The claim has already been replaced by another.")
+        case .redemptionBound: Phrase("The redemption already belongs to a claim.")
         case .parametersInvalid: Phrase("A parameter is out of bounds.")
         case .yieldInvalid:
             Phrase("The yield, its monthly factors or its source are out of bounds.")

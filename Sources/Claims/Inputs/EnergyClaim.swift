@@ -110,6 +110,9 @@ package struct ClaimFile: Sendable {
         id(in: purpose).map { purpose.isIdentical(to: contribution + marker + $0) } == true
     }
 
+    /// Its own id and those of the claims that it restates, ascending.
+    package var ids: [String] { (claim.restates + [id]).sorted() }
+
     package func includes(claim other: String) -> Bool {
         other == id || claim.restates.contains(other)
     }

@@ -20,6 +20,8 @@ package struct ClaimTally: Sendable {
 
     package let file: ClaimFile
     let format: ReportFormat
+    /// Nil if the ledger has no record of the claim. Set it before adding energy.
+    package var record: ClaimRecord?
     package private(set) var markets: [MarketBalance]
     private(set) var origins: [ProvedEnergy.Origin: Sum] = [:]
     private(set) var series: [SeriesID: Sum] = [:]
@@ -97,10 +99,15 @@ package struct ClaimTally: Sendable {
                     .proofs,
                     "redemption \(one.entry) is bound to another claim, or claim.json was changed")
             }
+            let isBound: Bool = id != nil || record?.redemptions.contains(one.entry) == true
+            if let record, !isBound || one.account != record.account {
+                throw ClaimFailure(
+                    .proofs, "redemption \(one.entry) does not belong to the recorded claim")
+            }
             let count: Int = Int(clamping: one.ranges.reduce(UInt128(0)) { $0 + UInt128($1.count) })
             redemptions[one.entry] = .init(
                 entry: one.entry.rawValue, location: one.location, kilowattHours: count,
-                bound: id != nil)
+                bound: isBound)
             missing[one.entry] = count
             if format != .first, ClaimFile.isContribution(one.purpose) {
                 contributions.insert(one.entry)

@@ -15,6 +15,7 @@ package struct ClaimAudit {
     private var lastDevice: UInt64 = 0
     private var lastRange: DRECRange?
     private var hashes: [UInt8]
+    private var currentAt: UInt64?
     private var heads: [(height: UInt64, time: Timestamp)] = []
 
     /// - Throws: ``ClaimFailure``, and the reader's errors.
@@ -60,6 +61,14 @@ package struct ClaimAudit {
             }
             hashes += Digest.sha256(bytes).bytes
             heads.append(head)
+            if case .claims = statement.subject {
+                guard tally.format != .first else {
+                    throw ClaimFailure(.proofs, "format 1 has no proof of claims")
+                }
+                tally.record = try ClaimRecord(statement.claims, of: tally.file)
+                currentAt = head.height
+                continue
+            }
             try output(ReportFiles.hours, Array(ReportTables.hours(add(statement, name)).utf8))
         }
         let report: ClaimReport = try finish(network: FoundingDocument(parsing: genesis).network)
@@ -104,6 +113,7 @@ package struct ClaimAudit {
         (report.firstBlock, report.lastBlock) = (
             heads.map(\.height).min() ?? 0, heads.map(\.height).max() ?? 0
         )
+        report.currentAt = currentAt
         report.asOf = heads.map(\.time.rawValue).min() ?? 0
         guard heads.allSatisfy({ $0.time.rawValue - report.asOf <= Seconds.day }) else {
             throw ClaimFailure(.proofs, "the proofs' blocks are more than a day apart")

@@ -141,6 +141,8 @@ package struct ClaimReport: Codable, Sendable {
     package internal(set) var firstBlock: UInt64 = 0
     package internal(set) var lastBlock: UInt64 = 0
     package internal(set) var asOf: UInt64 = 0
+    /// The block at which the ledger had the claim as current; nil without such a proof.
+    package internal(set) var currentAt: UInt64?
     package let total: Figures
     package let eligible: Int
     package let contribution: Int

@@ -29,8 +29,9 @@ package struct ReportFiles: Sendable {
         if let missing = required.first(where: { !present.contains($0) }) {
             throw ClaimFailure(.archive, "\(missing) is missing from the top of the archive")
         }
-        proofs = ["devices", "energy"].flatMap { kind in
-            (1...files.count).map { (Self.proof(of: kind, $0), kind) }.prefix {
+        proofs = [("claims", 1), ("devices", files.count), ("energy", files.count)].flatMap {
+            (kind: String, limit: Int) in
+            (1...limit).map { (Self.proof(of: kind, $0), kind) }.prefix {
                 present.contains($0.0)
             }
         }

@@ -73,6 +73,7 @@ extension RefusalCode {
             .verificationUnknown:
             Phrase("Check the entry's number.")
         case .underSerial, .notIssuedYet: Phrase("Contact the programme's registrar.")
+        case .claimInvalid, .claimReplaced, .redemptionBound: Phrase("Plan the claim again.")
         case .tooSoon: Phrase("Choose a later time.")
         case .changeExists: Phrase("Cancel that change, or choose another time.")
         case .changeUnknown, .authorityChangeUnknown: Phrase("Check the list of pending changes.")

@@ -18,7 +18,8 @@ struct ClaimCommand: ParsableCommand {
             abstract: "Redeem the D-RECs of a plan, publicly and permanently.",
             discussion: """
                 After an interruption, run it again: nothing is redeemed twice. It signs nothing \
-                if the account's holdings have changed since planning.
+                if the account's holdings have changed since planning. From rules 9 on it also \
+                records a restatement, and binds earlier redemptions to the claim.
 
                 Example: drec claim redeem acme-2026 --key buyer.key
                 """)
@@ -39,7 +40,8 @@ struct ClaimCommand: ParsableCommand {
                 $0 + $1.kilowattHours
             }
             var entries: [CanonicalJSON] = []
-            if open > 0 {
+            let records: Bool = try await steps.hasRecords(for: plan)
+            if open > 0 || records {
                 for warning in plan.warnings { Output.note("warning: \(warning)") }
                 let done: String =
                     open < plan.kilowattHours ? " Only \(open) kWh of them are left." : ""
@@ -55,6 +57,7 @@ struct ClaimCommand: ParsableCommand {
                     "entries": .array(entries),
                 ],
                 or: (open > 0 ? "\(open) kWh redeemed." : "Nothing is left to redeem.")
+                    + (records ? " The claim is recorded." : "")
                     + " Next: drec claim report \(directory.shellWord)")
         }
     }

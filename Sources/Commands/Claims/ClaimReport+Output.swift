@@ -8,6 +8,17 @@ extension ClaimReport {
     /// The main figures and their limits.
     var text: String { ([tables] + remarks.map { "Note: \($0)" }).joined(separator: "\n") }
 
+    /// What the ZIP file shows about other reports on the same redemptions.
+    fileprivate var currency: String {
+        guard let currentAt else {
+            return "It does not prove that no other report counts the same redemptions."
+        }
+        return """
+            Its claim was the current one at block \(currentAt). The statement of each of its \
+            redemptions says whether it has been replaced since.
+            """
+    }
+
     fileprivate var tables: String {
         let rows: [(name: String, figures: Figures, eligible: Int)] =
             markets.map { ($0.name, $0.figures, $0.eligible) } + [("Total", total, eligible)]
@@ -55,16 +66,20 @@ extension ClaimPlan {
                 """
             )
         }
+        lines += effects.map(\.description)
+        let next: String = "Next: drec claim redeem \(directory.shellWord) --key FILE"
         let ranges: [String] = redemptions.flatMap(\.ranges)
         guard !ranges.isEmpty else {
-            return (lines + ["\nThere is nothing to redeem."]).joined(separator: "\n")
+            lines.append("\nThere is nothing to redeem.")
+            if recording != nil { lines.append("The claim must still be recorded. \(next)") }
+            return lines.joined(separator: "\n")
         }
         lines += [
             "\n\(kilowattHours) kWh in \(ranges.count.counted("range")) and "
                 + "\(redemptions.count.counted("transaction")): "
                 + ranges.prefix(5).joined(separator: ", ")
                 + (ranges.count > 5 ? ", … (all in plan.json)" : ""),
-            "Nothing is signed yet. Next: drec claim redeem \(directory.shellWord) --key FILE",
+            "Nothing is signed yet. \(next)",
         ]
         return lines.joined(separator: "\n")
     }
@@ -116,6 +131,7 @@ extension Result<ClaimReport, ClaimFailure> {
 
             The report holds as of block \(report.firstBlock), \(Timestamp(report.asOf)): its \
             proofs hold, and every file was computed again.
+            \(report.currency)
             Not checked: the consumption, the factors, the hosts' waivers, and suspensions.
             """
         }

@@ -22,6 +22,10 @@ extension ProofStatement {
                 "\(one.device) from \(one.effective): \(one.kind), \(one.offTaker), "
                     + "\(one.isOnGrid ? "on" : "off") the grid, commissioned \(one.commissioned)")
         }
+        for claim in claims {
+            let state: String = claim.successor.map { "was replaced by \($0.hex)" } ?? "is current"
+            Output.line("Claim \(claim.id.hex) of \(claim.account) \(state)")
+        }
         guard !ranges.isEmpty else { return }
         let names = ranges.map(\.description).joined(separator: ", ")
         Output.line("\(names), \(kilowattHours) kWh")

@@ -33,6 +33,7 @@ extension BlockExecution {
         value.periodStart = action.periodStart
         value.periodEnd = action.periodEnd
         value.time = context.time.rawValue
+        try recordClaim(namedBy: value)
         set(value, for: .redemption(nextIndex))
     }
 

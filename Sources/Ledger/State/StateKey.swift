@@ -46,6 +46,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case review = 48
     case suspension = 49
     case recovery = 50
+    case claim = 53
     // Others up to 63 by later rules.
 
     /// The name in a leaf's path.
@@ -94,6 +95,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .review: "review"
         case .suspension: "suspension"
         case .recovery: "recovery"
+        case .claim: "claim"
         }
     }
 
@@ -109,7 +111,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
             .pending, .doubleVote, .programme, .review, .suspension:
             2
         case .segment, .lot, .frozen, .certificate, .registryRetirement: 3
-        case .key, .externalID, .meterSerial, .registryNumber, .facility: 4
+        case .key, .externalID, .meterSerial, .registryNumber, .facility, .claim: 4
         }
     }
 }

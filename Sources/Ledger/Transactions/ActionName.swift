@@ -48,6 +48,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case requestCertificates = 96
     case anchorCertificates = 97
     case anchorRetirement = 98
+    case recordClaim = 100
     case offer = 110
     case withdrawOffer = 111
     case buy = 112
@@ -114,6 +115,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .replaceTakeoverKey: .replaceTakeoverKey
             case .openSale: .openSale
             case .settleSale: .settleSale
+            case .recordClaim: .recordClaim
             }
     }
 
@@ -138,6 +140,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
         case .suspendDevice, .commitDocument, .reviewDocument, .replaceTakeoverKey, .openSale,
             .settleSale:
             8
+        case .recordClaim: 9
         }
     }
 }

@@ -130,6 +130,10 @@ extension RefusalCode {
         case .submissionUnknown: "No reads of this account that can be withdrawn are in this entry."
         case .underSerial: "A registry has issued these D-RECs, or was asked to."
         case .rowsInvalid: "Rows must ascend, be the entry's own, and not be withdrawn already."
+        case .claimInvalid:
+            "A claim's id is invalid, or an entry is not a redemption of the account."
+        case .claimReplaced: "The claim has already been replaced by another."
+        case .redemptionBound: "The redemption already belongs to a claim."
         default: "The evidence was already minted."
         }
     }

@@ -108,6 +108,9 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case submissionUnknown = 512
     case rowsInvalid = 513
     case underSerial = 514
+    case claimInvalid = 515
+    case claimReplaced = 516
+    case redemptionBound = 517
 
     // Governance.
     case parametersInvalid = 600

@@ -215,6 +215,10 @@ extension NodeGateway {
         try await readNow { try $0.provenance(of: range, at: $1) }
     }
 
+    package func readings(behind ranges: [DRECRange], limit: Int) async throws -> [ReadWindow] {
+        try await read { try $0.readings(behind: ranges, limit: limit) }
+    }
+
     package func generation(of ranges: [DRECRange]) async throws -> GenerationSummary {
         try await read { try $0.generation(of: ranges) }
     }

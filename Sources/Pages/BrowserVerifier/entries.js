@@ -42,8 +42,8 @@ export async function readEntries(file, head) {
     entries.push(entry);
   }
   // One file for one proof: the oldest programs that can know it shall. The sixth version may be
-  // needed for leaves instead, which the lineage step checks, and the eighth for its subject.
-  need([6, 8].includes(file.version) || Math.max(1, ...entries.map(versionOf)) === file.version,
+  // needed for leaves instead, which the lineage step checks, and later ones for a subject.
+  need([6, 8, 9].includes(file.version) || Math.max(1, ...entries.map(versionOf)) === file.version,
     "an older version of the format can express all of this");
   await Promise.all(entries.map(async (entry) => {
     const leaf = await H(ZERO, ...await Promise.all([
@@ -89,10 +89,12 @@ const FOURTH_KINDS = {
   38: ["verification", 8], 39: ["certificate", 24], 41: ["registry-retirement", 24],
 };
 const SIXTH_KINDS = { ...FOURTH_KINDS, 13: ["series", 16] };
+const NINTH_KINDS = { ...SIXTH_KINDS, 53: ["claim", 32] };
 
 /** Step 7: the leaves, each of them in the head's state. */
 export async function readState(file, head) {
-  const kinds = file.version < 4 ? KINDS : file.version < 6 ? FOURTH_KINDS : SIXTH_KINDS;
+  const kinds = file.version < 4 ? KINDS : file.version < 6 ? FOURTH_KINDS
+    : file.version < 9 ? SIXTH_KINDS : NINTH_KINDS;
   const leaves = new Map();
   const lots = [];
   let last = new Uint8Array();

@@ -23,6 +23,7 @@ export const FORMATS = [
   { TransactionBody: [], Parameters: [], Event: [] },
   { TransactionBody: [116, 117], Parameters: [], Event: [33, 34, 35, 36, 37] },
   { TransactionBody: [], Parameters: [], Event: [] },
+  { TransactionBody: [], Parameters: [], Event: [] },
 ];
 
 /** The fields that the sixth version added to other messages, by number. */

@@ -3,7 +3,9 @@ import { need } from "./bytes.js";
 import { proveCertificates } from "./certificates.js";
 import { isMint, issueOf, projectsOf, useReservation, withdraws } from "./mints.js";
 import { ACTIVE, REDEEMED, RETIRED, hasMoved, movementBehind } from "./movements.js";
-import { needVersionOfOrigin, proveAccount, proveDevice, provenRevisions } from "./origins.js";
+import {
+  needVersionOfOrigin, proveAccount, proveDevice, provenClaims, provenRevisions,
+} from "./origins.js";
 import { ascending, common, covers } from "./ranges.js";
 
 /** Step 9. Gives what happened, what is, and the entries that explain it. */
@@ -18,6 +20,7 @@ export function replayLineage({ subject, version, depth }, entries, state) {
     retirements: [],
   };
   if (subject.kind === "devices") replay.revisions = provenRevisions(subject, state);
+  if (subject.kind === "claims") replay.claims = provenClaims(subject, state);
   if (subject.kind === "energy") replay.ranges = subject.ranges;
   if (subject.kind === "drecs") replay.ranges = [subject.range];
   if (subject.kind === "redemption") {

@@ -29,7 +29,7 @@ export const {
   AccountValue: ACCOUNT, DeviceValue: DEVICE, LotValue: LOT, ProjectValue: PROJECT,
   FrozenValue: FROZEN, Programme: PROGRAMME, AttestorValue: ATTESTOR,
   VerificationValue: VERIFICATION, CertificateValue: CERTIFICATE,
-  RegistryRetirementValue: REGISTRY_RETIREMENT, SeriesValue: SERIES,
+  RegistryRetirementValue: REGISTRY_RETIREMENT, SeriesValue: SERIES, ClaimValue: CLAIM,
 } = MESSAGES;
 export const ACTIONS = Object.entries(BODY).filter(([number]) => number >= 16)
   .map(([, [name]]) => name);

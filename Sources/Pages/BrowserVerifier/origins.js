@@ -1,7 +1,10 @@
 // Accounts and devices: a leaf of today, and the entry that made it so. A part of step 9.
-import { isEqual, joined, need, u64 } from "./bytes.js";
+import { fromHex, hex, isEqual, joined, need, u64 } from "./bytes.js";
 import { keysOf, leafOf } from "./entries.js";
-import { ACCOUNT, DEVICE, detailsOf, hasSixthField, onlyEvent, versionOf } from "./messages.js";
+import {
+  ACCOUNT, CLAIM, DEVICE, detailsOf, hasSixthField, onlyEvent, numbersOf, versionOf,
+} from "./messages.js";
+import { shortHash } from "./sha256.js";
 
 const CLOSED = 2;
 
@@ -43,6 +46,20 @@ export function provenRevisions({ devices }, state) {
   const proved = new Set(revisions.map(({ number }) => number));
   for (const number of devices) need(proved.has(number), `no leaf of device D${number}`);
   return revisions;
+}
+
+/**
+ * The subject's claims, ascending. They rest on the state alone.
+ * @type {(subject: {account: bigint, claims: string[]}, state: object) =>
+ *   {id: string, successor: string, redemptions: bigint[]}[]}
+ */
+export function provenClaims({ account, claims }, state) {
+  return claims.map((id) => {
+    const key = joined(Uint8Array.of(53), shortHash(u64(account), fromHex(id)));
+    const leaf = leafOf(state, key, CLAIM);
+    need(leaf !== null, `no leaf of claim ${id}`);
+    return { id, successor: hex(leaf.successor), redemptions: numbersOf(leaf.redemptions) };
+  });
 }
 
 /** The proof of an account or a device is of the sixth version only if it has a field of it. */

@@ -130,6 +130,10 @@ export function sentence(statement) {
     return [tr("These devices are registered: {devices}. The file may omit some of their "
       + "revisions.", { devices: subject.id.replaceAll(",", ", ") })];
   }
+  if (subject.kind === "claims") {
+    return [tr("The ledger has recorded claims of {account}. Verify the whole report to see "
+      + "whether its claim is current.", { account: subject.id.split(":")[0] })];
+  }
   if (account) {
     return [tr("{name} ({id}, {country}) is registered. Kind: {kind}. Status: {status}.",
       { ...labels(account), name: written(account.legalName || account.id) })];

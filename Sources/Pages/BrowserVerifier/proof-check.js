@@ -59,6 +59,7 @@ const checks = {
   async lineage(run) {
     run.replay = replayLineage(run.file, run.entries, run.state);
     if (run.replay.revisions) return `${run.replay.revisions.length} revisions`;
+    if (run.replay.claims) return `${run.replay.claims.length} claims`;
     if (run.replay.ranges.length === 0) return "as its entry made it";
     return `${run.replay.holdings.length} lots, ${run.replay.used.size} entries`;
   },

@@ -12,6 +12,7 @@ export const GENESIS_LIMIT = 1024 * 1024;
 const GENESIS_FORMAT = "drec-genesis-1";
 const MOST_RANGES = 256;
 const MOST_DEVICES = 10_000n;
+const CLAIMS_ID = /^A([1-9][0-9]{0,19}):([0-9a-f]{64}(?:,[0-9a-f]{64}){0,20})$/;
 
 const hashes = (text) => pieces(text, 32);
 
@@ -97,7 +98,21 @@ function partSubject(kind, id) {
   return { subject: { kind, id, devices }, depth: "readings" };
 }
 
+/**
+ * The subject of version 9: an account's claims.
+ * @type {(kind: unknown, id: unknown) => {subject: object, depth: string}}
+ */
+function claimsSubject(kind, id) {
+  need(kind === "claims" && typeof id === "string", "subject: no such kind");
+  const [, account, list] = CLAIMS_ID.exec(id) ?? [];
+  need(account !== undefined && BigInt(account) < U64_LIMIT, "subject: no id of its kind");
+  const claims = list.split(",");
+  need(claims.slice(1).every((claim, at) => claims[at] < claim), "subject: ids that do not ascend");
+  return { subject: { kind, id, account: BigInt(account), claims }, depth: "readings" };
+}
+
 function subjectAndDepth(value, version) {
+  if (version === 9) return claimsSubject(...members(value, "kind", "id"));
   if (version === 8) return partSubject(...members(value, "kind", "id"));
   if (version < 6 || !(value instanceof Map) || !value.has("depth")) {
     return { subject: subjectOf(...members(value, "kind", "id")), depth: "readings" };

@@ -103,7 +103,8 @@ async function checkArchive(run) {
   for (const name of [...INPUT_FILES, ...COMPUTED_FILES, "proofs/energy-1.json"]) {
     need(run.members.has(name), `${name} is missing`);
   }
-  run.proofs = [];
+  const record = "proofs/claims-1.json";
+  run.proofs = run.members.has(record) ? [{ kind: "claims", name: record }] : [];
   for (const kind of ["devices", "energy"]) {
     for (let part = 1; run.members.has(`proofs/${kind}-${part}.json`); part += 1) {
       run.proofs.push({ kind, name: `proofs/${kind}-${part}.json` });
@@ -165,7 +166,8 @@ async function checkPart(run, kind, bytes) {
     `not a proof file of the kind ${kind}`);
   run.network = hex(proof.file.network);
   run.parts.addHead(proof.head);
-  if (kind === "devices") run.parts.addDevices(proof.replay);
+  if (kind === "claims") run.parts.addClaims(proof.replay, proof.head);
+  else if (kind === "devices") run.parts.addDevices(proof.replay);
   else await run.hours.expect(hoursLines(run.tally.add(run.parts.addEnergy(proof.replay))));
 }
 

@@ -165,6 +165,7 @@ export function reportOf(run) {
     restates: claim.restates, firstDay: timeText(claim.start).slice(0, 10),
     lastDay: timeText(claim.end - 1).slice(0, 10), network: run.network, inputs: run.inputs,
     firstBlock, lastBlock, asOf: told(parts.extent("time")[0]),
+    currentAt: parts.record && told(parts.record.height),
     total: withShares(summed(markets.map(({ figures }) => figures), MARKET_SUMS)),
     eligible, contribution: tally.contribution, unbound: tally.unbound,
     leftOut: parts.wattHours - eligible - tally.contribution,

@@ -87,11 +87,15 @@ function caveatLines({ incomplete, unbound, leftOut, restates }) {
 }
 
 /** @type {(report: object) => Element[]} */
-function figureNotes({ total, contribution, fallback, policy, markets }) {
+function figureNotes({ total, contribution, fallback, policy, markets, currentAt }) {
   // Otherwise a market named Germany could be matched with Kenyan energy unnoticed.
   const joint = policy.markets.filter(
     (area) => area.length > 1 && markets.some(({ countries }) => area.includes(countries[0])));
   return [
+    currentAt === undefined
+      ? tr("This file does not prove that no other report counts the same redemptions.")
+      : tr("This claim was the current one at block {height}. The statement of each of its "
+        + "redemptions says whether it has been replaced since.", { height: currentAt }),
     ...joint.map((area) => tr("The policy treats these countries as one market: {countries}.",
       { countries: area.map(countryName).join(", ") })),
     tr("Proved figures come from the ledger. Declared ones come from the buyer and were not "

@@ -65,6 +65,8 @@ export class ProofParts {
   /** @type {Map<string, {run: string, id: string}>} */
   retirements = new Map();
   wattHours = 0;
+  /** @type {{account: bigint, height: bigint, redemptions: Set<bigint>} | undefined} */
+  record;
   #devicesWithReadings = new Set();
   #lastDevice = 0n;
   #lastRange = null;
@@ -83,6 +85,23 @@ export class ProofParts {
   /** @param {{height: bigint, timeMilliseconds: bigint}} head */
   addHead({ height, timeMilliseconds }) {
     this.heads.push({ height, time: timeMilliseconds / 1000n });
+  }
+
+  /**
+   * Successors form no cycle, so each restated claim leads to the report's own.
+   * @param {object} replay of a proof of claims that holds
+   * @param {{height: bigint}} head
+   */
+  addClaims({ subject, claims }, { height }) {
+    need(this.format > 1, "format 1 has no proof of claims");
+    const ids = [this.id, ...this.claim.restates].sort();
+    need(subject.claims.join() === ids.join(), "the recorded claims are not those of claim.json");
+    for (const { id, successor } of claims) {
+      need(id === this.id ? successor === "" : ids.includes(successor),
+        `claim ${id} has another successor on the ledger`);
+    }
+    const redemptions = new Set(claims.flatMap((claim) => claim.redemptions));
+    this.record = { account: subject.account, height, redemptions };
   }
 
   /** @param {object} replay of a proof of devices that holds */
@@ -130,7 +149,7 @@ export class ProofParts {
   }
 
   /** @type {(entry: object) => Redemption} */
-  #redemptionOf({ index, body: { redeem } }) {
+  #redemptionOf({ index, body: { account, redeem } }) {
     const { beneficiary, start, end, restates } = this.claim;
     need(redeem.beneficiary === beneficiary, `redemption #${index} is for another beneficiary`);
     need(start - ZONE_SECONDS <= redeem.periodStart && redeem.periodEnd <= end + ZONE_SECONDS,
@@ -138,8 +157,11 @@ export class ProofParts {
     const id = /claim:([0-9a-f]{64})$/.exec(redeem.purpose)?.[1];
     need(id === undefined || id === this.id || restates.includes(id),
       `redemption #${index} is bound to another claim`);
+    const bound = id !== undefined || this.record?.redemptions.has(index) === true;
+    need(this.record === undefined || (bound && account === this.record.account),
+      `redemption #${index} does not belong to the recorded claim`);
     return {
-      entry: index, location: redeem.location, bound: id !== undefined, proved: 0n,
+      entry: index, location: redeem.location, bound, proved: 0n,
       isContribution: this.format > 1 && /^Contribution claim:[0-9a-f]{64}$/.test(redeem.purpose),
       redeemed: kilowattHours({ ranges: ascending(redeem.ranges) }),
     };

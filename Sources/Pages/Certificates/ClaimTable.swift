@@ -7,7 +7,7 @@ import Primitives
 /// Readings with the two hashes that name their claims.
 struct ClaimTable {
     /// Readings that a page shows.
-    static let limit = 20
+    static let limit = RedemptionRecord.readingLimit
 
     let readings: [ReadWindow]
     let network: Digest

@@ -38,6 +38,7 @@ struct DRECPage: Sendable {
         let isOne = range.count == 1
         let verdict = try await StandingBanner(record, names: &names)
         let life = try await Timeline([record]).list(names: &names)
+        let claims = ClaimTable(readings: record.sources.map(\.read), network: gateway.network.hash)
         return Page(
             title: Phrase(verbatim: range.description),
             body: """
@@ -52,6 +53,7 @@ struct DRECPage: Sendable {
                 \(try await about(record, project, &names))\
                 <details><summary>\(tr("Proof file, hashes and JSON"))</summary>
                 \(try await facts(record, &names))</details></section></div>
+                \(claims.html(all: "/v1/drecs/\(range)/provenance"))\
                 <details><summary>\(tr("Where each watt-hour came from and went"))</summary>
                 \(try await lineage(record, &names))
                 \(sources(record))\(try await steps(record, &names))</details>

@@ -40,6 +40,8 @@ extension RedemptionPage {
             (tr("Country of consumption"), HTML(Words.country(value.location))),
             (tr("Period of consumption"), HTML(record.days)),
             (tr("Purpose"), HTML(user: value.purpose)),
+            (tr("Counts for claim"), currentClaim(record)),
+            ("<span translate=\"no\">claimId</span>", firstClaimID(record)),
             (tr("Redeemed by"), redeemer),
             (tr("Redeemed on"), HTML.time(seconds: value.time)),
             (

@@ -29,7 +29,7 @@ struct RedemptionPage: Sendable {
     func page(_ asked: PageRequest) async throws -> Page {
         let entry = try asked.entry(Phrase("Enter a statement’s number, such as 12."))
         let title = Phrase("Redemption statement {number}", ["number": entry.description])
-        guard let record = try await gateway.redemption(entry) else {
+        guard let record = try await gateway.statement(entry) else {
             return Notices.notFound(
                 title, hint: .paragraph(tr("See <a>all statements</a>.", link: "/redemptions")))
         }
@@ -53,12 +53,12 @@ struct RedemptionPage: Sendable {
             body: """
                 <article class="statement\(try await density(record, generation, &names))">
                 \(HTML.suspensions(record.parts(with: generation)))\
-                \(HTML.warning(record.parts))\(RedemptionPage.permalink(
+                \(HTML.warning(record.parts))\(restatements(record))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, generation, countries)))\
                 \(try await facts(record, generation, countries, &names))\
                 \(try await rangeTable(record, generation))
                 \(note)\(proof)</article>
-                \(downloads(record))\(allDevices(generation))
+                \(downloads(record))\(allDevices(generation))\(claimIDs(record))
                 \(try await history(of: ranges, entry, &names))
                 """,
             json: "/v1\(path)", path: path,
@@ -104,6 +104,7 @@ struct RedemptionPage: Sendable {
         let (value, ranges) = (record.value, record.ranges)
         let extraLines =
             3 * record.parts.faults.amounts.count + generation.certificates.count
+            + 3 * record.restatements.count
             + min(DeviceRanges(generation.devices).runs.count, RedemptionPage.shownRuns) / 6
         let name = try await names.name(AccountID(value.account))
         // What stands in the sentence as well counts twice.

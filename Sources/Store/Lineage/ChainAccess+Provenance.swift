@@ -1,7 +1,7 @@
 package import Catalogue
 import Foundation
 import GRDB
-import Ledger
+package import Ledger
 package import Primitives
 import Wire
 
@@ -192,6 +192,18 @@ extension ChainAccess {
             kind: kind, entry: transaction.index, transaction: transaction.id,
             height: transaction.height, time: transaction.time, account: transaction.account,
             from: from, to: to, range: range, channel: transaction.channel)
+    }
+
+    /// The first readings behind some ranges, each once. It reads no history.
+    package func readings(behind ranges: [DRECRange], limit: Int) throws -> [ReadWindow] {
+        var found: [ReadWindow] = []
+        for range in ranges where found.count < limit {
+            let behind: [EnergySource] = try sources(
+                of: range, limit: 2 * limit, isAttested: isAttested(range.series)
+            ).sources
+            for source in behind where !found.contains(source.read) { found.append(source.read) }
+        }
+        return Array(found.prefix(limit))
     }
 
     /// The reads behind a range, with their shares, in the order of the axis; more than the limit

@@ -101,12 +101,13 @@ extension ChainAccess {
     ) throws -> Bool {
         var ranges: [DRECRange] = []
         var withCountry = withCountry
-        if subject.isPart { draft.version = .eighth }
+        if let version = subject.partVersion { draft.version = version }
         switch subject {
         case .energy(let all):
             for range in all where try !collect(range, &draft) { return false }
             ranges = all
         case .devices(let runs): return try collectRevisions(of: runs, &draft)
+        case .claims(let ids, let account): return try collectClaims(ids, of: account, &draft)
         case .drecs(let range):
             guard try collect(range, &draft) else { return false }
             ranges = [range]

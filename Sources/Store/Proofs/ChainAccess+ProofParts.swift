@@ -1,4 +1,5 @@
 import Catalogue
+import Foundation
 import GRDB
 import Ledger
 import Primitives
@@ -43,6 +44,17 @@ extension ChainAccess {
             count += range.count
         }
         return count
+    }
+
+    /// - Returns: false if a claim is not recorded.
+    func collectClaims(_ ids: [Digest], of account: AccountID, _ draft: inout ProofDraft) throws
+        -> Bool
+    {
+        for key in ids.map({ StateKey.claim($0, of: account) }) {
+            guard let leaf = try value(for: key) else { return false }
+            try draft.add(leaf, for: key)
+        }
+        return true
     }
 
     /// - Returns: false if a device does not exist.

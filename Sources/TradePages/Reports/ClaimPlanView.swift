@@ -94,8 +94,10 @@ struct ClaimPlanView {
             plan.kilowattHours > 0
             ? forms.button(
                 .redeem, tr("Redeem {amount} kWh", ["amount": plan.kilowattHours]), plan: plan)
-            : plan.forecast.redemptions.isEmpty
-                ? .empty : forms.button(.report, tr("Make the report"))
+            : plan.recording != nil
+                ? forms.button(.redeem, tr("Record the claim and make the report"), plan: plan)
+                : plan.forecast.redemptions.isEmpty
+                    ? .empty : forms.button(.report, tr("Make the report"))
         let lead: HTML =
             plan.kilowattHours > 0
             ? tr("These figures apply once you redeem the chosen certificates.")
@@ -108,7 +110,7 @@ struct ClaimPlanView {
                 lead,
                 plan.kilowattHours > 0 && plan.forecast.total.gap > 0
                     ? tr("After buying more, plan again.") : .empty)
-                + ClaimFigures.list(plan.warnings.map { HTML($0) })
+                + ClaimFigures.list((plan.effects + plan.warnings).map { HTML($0) })
                 + .row(next + forms.button(.plan, tr("Plan again"), isPrimary: false)))
     }
 

@@ -202,6 +202,11 @@ struct ClaimReportView {
         }
         let checked: [HTML?] = [
             tr("Each certificate was redeemed once, for this beneficiary and period"),
+            report.currentAt.map {
+                tr(
+                    "At block {block} this was the only current claim on these certificates",
+                    ["block": $0])
+            },
             tr("Generated in the market and period of consumption"),
             policy.daysBefore + policy.daysAfter == 0
                 ? nil
@@ -217,12 +222,15 @@ struct ClaimReportView {
             policy.derived ? nil : tr("No energy is derived from payments"),
             policy.unregistered ? nil : tr("A registry has issued each certificate"),
         ]
-        let unchecked: [HTML] = [
+        var unchecked: [HTML] = [
             tr("The consumption and the emission factors"),
             tr("That the devices’ hosts waived their own claim to the energy"),
             tr("Reviews and suspensions of devices and accounts"),
             tr("Whether RE100, CDP or the GHG Protocol accept these certificates"),
         ]
+        if report.currentAt == nil {
+            unchecked.append(tr("Whether another report counts the same redemptions"))
+        }
         let cards: [HTML] = [
             .card(tr("What was checked"), ClaimFigures.list(checked.compactMap(\.self) + shared)),
             .card(tr("What was not checked"), ClaimFigures.list(unchecked)),

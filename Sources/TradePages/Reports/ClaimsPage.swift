@@ -26,7 +26,7 @@ struct ClaimsPage: VisitorPage {
             ).page)
     }
 
-    func page(_ id: String, _ form: FormState) throws -> PortalAnswer {
+    func page(_ id: String, _ form: FormState) async throws -> PortalAnswer {
         try require(.trading)
         let (claim, stage) = try service.find(id, of: visitor.account)
         if let file = form.values.filled("file") { return .download(try claim.download(file)) }
@@ -34,10 +34,9 @@ struct ClaimsPage: VisitorPage {
         if stage == .reported || form.values["show"] == "report",
             let report: ClaimReport = try claim.folder.load(ReportFiles.report)
         {
-            return .page(
-                ClaimReportView(
-                    report: report, warnings: try claim.folder.reportWarnings(), forms: forms
-                ).page)
+            let warnings: [Phrase] =
+                try await replacement(of: report) + claim.folder.reportWarnings()
+            return .page(ClaimReportView(report: report, warnings: warnings, forms: forms).page)
         }
         return .page(ClaimPlanView(stage: stage, plan: try claim.plan(), forms: forms).page)
     }
@@ -71,7 +70,21 @@ struct ClaimsPage: VisitorPage {
             state.problems[""] = reason.localized
         }
         state.notice = state.alert("")
-        return try sent.values.filled("claim").map { try page($0, state) } ?? list(state)
+        guard let id = sent.values.filled("claim") else { return try list(state) }
+        return try await page(id, state)
+    }
+
+    /// A warning if the report has been restated, here or elsewhere.
+    private func replacement(of report: ClaimReport) async throws -> [Phrase] {
+        guard let entry = report.redemptions.first(where: \.bound)?.entry,
+            let all = try await client.find(.redemption(LogIndex(entry)))?.restatements,
+            let own = all.first(where: { $0.claim.hex == report.claim })
+        else { return [] }
+        return [
+            Phrase(
+                "This report is no longer current: claim {successor} replaced it on {day}.",
+                ["successor": own.successor.hex, "day": CivilDay(own.time)])
+        ]
     }
 
     private func confirmation(_ values: FormValues) throws -> PortalAnswer? {
@@ -86,9 +99,15 @@ struct ClaimsPage: VisitorPage {
             but a later report can count them only if you keep the auditor’s pack.
             """
         )
+        if deletes {
+            return ConfirmationPage.page(
+                loss, values, to: claim.path, tr("Delete this report"), place: .reports,
+                back: claim.path, isGrave: true)
+        }
+        let plan: ClaimPlan = try claim.folder.plan()
         return ConfirmationPage.page(
-            deletes ? loss : HTML(try claim.folder.plan().question), values, to: claim.path,
-            deletes ? tr("Delete this report") : tr("Yes, redeem"),
-            place: .reports, back: claim.path, isGrave: deletes)
+            .sentences([HTML(plan.question), plan.lostSites.map { HTML($0) } ?? .empty]), values,
+            to: claim.path, plan.kilowattHours > 0 ? tr("Yes, redeem") : tr("Yes, record"),
+            place: .reports, back: claim.path, isGrave: false)
     }
 }

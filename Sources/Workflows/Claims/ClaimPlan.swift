@@ -26,6 +26,15 @@ package struct ClaimPlan: Codable, Sendable {
         package let excluded: [Exclusion: Int]
     }
 
+    /// What the ledger must record beside the plan's redemptions.
+    package struct Recording: Codable, Sendable {
+        /// Whether an earlier claim stops being current.
+        let replaces: Bool
+        /// The earlier redemptions that will be bound to the claim.
+        let redemptions: [UInt64]
+        let kilowattHours: UInt64
+    }
+
     package static let fileName: String = "plan.json"
     static var missing: ClientFailure {
         .refused(Phrase("There is no plan for this claim. Plan it first."))
@@ -47,13 +56,16 @@ package struct ClaimPlan: Codable, Sendable {
     package var notes: [Phrase] = []
     /// The sites of the replaced claim that this one lacks; nil if there are none.
     var droppedSites: [String]?
+    /// Nil if there is nothing to record.
+    package internal(set) var recording: Recording?
     var findings: [Phrase] = []
 
     package var kilowattHours: UInt64 { redemptions.reduce(0) { $0 + $1.kilowattHours } }
 
     /// Identifies what a confirmation signs.
     package var fingerprint: String {
-        let lines: [String] = redemptions.map { $0.location + $0.ranges.joined() }
+        var lines: [String] = redemptions.map { $0.location + $0.ranges.joined() }
+        if let recording { lines.append("\(recording.redemptions)") }
         return String(Digest.sha256(Array((forecast.claim + lines.joined()).utf8)).hex.prefix(16))
     }
 
@@ -97,9 +109,36 @@ package struct ClaimPlan: Codable, Sendable {
     }
 
     package var question: Phrase {
-        Phrase(
+        let name: PhraseValue = .user(forecast.beneficiary)
+        guard kilowattHours > 0 else {
+            let record: Phrase = Phrase(
+                "The claim of {name} will be recorded. This is public and permanent.",
+                ["name": name])
+            return Phrase(sentences: [record] + effects)
+        }
+        let redemption: Phrase = Phrase(
             "{amount} kWh will be redeemed for {name}. This is public and permanent.",
-            ["amount": kilowattHours, "name": PhraseValue.user(forecast.beneficiary)])
+            ["amount": kilowattHours, "name": name])
+        return Phrase(sentences: [redemption] + effects)
+    }
+
+    /// The consequences of recording the claim.
+    package var effects: [Phrase] {
+        guard let recording else { return [] }
+        var effects: [Phrase] = []
+        if recording.kilowattHours > 0 {
+            effects.append(
+                Phrase(
+                    """
+                    {amount} kWh that you redeemed earlier will be bound to this claim, and can \
+                    then count for no other.
+                    """,
+                    ["amount": recording.kilowattHours]))
+        }
+        if recording.replaces {
+            effects.append(Phrase("The earlier report will be marked as replaced."))
+        }
+        return effects
     }
 
     /// A search of the market for projects that can close a gap.
@@ -122,6 +161,7 @@ package struct ClaimPlan: Codable, Sendable {
             "outsidePolicy": .unsigned(outsidePolicy), "markets": try markets.canonicalJSON(),
             "redemptions": try redemptions.canonicalJSON(),
             "forecast": try forecast.canonicalJSON(),
+            "recording": try recording?.canonicalJSON() ?? .null,
             "droppedSites": .array((droppedSites ?? []).map { .string($0) }),
             "notes": .array(notes.map { .string("\($0)") }),
             "warnings": .array(warnings.map { .string("\($0)") }),

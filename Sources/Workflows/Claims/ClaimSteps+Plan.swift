@@ -4,6 +4,7 @@ import Client
 import Ledger
 package import Localization
 import Primitives
+import SwiftProtobuf
 import Verifier
 import Wire
 
@@ -16,10 +17,14 @@ extension ClaimSteps {
         let file: ClaimFile = try folder.claim()
         let all: [V1.Redemption] = try await redemptions(during: file.claim)
         let counted: [V1.Redemption] = all.filter(file.counts)
-        if counted.contains(where: { $0.purpose.hasSuffix(file.binding) }) { try folder.keep(file) }
+        let standing: ClaimStanding? = try await standing(of: file)
+        if standing?.isKnown == true || counted.contains(where: { $0.claim == file.id }) {
+            try folder.keep(file)
+        }
         var planner: Planner = Planner(
             client: client, loader: try await ProofLoader(client), lots: try await usable(),
             tally: ClaimTally(file))
+        if standing != nil { planner.tally.record = try expectedRecord(binding: counted) }
         try await planner.loader.count(counted.flatMap(\.ranges).merged, in: &planner.tally)
         let markets: [ClaimPlan.Market] = try await planner.selectInEachMarket()
         let given: UInt64 = counted.filter { ClaimFile.isContribution($0.purpose) }
@@ -34,9 +39,41 @@ extension ClaimSteps {
                 planner.tally,
                 try folder.declarations(for: planner.tally.countries, standard: standardFactors)),
             notes: notes, droppedSites: try droppedSites(of: file))
-        let others: UInt64 = all.filter { !file.counts($0) }.flatMap(\.ranges).kilowattHours
+        if let actions = standing?.records(
+            counting: counted, isRedeeming: !plan.redemptions.isEmpty), !actions.isEmpty
+        {
+            plan.recording = ClaimPlan.Recording(
+                replaces: actions.contains { !$0.replaces.isEmpty },
+                redemptions: actions.flatMap(\.redemptions),
+                kilowattHours: counted.filter { $0.claim == nil }.flatMap(\.ranges).kilowattHours)
+        }
+        plan.findings = Self.findings(
+            others: all.filter { !file.counts($0) }.flatMap(\.ranges).kilowattHours,
+            suspended: planner.suspended.count)
+        try folder.save(plan, as: ClaimPlan.fileName)
+        return plan
+    }
+
+    /// The ledger's record, once the plan is confirmed.
+    private func expectedRecord(binding counted: [V1.Redemption]) throws -> ClaimRecord {
+        let later: [LogIndex] = counted.filter { ClaimFile.id(in: $0.purpose) == nil }.map(\.entry)
+        guard later.count <= LedgerLimits.bindingsPerClaim else {
+            throw ClientFailure.refused(
+                Phrase(
+                    """
+                    A claim can take {limit} earlier redemptions at most. Choose a shorter \
+                    period.
+                    """,
+                    ["limit": LedgerLimits.bindingsPerClaim]))
+        }
+        return ClaimRecord(expecting: Set(later), of: account)
+    }
+
+    /// - Parameter others: the kWh that are redeemed for the same time, but do not count.
+    private static func findings(others: UInt64, suspended: Int) -> [Phrase] {
+        var findings: [Phrase] = []
         if others > 0 {
-            plan.findings.append(
+            findings.append(
                 Phrase(
                     """
                     {amount} kWh are already redeemed for this beneficiary under another claim, \
@@ -45,8 +82,8 @@ extension ClaimSteps {
                     """,
                     ["amount": others]))
         }
-        if !planner.suspended.isEmpty {
-            plan.findings.append(
+        if suspended > 0 {
+            findings.append(
                 Phrase(
                     """
                     The energy of {count} device is not chosen, because it or its owner is \
@@ -57,10 +94,9 @@ extension ClaimSteps {
                         The energy of {count} devices is not chosen, because they or their \
                         owners are suspended.
                         """,
-                    count: planner.suspended.count))
+                    count: suspended))
         }
-        try folder.save(plan, as: ClaimPlan.fileName)
-        return plan
+        return findings
     }
 }
 

@@ -8,25 +8,30 @@ import Localization
 import Primitives
 import Verifier
 
+/// What a report counts and proves.
+private struct ReportContent {
+    let file: ClaimFile
+    let ranges: [DRECRange]
+    /// Whether the ledger has the claim as current.
+    let isRecorded: Bool
+    var warnings: [Phrase] = []
+}
+
 /// The report's ZIP file.
 extension ClaimSteps {
     /// Writes the report on all that is redeemed, and copies its small files into the folder.
     /// It replaces an earlier report only when it is complete.
     package func report(to path: String) async throws -> ClaimReport {
         let file: ClaimFile = try folder.claim()
-        let ranges: [DRECRange] = try await redemptions(during: file.claim).filter(file.counts)
-            .flatMap(\.ranges).merged
-        guard !ranges.isEmpty else {
-            throw ClientFailure.refused(Phrase("Nothing is redeemed for this claim yet."))
-        }
+        let content: ReportContent = try await content(of: file)
         let draft: String = path + ".new"
         defer { unlink(draft) }
         let report: ClaimReport
         do {
-            report = try await write(file, ranges, to: draft)
+            report = try await write(content, to: draft)
         } catch is ClaimFailure {
             // The first block after a day without any may have come between two proofs.
-            report = try await write(file, ranges, to: draft)
+            report = try await write(content, to: draft)
         }
         let handle: FileHandle = try FileHandle(forUpdating: URL(fileURLWithPath: draft))
         defer { try? handle.close() }
@@ -43,17 +48,51 @@ extension ClaimSteps {
         return report
     }
 
+    /// Once the ledger records claims, a report counts nothing that another could count too.
+    private func content(of file: ClaimFile) async throws -> ReportContent {
+        let counted: [V1.Redemption] = try await redemptions(during: file.claim).filter(file.counts)
+        guard !counted.isEmpty else {
+            throw ClientFailure.refused(Phrase("Nothing is redeemed for this claim yet."))
+        }
+        guard let standing = try await standing(of: file) else {
+            return ReportContent(
+                file: file, ranges: counted.flatMap(\.ranges).merged, isRecorded: false)
+        }
+        let bound: [DRECRange] = counted.filter { $0.claim != nil }.flatMap(\.ranges).merged
+        guard !bound.isEmpty, standing.unreplaced.isEmpty else {
+            throw ClientFailure.refused(
+                Phrase(
+                    """
+                    This claim is not recorded on the ledger yet. Plan it again and redeem the \
+                    plan, even if it needs no more certificates.
+                    """))
+        }
+        var content: ReportContent = ReportContent(
+            file: file, ranges: bound, isRecorded: standing.isCurrent)
+        let unbound: UInt64 = counted.filter { $0.claim == nil }.flatMap(\.ranges).kilowattHours
+        if unbound > 0 {
+            content.warnings.append(
+                Phrase(
+                    """
+                    {amount} kWh that you redeemed for this period are not bound to this claim, \
+                    and do not count. To bind them, plan again and redeem the plan.
+                    """,
+                    ["amount": unbound]))
+        }
+        return content
+    }
+
     private static var tooLarge: ClientFailure {
         .refused(Phrase("The report would exceed 4 GB or 60,000 files."))
     }
 
     /// The figures are computed from the written inputs, exactly as a verifier will.
-    private func write(_ file: ClaimFile, _ ranges: [DRECRange], to path: String) async throws
+    private func write(_ content: ReportContent, to path: String) async throws
         -> ClaimReport
     {
         let loader: ProofLoader = try await ProofLoader(client)
         try DurableFile.replace(path, with: [], isSecret: true)
-        try await writeInputs(file, ranges, loader, to: ZipWriter(path: path))
+        try await writeInputs(content, loader, to: ZipWriter(path: path))
         // Adding to a ZIP file overwrites its directory, so the inputs are read from a copy.
         let copy: String = path + ".new"
         try FileManager.default.copyItem(atPath: path, toPath: copy)
@@ -77,8 +116,9 @@ extension ClaimSteps {
     }
 
     private func writeInputs(
-        _ file: ClaimFile, _ ranges: [DRECRange], _ loader: ProofLoader, to writer: ZipWriter
+        _ content: ReportContent, _ loader: ProofLoader, to writer: ZipWriter
     ) async throws {
+        let file: ClaimFile = content.file
         try writer.add(ReportFiles.claim, file.bytes)
         for id in file.claim.restates {
             try writer.add(ReportFiles.restated(id), folder.kept(id)?.bytes ?? [])
@@ -91,11 +131,12 @@ extension ClaimSteps {
         var (devices, countries): (Set<DeviceID>, Set<String>) = (
             [], Set(file.claim.sites.map(\.country))
         )
-        try await loader.forEachPart(of: ranges) { statement in
+        try await loader.forEachPart(of: content.ranges) { statement in
             devices.formUnion(statement.sources.map(\.device))
             countries.formUnion(statement.projects.map(\.country))
         }
         try await loader.load(devices: devices)
+        if content.isRecorded { try await loader.load(.claims(file.digests, of: account)) }
         let suspended: [String] = try await client.suspended(among: devices).sorted().map {
             "\($0)"
         }
@@ -105,7 +146,8 @@ extension ClaimSteps {
             {devices}. The auditor’s pack does not show that.
             """,
             ["devices": PhraseValue.abridged(suspended)])
-        try folder.save(suspended.isEmpty ? [] : [warning], as: ClaimFolder.warningsName)
+        try folder.save(
+            content.warnings + (suspended.isEmpty ? [] : [warning]), as: ClaimFolder.warningsName)
         var declared: Declarations = try folder.declarations(
             for: countries, standard: standardFactors)
         declared.projects = try await projects(with: loader.devices)

@@ -72,20 +72,24 @@ package struct ClaimSteps: Sendable {
         return open
     }
 
+    /// Records the claim if the ledger needs that, and redeems what is left of the plan.
+    ///
     /// A repeated transaction names the same D-RECs, so the ledger takes each one only once.
     package func redeem(
         _ plan: ClaimPlan, by signer: Signer, channel: ProtoChannel,
         progress: (_ entry: LogIndex, _ left: Int) -> Void = { _, _ in }
     ) async throws {
         var open: ArraySlice<ClaimPlan.Redemption> = try await remaining(of: plan)[...]
-        guard !open.isEmpty else { return }
-        let devices: [DeviceID] = plan.devices.joined().map { DeviceID($0) }
+        let devices: [DeviceID] = open.isEmpty ? [] : plan.devices.joined().map { DeviceID($0) }
         if let device = try await client.suspended(among: devices).min() {
             throw ClientFailure.refused(
                 Phrase(
                     "Since planning, {device} or its owner was suspended. Plan again.",
                     ["device": "\(device)"]))
         }
+        let redemptions: Int = open.count
+        try await record(plan, by: signer, channel: channel) { progress($0, $1 + redemptions) }
+        guard !open.isEmpty else { return }
         let file: ClaimFile = try folder.claim()
         try folder.keep(file)
         while let next = open.popFirst() {
@@ -113,6 +117,6 @@ extension ClaimFile {
     func counts(_ redemption: V1.Redemption) -> Bool {
         claim.covers(
             beneficiary: redemption.beneficiary, from: redemption.periodStart,
-            to: redemption.periodEnd) && ClaimFile.id(in: redemption.purpose).map(includes) ?? true
+            to: redemption.periodEnd) && redemption.claim.map(includes) ?? true
     }
 }

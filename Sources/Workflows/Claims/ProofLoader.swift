@@ -61,8 +61,19 @@ final class ProofLoader {
         return found
     }
 
-    private func load(_ subject: ProofSubject) async throws -> ProofStatement {
-        let bytes: [UInt8] = try await client.bytes(.proof(ofPart: subject.id))
+    /// Nil if the ledger has no record of it.
+    func claim(_ id: Digest, of account: AccountID) async throws -> ProvenClaim? {
+        let subject: ProofSubject = .claims([id], of: account)
+        guard let bytes = try await client.findBytes(.proof(ofPart: subject.id)) else { return nil }
+        return try check(bytes, about: subject).claims.first
+    }
+
+    @discardableResult
+    func load(_ subject: ProofSubject) async throws -> ProofStatement {
+        try check(await client.bytes(.proof(ofPart: subject.id)), about: subject)
+    }
+
+    private func check(_ bytes: [UInt8], about subject: ProofSubject) throws -> ProofStatement {
         let report: ProofReport = ProofCheck.report(on: bytes, genesis: genesis)
         var expected: ProofSubject = subject
         if case .energy(let ranges) = subject {

@@ -89,7 +89,7 @@ class VerifiedFileTests(ProofNetwork):
         self.assertTrue(self.agree(page, True)["inPage"])
         self.agree(page.replace(b"proof.v6", b"proof.v1", 1), False)
         self.agree(page.replace(b"proof.v6", b"proof.v5"), False)
-        self.agree(page.replace(b"proof.v6", b"proof.v9"), False)
+        self.agree(page.replace(b"proof.v6", b"proof.v99"), False)
         # The registry retires one that is on offer, and one that was not.
         offer = sell(eacs + "3..4")
         self.drec("eac", "retired", eacs + "2..3", "--id", "R-2", *on_a_day)

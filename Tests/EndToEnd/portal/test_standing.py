@@ -235,7 +235,8 @@ class StandingTests(PortalNetwork):
                 seen.add(item["standing"])
                 shapes.add(tuple(verdict if verdict in FAULTS else "" for verdict, _ in itertools.groupby(verdicts)))
             # New columns come last, and a page of one item continues inside a split run.
-            later = {"/v1/retirements": ["registryRetirement"], "/v1/redemptions": ["claim"]}.get(path, [])
+            later = {"/v1/retirements": ["registryRetirement"],
+                     "/v1/redemptions": ["claim", "boundClaim", "restatements"]}.get(path, [])
             self.assertEqual(list(rows[0])[-2 - len(later):], ["standing", "standingParts", *later])
             if path in ("/v1/eacs", "/v1/retirements"):
                 paged, cursor = [], ""

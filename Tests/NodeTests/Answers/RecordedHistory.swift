@@ -57,6 +57,8 @@ struct RecordedHistory {
         try refuseCertificate()
         if sharingMeter { try shareMeter() }
         try sellAndOversee()
+        try useRules9()
+        try restateClaim()
     }
 
     /// The time of the next block, in seconds.

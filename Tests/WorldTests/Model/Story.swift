@@ -12,8 +12,8 @@ struct Story: Sendable {
     /// The number of actions before the recovery.
     var length = 40
     /// The rules with which the network is created.
-    var rules = 8
-    /// Whether the network changes to rules 8 midway.
+    var rules = 9
+    /// Whether the network changes to rules 9 midway.
     var switches = false
     /// Whether it takes place during the winter of its readings, and not in hindsight. Only then
     /// do vendors and loggers report the same days as files.
@@ -98,7 +98,9 @@ struct Story: Sendable {
         let hasReports = rules > 6 && !seed.isMultiple(of: 2)
         if hasReports, !isLive { try world.checkReports(redeeming: false) }
         try world.recover()
-        if hasReports { try world.checkReports(redeeming: true) }
+        guard hasReports else { return }
+        try world.checkReports(redeeming: true)
+        try world.restateReports()
     }
 
     private func tour(in world: World) throws {

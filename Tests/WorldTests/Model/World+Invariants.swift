@@ -8,6 +8,8 @@ enum Invariant: CaseIterable, Sendable {
     /// Serials and redemptions take no more than a reading has, and rest on energy that is either
     /// valid or shown as frozen.
     case outside
+    /// No kWh counts in two current reports.
+    case reports
     /// A place changes its reading only if that reading was corrected.
     case stability
     /// Refused commands change nothing, interrupted and repeated ones end as if run once, and

@@ -161,11 +161,11 @@ extension World {
         return isAccepted
     }
 
-    /// Changes the network's rules from 6 to 8.
+    /// Changes the network's rules from 6 to 9.
     func switchRules() throws -> Bool {
         guard rules < 7 else { return false }
-        return try run("parameters set --rules 8", as: Cast.initiative) {
-            rules = 8
+        return try run("parameters set --rules 9", as: Cast.initiative) {
+            rules = 9
             switchEntry = seen.logSize
             // Old rules did not record whose the frozen places were, so their readings may move.
             remembered.formIntersection(seen.places)

@@ -2,41 +2,30 @@ import Foundation
 
 /// Reports on consumption, whatever corrections and sanctions the story has left.
 extension World {
-    private struct Verified: Decodable {
-        struct Report: Decodable {
-            let eligible: Int
-            let contribution: Int
-            let leftOut: Int
-        }
-
-        let report: Report?
-    }
-
     /// Plans a claim for each holder, and compares its report with the D-RECs that it has redeemed.
     func checkReports(redeeming: Bool) throws {
-        let (year, address) = (Plant.year + 1, ["--public", "http://127.0.0.1:\(port)"])
+        let year = Plant.year + 1
+        // Without consumption, a plan only binds what is redeemed already.
+        let use = redeeming ? 900 : 0
         let holders = seen.lots.filter {
             $0.status == "redeemed" || redeeming && $0.range.vintage == year
         }
         for owner in Set(holders.map(\.owner)).sorted() {
             try write(
                 "use.csv",
-                ["site,country,month,kWh"] + (1...4).map { "Works,USA,\(year)-0\($0),900" })
+                ["site,country,month,kWh"] + (1...4).map { "Works,USA,\(year)-0\($0),\(use)" })
             let plan = "claim plan @use.csv --beneficiary Acme --year \(year) --account \(owner)"
             require(
-                try execute("\(plan) --out @\(owner)", address).isAccepted, .recovery,
+                try execute("\(plan) --out @\(owner)", publicAddress).isAccepted, .recovery,
                 "a claim cannot be planned")
-            if redeeming {
-                try interrupt("claim redeem @\(owner) --yes", as: owner)
-                require(
-                    try run("claim redeem @\(owner) --yes", as: owner), .recovery,
-                    "a plan cannot be redeemed")
-            }
+            guard !suspended.contains(owner) else { continue }
+            if redeeming { try interrupt("claim redeem @\(owner) --yes", as: owner) }
+            require(
+                try run("claim redeem @\(owner) --yes", as: owner), .recovery,
+                "a plan cannot be redeemed")
             let redeemed = seen.holdings(of: owner, "redeemed").subtracting(redeemedByOrders)
             guard !redeemed.isEmpty else { continue }
-            _ = try execute("claim report @\(owner)", address)
-            let output = try execute("verify @\(owner).zip --genesis @genesis.json --json").output
-            let found = (try? JSONDecoder().decode(Verified.self, from: output))?.report
+            let found = try handIn(owner, of: owner)
             let sound = redeemed.subtracting(
                 seen.verdicts.filter { $0.standing != $0.use }.map(\.range)
             ).kilowattHours

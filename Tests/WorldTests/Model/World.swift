@@ -63,6 +63,8 @@ final class World {
     /// The requests that the registry has received and not answered.
     var exports: [Span: [Reading.ID: Int]] = [:]
     var claims: [Claim] = []
+    /// The reports that the auditor has received, oldest first.
+    var packs: [AuditorsPack] = []
     var pages: [ProjectPage] = []
     var sales: [Sale] = []
     var nextSerial = 501

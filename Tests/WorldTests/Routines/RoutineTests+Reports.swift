@@ -30,8 +30,60 @@ extension TestMember {
     }
 }
 
+extension TestMember {
+    /// Confirms the owner's plan, and returns its `report.json`.
+    fileprivate func confirm(_ claim: [String: Any], by caller: TokenCaller) async throws
+        -> [String: Any]
+    {
+        let id = try #require(claim["id"] as? String)
+        let plan = try #require(claim["plan"] as? [String: Any], "\(claim)")
+        let form = ["claim": id, "fingerprint": try #require(plan["fingerprint"] as? String)]
+        let done = try await step("claim-redeem", form, of: .owner, by: caller)
+        #expect(done["stage"] as? String == "reported", "\(done)")
+        return try await caller.get("/v1/acting/\(TestAccount.owner.id)/claims/\(id)/report.json")
+            .json()
+    }
+}
+
 /// The steps of reports.
 extension RoutineTests {
+    @Test func `a report binds an earlier redemption, and another site's file is asked about`()
+        async throws
+    {
+        try await TestMember.run { member in
+            let token = try await member.token(.owner)
+            let user = try member.user(.owner)
+            try await member.generate(80)
+            member.clock.advance(days: 10)
+            try await member.drec(
+                "redeem 30kWh --beneficiary PRIVATE-BENEFICIARY --location KEN --purpose Works "
+                    + "--from 2027-11-01 --through 2027-11-30 --yes", as: .owner)
+            let planned = try await member.planReport(of: .owner, by: token)
+            let id = try #require(planned["id"] as? String)
+            let page = "/my/reports/\(id)"
+            #expect(try await user.text(page).contains("30 kWh that you redeemed earlier"))
+            let early = try await member.step("claim-report", ["claim": id], of: .owner, by: token)
+            #expect((early["problem"] as? String)?.contains("not recorded") == true)
+
+            let first = try await member.confirm(planned, by: token)
+            #expect(first["unbound"] as? Int == 0 && first["currentAt"] is Int)
+            let table = "site,country,month,consumption_kwh\nAnnex,Kenya,2027-11,20\n"
+            _ = try await member.step(
+                "claim-plan", ["claim": id, "consumption": table], of: .owner, by: token)
+            #expect(try await user.text(page).contains("Add to the report, or replace it?"))
+            let added = try await member.step(
+                "claim-plan", ["claim": id, "add": "yes"], of: .owner, by: token)
+            let second = try await member.confirm(added, by: token)
+            #expect(second["eligible"] as? Int == 50_000)
+            #expect(try await member.redemptions() == [20, 30])
+
+            let byHand = try #require(try await member.items("/v1/redemptions").last)
+            let restated = try #require(byHand["restatements"] as? [[String: Any]])
+            #expect(byHand["boundClaim"] as? String == first["claim"] as? String)
+            #expect(restated.map { $0["successor"] as? String } == [second["claim"] as? String])
+        }
+    }
+
     @Test func `a report's failed step blocks nothing, and its redemption happens once`()
         async throws
     {

@@ -39,8 +39,11 @@ extension PublicRoutes {
         table.list(LotRecord.self, "Lots in the order of the axes.")
         table.list(RedemptionRecord.self, "Redemptions, newest first.")
         table.item(
-            RedemptionRecord.self, "A public statement of use.", called: "redemption",
-            lifetime: .numbered)
+            RedemptionRecord.list.path + "/{id}", "A public statement of use.",
+            as: RedemptionRecord.fields, called: "redemption", by: .entry, lifetime: .numbered
+        ) {
+            try await gateway.statement($0)
+        }
         table.list(RetirementRecord.self, "Retirements, newest first.")
     }
 }

@@ -20,15 +20,18 @@ extension PublicRoutes {
         table.read("/v1/redemptions/{id}/proof", operation(of: .entry, hasForm: true)) { asked in
             try await proof(.redemption(asked.identified(by: .entry)), asked)
         }
-        let wanted = "Up to 256 ranges, such as DREC101-2026-9..13,16 or D1..D5,D8."
+        let wanted = """
+            Up to 256 ranges, such as DREC101-2026-9..13,16 or D1..D5,D8; or an account, a colon \
+            and the ids of up to 21 of its claims.
+            """
         let part = OpenAPI.Operation(
-            summary: "A part of a claim's proofs: devices, or as many first D-RECs as fit.",
+            summary: "A part of a claim's proofs: claims, devices, or as many first D-RECs as fit.",
             id: .text(wanted), queries: ["after"],
-            answer: .either([ProofFile.Version.eighth.mediaType]))
+            answer: .either([ProofFile.Version.eighth, .ninth].map(\.mediaType)))
         table.read("/v1/proofs/{id}", part) { asked in
             guard let subject = ProofSubject(part: asked.id) else {
                 throw Problem.badParameter(
-                    "id", wanted: "up to 256 ascending ranges of D-RECs or devices")
+                    "id", wanted: "up to 256 ascending ranges of D-RECs or devices, or claims")
             }
             return try await proof(subject, asked)
         }

@@ -39,6 +39,7 @@ extension V1 {
         case mint(Mint)
         case trade(Trade)
         case redeem(Redeem)
+        case recordClaim(RecordClaim)
         case retire(Retire)
         case reserve(Reserve)
         case changeReservation(ChangeReservation)
@@ -105,6 +106,7 @@ extension V1.Action {
         case .mint: self = .mint(try .init(from: decoder))
         case .trade: self = .trade(try .init(from: decoder))
         case .redeem: self = .redeem(try .init(from: decoder))
+        case .recordClaim: self = .recordClaim(try .init(from: decoder))
         case .retire: self = .retire(try .init(from: decoder))
         case .reserve: self = .reserve(try .init(from: decoder))
         case .changeReservation: self = .changeReservation(try .init(from: decoder))
@@ -166,6 +168,7 @@ extension V1.Action {
         case .mint: .mint
         case .trade: .trade
         case .redeem: .redeem
+        case .recordClaim: .recordClaim
         case .retire: .retire
         case .reserve: .reserve
         case .changeReservation: .changeReservation

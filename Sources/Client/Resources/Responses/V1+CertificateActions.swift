@@ -28,6 +28,13 @@ extension V1 {
         package let ranges: [DRECRange]
     }
 
+    /// Records a claim, its predecessors, and the earlier redemptions that it takes.
+    package struct RecordClaim: Response {
+        package let claim: Digest
+        package let redemptions: [LogIndex]
+        package let replaces: [Digest]
+    }
+
     /// Withdraws D-RECs without a claim.
     package struct Retire: Response {
         package let ranges: [DRECRange]

@@ -140,16 +140,26 @@ extension V1 {
         package let entry: LogIndex
         package let account: AccountID
         package let beneficiary: String
+        /// Nil if it has none, and from nodes before 0.11.0.
+        package let boundClaim: Digest?
         package let kilowattHours: UInt64
         package let location: CountryCode
         package let periodEnd: Timestamp
         package let periodStart: Timestamp
         package let purpose: String
         package let ranges: [DRECRange]
+        package let restatements: [Restatement]?
         package let time: Timestamp
         package let transaction: Digest?
         let standing: Standing.Verdict?
         let standingParts: [Standing.Part]?
+    }
+
+    /// The replacement of a claim.
+    package struct Restatement: Response {
+        package let claim: Digest
+        package let successor: Digest
+        package let time: Timestamp
     }
 
     /// D-RECs that were withdrawn without a claim, or retired at a registry.

@@ -1,0 +1,21 @@
+import Ledger
+import SampleNetworks
+import SwiftProtobuf
+import Wire
+
+extension RecordedHistory {
+    /// The actions of rules 9.
+    mutating func useRules9() throws {
+        var parameters = Self.parameters
+        parameters.rules = 9
+        try apply(
+            .cancelPending(.with { $0.effective = scheduled }), as: Self.initiative,
+            by: "initiative")
+        for effective in [0, scheduled] {
+            try apply(
+                .setParameters(.with { ($0.parameters, $0.effective) = (parameters, effective) }),
+                as: Self.initiative, by: "initiative")
+            parameters.scalerPpm += 1
+        }
+    }
+}
