@@ -24,6 +24,8 @@ extension ProofFile {
         case seventh
         /// The parts of a claim's report, and nothing else.
         case eighth
+        /// The ledger's record of claims.
+        case ninth
 
         package static func < (left: Version, right: Version) -> Bool {
             left.rawValue < right.rawValue
@@ -77,8 +79,8 @@ extension ProtoTransactionBody {
             .buy, .transferUnits:
             .fourth
         case .reduceOffer: .fifth
-        case .setRate: nil
-        case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey:
+        case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
+            .recordClaim, .setRate:
             nil
         }
     }
@@ -114,7 +116,7 @@ extension ProtoTransactionBody {
             .joinAuthorities, .reportDoubleVote, .changeKeys, .takeOver, .answerReservation,
             .reviewEvidence, .changeReservation, .setRoutePolicy, .setProgramme, .setAttestor,
             .openProject, .assignDevices, .transferUnits, .extendOffer, .commitDocument,
-            .reviewDocument, .suspendDevice, .replaceTakeoverKey, nil:
+            .reviewDocument, .suspendDevice, .replaceTakeoverKey, .recordClaim, nil:
             nil
         }
     }

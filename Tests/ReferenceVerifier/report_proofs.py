@@ -8,7 +8,7 @@ import typing
 from collections.abc import Iterator
 
 from proof_axes import common, meeting, year
-from proof_pieces import H, Refused, need
+from proof_pieces import H, Refused, need, numbers
 from proof_standing import FAULTS
 from proof_verified import eacs_of, energy_of, watt_hours
 from report_claim import DAY, HASH, HOUR, MOST_WATT_HOURS, ZONES
@@ -42,6 +42,9 @@ class Pieces(typing.NamedTuple):
     derived: bool
     registered: bool
     redemption: dict
+    given: bool
+    #: The length by which hours and months judge it.
+    seconds: int
 
     @property
     def watt_hours(self) -> int:
@@ -54,18 +57,24 @@ class Pieces(typing.NamedTuple):
         return [(size, count) for size, count in ((head, 1), (1000, whole), (tail, 1)) if size and count]
 
 
-def widened(read: dict) -> dict:
-    """A placement with the window of its pieces: an hour that was cut from a longer reading proves no hour."""
+def widened(read: dict, is_attested: bool) -> dict:
+    """A placement with the window of its pieces, and the length of its whole reading.
+
+    An hour that was cut from a longer reading proves no hour.
+    """
     start, end = read["window"]
-    if read["kind"] == 3 or read["kind"] == 2 and start == 0:
+    if not is_attested and (read["kind"] == 3 or read["kind"] == 2 and start == 0):
         start = read["start"]
+    read = {**read, "seconds": end - start}
     return {**read, "start": start, "end": end} if read["end"] - read["start"] <= HOUR < end - start else read
 
 
 class Parts:
     """Takes proofs one at a time. Its memory grows with the devices and redemptions, but not with the readings."""
 
-    def __init__(self, claim: dict, claim_id: str, declared: bytes, genesis: bytes) -> None:
+    def __init__(self, claim: dict, claim_id: str, declared: bytes, genesis: bytes, report_format: int) -> None:
+        self.format = report_format
+        self.contributions: set[int] = set()
         self.claim, self.ids, self.genesis = claim, {claim_id, *claim["restates"]}, genesis
         self.inputs = hashlib.sha256(H(declared))
         self.network = ""
@@ -79,6 +88,11 @@ class Parts:
         self.certificates: dict[str, dict] = {}
         self.retirements: dict[str, dict] = {}
         self.left_out = 0
+        self.claim_id = claim_id
+        # These three come from the proof of claims, if there is one.
+        self.current: dict[str, int] = {}
+        self.account: int | None = None
+        self.bound_later: set[int] = set()
 
     def proof(self, raw: bytes, kind: str) -> Proof:
         proof = Proof(raw, self.genesis).run()
@@ -90,6 +104,16 @@ class Parts:
         self.heights.append(proof.head["height"])
         self.times.append(proof.head["time_milliseconds"] // 1000)
         return proof
+
+    def add_claims(self, raw: bytes) -> None:
+        proof = self.proof(raw, "claims")
+        need(self.format > 1, "a proof of claims in format 1")
+        need(proof.recorded.keys() == self.ids, "the record of another claim")
+        for one, leaf in proof.recorded.items():
+            need(not leaf["successor"] if one == self.claim_id else leaf["successor"].hex() in self.ids,
+                 "a claim with another successor")
+            self.bound_later.update(numbers(leaf["redemptions"]))
+        self.current, self.account = {"currentAt": proof.head["height"]}, proof.account
 
     def add_devices(self, raw: bytes) -> None:
         for device, revisions in self.proof(raw, "devices").revisions.items():
@@ -106,7 +130,7 @@ class Parts:
         for part, lot in proof.held:
             need(lot["status"] == REDEEMED, "a D-REC that is not redeemed")
             if lot["entry"] not in self.redemptions:
-                self.add_redemption(lot["entry"], proof.by_index[lot["entry"]]["body"]["redeem"])
+                self.add_redemption(lot["entry"], proof.by_index[lot["entry"]]["body"])
             self.counted[lot["entry"]] += part[3] - part[2] + 1
         devices = {read["device"] for read in proof.placed}
         need(devices <= self.revisions.keys(), "a reading of a device without a proof")
@@ -114,14 +138,20 @@ class Parts:
         self.add_registry(proof)
         return self.pieces(proof)
 
-    def add_redemption(self, entry: int, body: dict) -> None:
+    def add_redemption(self, entry: int, transaction: dict) -> None:
+        body = transaction["redeem"]
         need(body["beneficiary"] == self.claim["beneficiary"], "a redemption for another beneficiary")
         need(self.claim["start"] - ZONES <= body["period_start"] and body["period_end"] <= self.claim["end"] + ZONES,
              "a redemption for another period")
         binding = re.search(rf"claim:({HASH})\Z", body["purpose"])
         need(not binding or binding[1] in self.ids, "a redemption of another claim")
+        is_bound = bool(binding) or entry in self.bound_later
+        need(self.account is None or is_bound and transaction["account"] == self.account,
+             "a redemption that is not the recorded claim's")
+        if self.format > 1 and re.fullmatch(f"Contribution claim:{HASH}", body["purpose"]):
+            self.contributions.add(entry)
         self.redemptions[entry] = {
-            "entry": entry, "location": body["location"], "bound": bool(binding),
+            "entry": entry, "location": body["location"], "bound": is_bound,
             "kilowattHours": sum(part["last"] - part["first"] + 1 for part in body["ranges"])}
 
     def add_registry(self, proof: Proof) -> None:
@@ -135,7 +165,8 @@ class Parts:
 
     def pieces(self, proof: Proof) -> Iterator[Pieces]:
         lots, spans = [part for part, _ in proof.held], [energy_of(read) for read in proof.placed]
-        reads = list(map(widened, proof.placed))
+        is_attested = bool(proof.attested(proof.ranges[0][0]))
+        reads = [widened(read, is_attested) for read in proof.placed]
         for place, verdict, _, notes in proof.parts():
             if verdict in FAULTS:
                 self.left_out += 1000 * (place[3] - place[2] + 1)
@@ -147,9 +178,10 @@ class Parts:
                     in_effect = bisect.bisect_right(revisions, read["start"], key=lambda one: one.since)
                     revision = revisions[max(in_effect - 1, 0)]
                     derived = revision.derived or proof.is_from_payments(proof.by_index[read["entry"]])
+                    seconds = read["seconds"] if self.format > 1 else read["end"] - read["start"]
                     yield Pieces(read, *common(energy, energy_of(read))[2:], proof.projects[place[0]]["country"],
                                  revisions[-1].commissioned, revision, derived, "registryNumber" in notes,
-                                 self.redemptions[lot["entry"]])
+                                 self.redemptions[lot["entry"]], lot["entry"] in self.contributions, seconds)
 
     def check_complete(self) -> None:
         need(max(self.times) - min(self.times) <= DAY, "heads more than a day apart")
@@ -162,5 +194,5 @@ class Parts:
         """The members of report.json that need no pieces."""
         lists = {"redemptions": self.redemptions, "certificates": self.certificates, "retirements": self.retirements}
         return {"network": self.network, "inputs": self.inputs.hexdigest(), "firstBlock": min(self.heights),
-                "lastBlock": max(self.heights), "asOf": min(self.times), "leftOut": self.left_out,
+                "lastBlock": max(self.heights), "asOf": min(self.times), "leftOut": self.left_out, **self.current,
                 **{name: [found[key] for key in sorted(found)] for name, found in lists.items()}}

@@ -49,11 +49,13 @@ class Recomputation:
                  "a restated claim of another beneficiary or period")
         self.archive, self.report = archive, {"claim": H(raw).hex()}
         self.figures = Figures(claim, read_declared(declared))
-        self.parts = Parts(claim, self.report["claim"], declared, genesis)
+        self.parts = Parts(claim, self.report["claim"], declared, genesis, self.figures.format)
 
     def texts(self) -> Iterator[tuple[str, str]]:
         """Pairs of a computed file's name and its next piece of text."""
         yield from HEADINGS.items()
+        for name in self.archive.claims:
+            self.parts.add_claims(self.archive.read(name))
         for name in self.archive.devices:
             self.parts.add_devices(self.archive.read(name))
         for name in self.archive.energy:

@@ -15,6 +15,7 @@ package struct ClaimAudit {
     private var lastDevice: UInt64 = 0
     private var lastRange: DRECRange?
     private var hashes: [UInt8]
+    private var currentAt: UInt64?
     private var heads: [(height: UInt64, time: Timestamp)] = []
 
     /// - Throws: ``ClaimFailure``, and the reader's errors.
@@ -36,9 +37,10 @@ package struct ClaimAudit {
         }
         let bytes: [UInt8] = try read(ReportFiles.declared, ClaimLimits.documentBytes)
         declared = try Declarations(parsing: bytes, name: ReportFiles.declared)
-        (self.files, self.read, tally, hashes) = (
-            files, read, ClaimTally(file), Digest.sha256(bytes).bytes
-        )
+        self.files = files
+        self.read = read
+        tally = ClaimTally(file, format: declared.format ?? .first)
+        hashes = Digest.sha256(bytes).bytes
     }
 
     /// - Parameter output: gets the computed files one after the other, `hours.csv` in many chunks.
@@ -59,12 +61,20 @@ package struct ClaimAudit {
             }
             hashes += Digest.sha256(bytes).bytes
             heads.append(head)
+            if case .claims = statement.subject {
+                guard tally.format != .first else {
+                    throw ClaimFailure(.proofs, "format 1 has no proof of claims")
+                }
+                tally.record = try ClaimRecord(statement.claims, of: tally.file)
+                currentAt = head.height
+                continue
+            }
             try output(ReportFiles.hours, Array(ReportTables.hours(add(statement, name)).utf8))
         }
         let report: ClaimReport = try finish(network: FoundingDocument(parsing: genesis).network)
         let json: CanonicalJSON = try report.canonicalJSON()
         try output(ReportFiles.report, json.canonicalBytes)
-        try output(ReportFiles.page, Array(ReportTemplate.page(json).utf8))
+        try output(ReportFiles.page, Array(ReportTemplate.page(json, in: tally.format).utf8))
         try output(ReportFiles.cdp, Array(ReportTables.cdp(tally.markets).utf8))
         try output(ReportFiles.match, Array(ReportTables.match(tally.markets).utf8))
         return report
@@ -103,6 +113,7 @@ package struct ClaimAudit {
         (report.firstBlock, report.lastBlock) = (
             heads.map(\.height).min() ?? 0, heads.map(\.height).max() ?? 0
         )
+        report.currentAt = currentAt
         report.asOf = heads.map(\.time.rawValue).min() ?? 0
         guard heads.allSatisfy({ $0.time.rawValue - report.asOf <= Seconds.day }) else {
             throw ClaimFailure(.proofs, "the proofs' blocks are more than a day apart")

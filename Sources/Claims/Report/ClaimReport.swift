@@ -107,7 +107,14 @@ package struct ClaimReport: Codable, Sendable {
         package let id: String
     }
 
-    private var format: Int = 1
+    /// The document that states a country's factors.
+    package struct Source: Codable, Sendable {
+        package let country: String
+        package let name: String
+        package let source: String
+    }
+
+    package let format: ReportFormat
     private var basis: [String: [String]] = [
         "computed": [
             "avoided", "gap", "hourly", "locationBased", "marketBased", "marketBasedHourly",
@@ -134,6 +141,8 @@ package struct ClaimReport: Codable, Sendable {
     package internal(set) var firstBlock: UInt64 = 0
     package internal(set) var lastBlock: UInt64 = 0
     package internal(set) var asOf: UInt64 = 0
+    /// The block at which the ledger had the claim as current; nil without such a proof.
+    package internal(set) var currentAt: UInt64?
     package let total: Figures
     package let eligible: Int
     package let contribution: Int
@@ -153,4 +162,6 @@ package struct ClaimReport: Codable, Sendable {
     package let projects: [Declarations.Project]
     package let goals: [Int]
     package let peopleServed: Int
+    /// Nil in the first format.
+    package let sources: [Source]?
 }

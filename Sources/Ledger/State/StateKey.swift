@@ -46,6 +46,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case review = 48
     case suspension = 49
     case recovery = 50
+    case claim = 53
     case rate = 60
     // Others up to 63 by later rules.
 
@@ -96,6 +97,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .review: "review"
         case .suspension: "suspension"
         case .recovery: "recovery"
+        case .claim: "claim"
         }
     }
 
@@ -112,7 +114,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
             .pending, .doubleVote, .programme, .review, .suspension:
             2
         case .segment, .lot, .frozen, .certificate, .registryRetirement: 3
-        case .key, .externalID, .meterSerial, .registryNumber, .facility: 4
+        case .key, .externalID, .meterSerial, .registryNumber, .facility, .claim: 4
         }
     }
 }

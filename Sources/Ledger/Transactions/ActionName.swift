@@ -49,6 +49,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case requestCertificates = 96
     case anchorCertificates = 97
     case anchorRetirement = 98
+    case recordClaim = 100
     case offer = 110
     case withdrawOffer = 111
     case buy = 112
@@ -116,6 +117,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .replaceTakeoverKey: .replaceTakeoverKey
             case .openSale: .openSale
             case .settleSale: .settleSale
+            case .recordClaim: .recordClaim
             }
     }
 
@@ -140,7 +142,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
         case .suspendDevice, .commitDocument, .reviewDocument, .replaceTakeoverKey, .openSale,
             .settleSale:
             8
-        case .setRate: 9
+        case .setRate, .recordClaim: 9
         }
     }
 }

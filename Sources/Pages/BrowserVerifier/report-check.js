@@ -20,7 +20,7 @@ import { memberBytes, memberChunks, readZip } from "./zip.js";
  * @property {Blob} file
  * @property {Uint8Array} genesisBytes
  * @property {object} demands on each proof, as for `checkProof`
- * @property {string} template of report.html
+ * @property {(format: number) => string} templateOf report.html
  * @property {(fraction: number) => void} progress may throw to abandon the check
  *
  * @typedef {ReportRequest & {members: Map<string, Member>, proofs: {kind: string, name: string}[],
@@ -103,7 +103,8 @@ async function checkArchive(run) {
   for (const name of [...INPUT_FILES, ...COMPUTED_FILES, "proofs/energy-1.json"]) {
     need(run.members.has(name), `${name} is missing`);
   }
-  run.proofs = [];
+  const record = "proofs/claims-1.json";
+  run.proofs = run.members.has(record) ? [{ kind: "claims", name: record }] : [];
   for (const kind of ["devices", "energy"]) {
     for (let part = 1; run.members.has(`proofs/${kind}-${part}.json`); part += 1) {
       run.proofs.push({ kind, name: `proofs/${kind}-${part}.json` });
@@ -165,13 +166,14 @@ async function checkPart(run, kind, bytes) {
     `not a proof file of the kind ${kind}`);
   run.network = hex(proof.file.network);
   run.parts.addHead(proof.head);
-  if (kind === "devices") run.parts.addDevices(proof.replay);
+  if (kind === "claims") run.parts.addClaims(proof.replay, proof.head);
+  else if (kind === "devices") run.parts.addDevices(proof.replay);
   else await run.hours.expect(hoursLines(run.tally.add(run.parts.addEnergy(proof.replay))));
 }
 
 /** @type {(run: ReportRun) => Promise<string>} */
 async function checkParts(run) {
-  run.parts = new ProofParts(run.claim, run.id);
+  run.parts = new ProofParts(run.claim, run.id, run.declared.format);
   run.tally = new Tally(run.claim, run.markets);
   // This file grows with the readings, so it is compared while they pass.
   run.hours = new Comparison(run.members.get("hours.csv"));
@@ -193,7 +195,7 @@ async function checkFigures(run) {
   const compare = (name, portions) => new Comparison(run.members.get(name)).finish(portions);
   run.report = reportOf(run);
   await compare("report.json", [canonical(run.report)]);
-  await compare("report.html", [filledTemplate(run.template, run.report)]);
+  await compare("report.html", [filledTemplate(run.templateOf(run.report.format), run.report)]);
   await compare("cdp.csv", cdpTable(run.markets));
   await compare("match.csv", matchTable(run.markets));
   await run.hours.finish();

@@ -73,7 +73,7 @@ struct ClaimPlanView {
             tr("How should it be read?"), isOpen: forms.form.problems["country"] != nil,
             forms.reading([]))
         let parts: [HTML] = [
-            figures.headline, decision(plan), figures.byMarket,
+            sitesQuestion(plan), figures.headline, decision(plan), figures.byMarket,
             "\(zip(plan.markets, plan.forecast.markets).map { gap($0, $1, plan) })",
             figures.emissions, figures.gaps, .note(.sentences(plan.notes.map { HTML($0) })),
             forms.changes(outside: plan.outsidePolicy, more: reading),
@@ -81,13 +81,23 @@ struct ClaimPlanView {
         return "\(parts)"
     }
 
+    private func sitesQuestion(_ plan: ClaimPlan) -> HTML {
+        guard let warning = plan.lostSites else { return .empty }
+        return .card(
+            tr("Add to the report, or replace it?"),
+            .paragraph(HTML(warning), tr("If that is intended, continue below."))
+                + .row(forms.addition))
+    }
+
     private func decision(_ plan: ClaimPlan) -> HTML {
         let next: HTML =
             plan.kilowattHours > 0
             ? forms.button(
                 .redeem, tr("Redeem {amount} kWh", ["amount": plan.kilowattHours]), plan: plan)
-            : plan.forecast.redemptions.isEmpty
-                ? .empty : forms.button(.report, tr("Make the report"))
+            : plan.recording != nil
+                ? forms.button(.redeem, tr("Record the claim and make the report"), plan: plan)
+                : plan.forecast.redemptions.isEmpty
+                    ? .empty : forms.button(.report, tr("Make the report"))
         let lead: HTML =
             plan.kilowattHours > 0
             ? tr("These figures apply once you redeem the chosen certificates.")
@@ -100,7 +110,7 @@ struct ClaimPlanView {
                 lead,
                 plan.kilowattHours > 0 && plan.forecast.total.gap > 0
                     ? tr("After buying more, plan again.") : .empty)
-                + ClaimFigures.list(plan.warnings.map { HTML($0) })
+                + ClaimFigures.list((plan.effects + plan.warnings).map { HTML($0) })
                 + .row(next + forms.button(.plan, tr("Plan again"), isPrimary: false)))
     }
 

@@ -58,6 +58,7 @@ struct RecordedHistory {
         if sharingMeter { try shareMeter() }
         try sellAndOversee()
         try useRules9()
+        try restateClaim()
     }
 
     /// The time of the next block, in seconds.

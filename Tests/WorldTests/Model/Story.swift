@@ -98,7 +98,9 @@ struct Story: Sendable {
         let hasReports = rules > 6 && !seed.isMultiple(of: 2)
         if hasReports, !isLive { try world.checkReports(redeeming: false) }
         try world.recover()
-        if hasReports { try world.checkReports(redeeming: true) }
+        guard hasReports else { return }
+        try world.checkReports(redeeming: true)
+        try world.restateReports()
     }
 
     private func tour(in world: World) throws {
