@@ -15,6 +15,8 @@ package protocol DocumentGateway: Sendable {
     /// Fetches the document from another member if necessary.
     func contents(of number: LogIndex, authorization: String) async throws -> Document
     func file(_ hash: Digest, of number: LogIndex, authorization: String) async throws -> [UInt8]
+    /// For the node's own portal, which mails the readers. Nil unless this node holds a copy.
+    func heldContents(of number: LogIndex) async throws -> Document?
     /// A page's photo as this node has re-encoded it.
     func photo(_ hash: Digest, of page: LogIndex, isSmall: Bool) async throws -> [UInt8]
 }

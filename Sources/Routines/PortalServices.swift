@@ -59,7 +59,8 @@ package struct PortalServices: Service {
         scheduler.add(Reminders(store: context.store, client: context.client))
         scheduler.add(OutageWatch(context.store, node.ledger))
         scheduler.add(
-            NoticeDispatcher(store: context.store, client: context.client, channels: channels))
+            NoticeDispatcher(
+                store: context.store, client: context.client, node: node, channels: channels))
         for medium in DeliveryQueue.Medium.allCases {
             scheduler.add(DeliveryQueue(medium, context, channels))
         }

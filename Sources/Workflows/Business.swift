@@ -53,6 +53,7 @@ package struct Business: Sendable {
         case .invoice: try await invoice(&input, files)
         case .credit: try await credit(&input, files)
         case .receipt: try await receipt(&input)
+        case .refund: try await refund(&input)
         case .paid: try await settle(.paid, &input)
         case .deliver: try await settle(.deliver, &input)
         case .cancel: try await settle(.cancel, &input)

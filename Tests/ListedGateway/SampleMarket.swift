@@ -58,6 +58,8 @@ package struct SampleMarket: MarketGateway, DocumentGateway {
         throw DocumentError.forbidden
     }
 
+    package func heldContents(of number: LogIndex) -> Document? { nil }
+
     package func file(_ hash: Digest, of number: LogIndex, authorization: String) throws -> [UInt8]
     { throw DocumentError.forbidden }
 }

@@ -1,6 +1,7 @@
 import Catalogue
 import Client
 import Ledger
+import Localization
 import Primitives
 import Testing
 import Wire
@@ -79,6 +80,59 @@ import Workflows
                     [invoiced, received]
                 ])
         }
+    }
+
+    @Test("A refund, a discount and a corrected rate leave the earlier entries as they were")
+    func entries() throws {
+        let taxed = invoice(terms.merging(["taxRate": "1600"]) { $1 })
+        let steps: [([String: String], balance: String)] = [
+            (taxed, "142.10"), (["type": "payment", "refers": "2", "amount": "10000"], "42.10"),
+            (["type": "receipt", "refers": "2"], "0.00"),
+            (["type": "credit", "refers": "2"], "-142.10"), (invoice(terms), "-19.60"),
+            (["type": "credit", "refers": "6", "amount": "250"], "-22.10"),
+            (["type": "refund", "amount": "2210"], "0.00"),
+        ]
+        var documents = [try document(1, by: 3, terms)]
+        var earlier: [[String: String]] = []
+        for (fields, balance) in steps {
+            documents.append(try document(UInt64(documents.count + 1), by: 2, fields))
+            let sale = try #require(
+                DocumentThread(documents).flatMap { Deal($0, at: Timestamp(Self.start)) })
+            #expect(sale.account.balance.decimal == balance)
+            #expect(Array(sale.account.entries.map(\.fields).dropLast()) == earlier)
+            earlier = sale.account.entries.map(\.fields)
+        }
+        #expect(
+            earlier.map { $0["net"] } == [
+                "122.50", "86.21", "36.29", "-122.50", "122.50", "-2.50", "-2.50",
+            ])
+    }
+
+    @Test("Mail about a document that is held elsewhere has the ledger's facts, and no sums")
+    func mailWithoutContents() throws {
+        let sent = try document(3, by: 2, invoice(terms))
+        let escrow: CanonicalJSON = [
+            "entry": 2, "request": 1, "seller": "A2", "buyer": "A3", "status": "unpaid",
+            "kilowattHours": 5_000, "ranges": [], "opened": "2027-01-15T08:00:00Z",
+            "payBy": "2027-01-22T08:00:00Z",
+        ]
+        let notice = Notice(
+            kind: .saleMessage, account: AccountID(3), source: "", time: Timestamp(Self.start),
+            name: Phrase(verbatim: "Solar"), entry: LogIndex(3))
+        let mails = try [sent, OpenedDocument(sent.header, nil, network: .zero)].map { held in
+            let thread = DocumentThread(
+                [try document(1, by: 3, terms), held], sales: [try escrow.decoded()])
+            let deal = try #require(thread.flatMap { Deal($0, at: notice.time) })
+            return try #require(SaleMail(notice, about: deal))
+        }
+        #expect(
+            mails.map(\.headline.description) == [
+                "Sale 1: Solar invoiced EUR 122.50", "Sale 1: Solar sent a document",
+            ])
+        #expect(
+            mails[1].details.map { $0.description.prefix(35) } == [
+                "The payment for 5000 kWh is due by "
+            ])
     }
 
     @Test("Altered contents are not shown, and a request expires after 30 days")

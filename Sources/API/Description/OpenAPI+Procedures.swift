@@ -32,9 +32,11 @@ extension OpenAPI {
             "sales", "listOwnSales", "Purchases and sales with their prices, newest first.",
             [cursor])
         read(
-            "sales/{id}", "getOwnSale", "A sale with its documents, invoices and warnings.",
+            "sales/{id}", "getOwnSale", "A sale with its documents, account and warnings.",
             [number])
-        read("earnings", "getEarnings", "Amounts before tax, by month, project and currency.", [])
+        read(
+            "earnings", "getEarnings",
+            "Amounts before tax by month, project and currency, and the entries behind them.", [])
         read("documents/{id}", "readDocument", "A document's contents.", [number])
         read(
             "documents/{id}/{hash}", "readFile", "A file of a document.", [number, hash],
@@ -81,12 +83,13 @@ extension OpenAPI {
             body["multipart/form-data"] = fields.with(optional: ["files": .list(.file)])
         }
         let words: [Substring] = procedure.rawValue.split(separator: "-")
+        let result: Shape = Shape.object(["number": .number]).with(optional: [
+            "sale": .number, "prices": .list(.text("A price per MWh as it was read.")),
+        ])
         return TokenOperation(
             id: words[0] + words[1].prefix(1).uppercased() + words[1].dropFirst(),
             summary: procedure.summary,
             parameters: [actingAccount, idempotencyKey], body: body,
-            responses: [
-                "200": response("The document or entry that it made.", .object(["number": .number]))
-            ])
+            responses: ["200": response("The document or entry that it made.", result)])
     }
 }

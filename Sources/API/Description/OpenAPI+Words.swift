@@ -58,6 +58,7 @@ extension OpenAPI {
         "/v1/sales buyer": "Only sales to this account.",
         "/v1/sales seller": "Only sales by this account.",
         "sale": "Searches this sale's escrow instead.",
+        "without": "Leaves out the energy of these devices.",
         "author": "The document's author.", "commitment": "The document's commitment.",
         "document": "The document's number.", "file": "The photo's hash.",
         "small": "Whether 720 pixels are enough.",

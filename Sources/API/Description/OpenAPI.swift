@@ -239,7 +239,7 @@ enum OpenAPI {
         "account": .account, "country": .country, "externalIdHash": .hash, "before": .natural,
         "meterHash": .hash, "likeness": .hash, "facilityHash": .hash,
         "author": .account, "commitment": .hash, "file": .hash, "document": .entry, "page": .entry,
-        "sale": .entry,
+        "sale": .entry, "without": .text("Devices, such as D5..9,D12."),
         "small": .words(["false", "true"]),
         "ids": .text("Ids of the list's items."),
         "registry": .text("A name."), "block": .text("A name."),

@@ -10,6 +10,7 @@ package enum Procedure: String, CaseIterable, Sendable {
     case invoice = "sale-invoice"
     case credit = "sale-credit"
     case receipt = "sale-receipt"
+    case refund = "sale-refund"
     case paid = "sale-paid"
     case deliver = "sale-deliver"
     case cancel = "sale-cancel"
@@ -26,7 +27,7 @@ package enum Procedure: String, CaseIterable, Sendable {
     case veto = "account-veto"
 
     package static let invoiceFields: [RequestField] = [
-        .invoiceNumber, .address, .bank, .taxRate, .paymentDays,
+        .invoiceNumber, .address, .bank, .taxRate, .taxNote, .paymentDays,
     ]
 
     package var summary: String {
@@ -35,9 +36,10 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .counter: "As the seller, answer a request with another price or quantity."
         case .agree: "As the buyer, agree to a counter-offer."
         case .accept: "As the seller, accept a request: escrow and invoice, or commit the devices."
-        case .invoice: "Send the invoice that is due for a sale."
-        case .credit: "Cancel an invoice with a credit note."
-        case .receipt: "As the seller, confirm that an invoice was paid."
+        case .invoice: "Send the invoice that is due for a sale, or ask for a deposit."
+        case .credit: "Cancel or reduce an invoice with a credit note."
+        case .receipt: "As the seller, record money that has arrived."
+        case .refund: "As the seller, record money that you have paid back."
         case .paid: "As the buyer, mark a sale as paid."
         case .deliver: "Deliver the D-RECs in escrow to their buyer."
         case .cancel: "Cancel a sale, or withdraw or decline a request."
@@ -62,8 +64,8 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .release: .reservation
         case .withdraw, .approve: .document
         case .suspend, .reinstate: .device
-        case .counter, .agree, .accept, .invoice, .credit, .receipt, .paid, .deliver, .cancel,
-            .message, .dispute:
+        case .counter, .agree, .accept, .invoice, .credit, .receipt, .refund, .paid, .deliver,
+            .cancel, .message, .dispute:
             .sale
         }
     }
@@ -74,13 +76,15 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .request:
             [
                 .page, .seller, .kilowattHours, .price, .currency, .billing, .note, .region,
-                .country, .offTaker, .deviceKind, .vintage, .firstDay, .lastDay,
+                .country, .offTaker, .deviceKind, .vintage, .firstDay, .lastDay, .orderNumber,
             ]
         case .counter: [.price, .kilowattHours, .note]
+        case .agree: [.orderNumber]
         case .accept: Self.invoiceFields + [.afterDeposit, .note]
-        case .invoice: Self.invoiceFields + [.note]
-        case .credit: [.invoice, .invoiceNumber, .note]
-        case .receipt: [.invoice]
+        case .invoice: Self.invoiceFields + [.deposit, .note]
+        case .credit: [.invoice, .invoiceNumber, .amount, .note]
+        case .receipt: [.invoice, .amount, .day]
+        case .refund: [.amount, .day, .note]
         case .message, .dispute: [.note]
         case .deliver, .cancel: [.note, .thread]
         case .release: [.devices, .note, .thread]
@@ -94,7 +98,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .suspend: [.reason, .note]
         case .recover: [.owner, .takeoverKey, .allowRecovery]
         case .veto: [.owner]
-        case .agree, .paid, .withdraw, .reinstate: []
+        case .paid, .withdraw, .reinstate: []
         }
     }
 
@@ -113,7 +117,8 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .approve: [.admin, .attesting]
         case .dispute, .release, .suspend, .reinstate, .recover, .veto: .admin
         case .deliver, .cancel: [.trading, .admin]
-        case .request, .counter, .agree, .accept, .invoice, .credit, .receipt, .paid, .message:
+        case .request, .counter, .agree, .accept, .invoice, .credit, .receipt, .refund, .paid,
+            .message:
             .trading
         }
     }

@@ -11,6 +11,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case share, schedule, programme, serialNumber, retirementID, day, document
     case sale, seller, page, region, kilowattHours, currency, billing, note, reservation
     case invoice, invoiceNumber, taxRate, address, bank, paymentDays, afterDeposit
+    case taxNote, deposit, orderNumber
     case name, story, place, peopleServed, goals, devices, spot, forward, minimumOrder
     case removePhotos, consent, files
     case to, subject, thread, replaces, commitment, revoke
@@ -30,7 +31,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     package var control: Control {
         switch self {
         case .billing, .note, .address, .bank, .story: .paragraphs
-        case .firstDay, .lastDay: .day
+        case .firstDay, .lastDay, .day: .day
         case .afterDeposit, .spot, .forward, .consent, .revoke, .allowRecovery: .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         default: .line
@@ -49,7 +50,12 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .lastDay: (Phrase("Last day"), nil)
         case .billing: (Phrase("Billing details"), Phrase("Name, address and tax number."))
         case .note: (Phrase("Message"), nil)
-        case .invoiceNumber: (Phrase("Number in your books"), nil)
+        case .invoiceNumber: (Phrase("Invoice number"), nil)
+        case .orderNumber: (Phrase("Your order number"), Phrase("It appears on the invoice."))
+        case .taxNote: (Phrase("Tax note"), Phrase("Such as a reverse charge or an exemption."))
+        case .amount: (Phrase("Amount, with tax"), nil)
+        case .deposit: (Phrase("Deposit, with tax"), nil)
+        case .day: (Phrase("Day on the bank statement"), nil)
         case .taxRate: (Phrase("Tax rate, %"), nil)
         case .address: (Phrase("Your business details"), Phrase("Name, address and tax number."))
         case .bank: (Phrase("Bank details"), Phrase("The buyer pays you directly."))
@@ -100,6 +106,10 @@ package enum RequestField: String, CaseIterable, Sendable {
         .offTaker: "Off-takers with commas, such as school,health-facility.",
         .reservation: "The reservation's number.",
         .invoice: "The invoice's document number; by default the latest open one.",
+        .invoiceNumber: "The number in your books, which no other invoice or credit note has.",
+        .amount: "With tax, in the sale's currency; by default all that is open.",
+        .deposit: "Asks for this amount, with tax, in advance of future energy.",
+        .day: "The day on the bank statement; by default today.",
         .goals: "Numbers of Sustainable Development Goals, such as 4,7.",
         .removePhotos: "Positions of the photos to remove, such as 1,3.",
         .to: "Up to four accounts, by number or name, with semicolons.",

@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 package import Localization
 package import Primitives
 import Wire
@@ -95,6 +95,8 @@ package struct SupplyQuery: Sendable {
     package var origin: OriginFilter
     /// Searches this sale's escrow instead of the seller's available D-RECs.
     package var sale: LogIndex?
+    /// Leaves out the D-RECs with any energy of these devices.
+    package var without: DeviceRanges?
 
     package init(of seller: AccountID, page: LogIndex?, _ origin: OriginFilter) {
         (self.seller, self.page, self.origin) = (seller, page, origin)

@@ -26,6 +26,7 @@ extension Resource<V1.Supply> {
             ["page": query.page, "sale": query.sale]
         )
         .adding(query.origin.parameters)
+        .adding(query.without.map { ["without": $0.text.replacing(" ", with: "")] } ?? [:])
     }
 }
 

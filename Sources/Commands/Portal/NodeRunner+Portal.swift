@@ -68,6 +68,7 @@ extension HostNode {
                 try await store.read { try $0.devices(withProfiles: roots) }
             })
         deviceProfiles = { try await Self.deviceProfiles(of: $0, node.gateway, profiles) }
+        heldDocument = { try await node.gateway.documents?.heldContents(of: $0) }
     }
 
     private static func deviceProfiles(

@@ -61,12 +61,14 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
         }
         let texts: [String: String] = try texts()
         do {
-            let outcome: Business.Outcome = try await signing.withBusiness {
-                try await $0.perform(Self.procedure, { texts[$0.rawValue] }, files: files)
+            try await signing.withBusiness { business in
+                let outcome: Business.Outcome = try await business.perform(
+                    Self.procedure, { texts[$0.rawValue] }, files: files)
+                let result: StepResult = await business.result(of: Self.procedure, outcome.number)
+                // A user needs only the sale's number, whichever document the step has made.
+                let number: UInt64 = (result.sale ?? result.number).rawValue
+                signing.node.answer(result.json, or: "\(outcome.message)  (number \(number))")
             }
-            let number: UInt64 = outcome.number.rawValue
-            signing.node.answer(
-                ["number": .unsigned(number)], or: "\(outcome.message)  (number \(number))")
         } catch let invalid as InvalidRequest {
             let lines: [String] = RequestField.allCases.compactMap { field in
                 let name: String = field == .files ? "file" : Choice.hyphenated(field.rawValue)

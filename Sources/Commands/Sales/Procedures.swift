@@ -8,7 +8,8 @@ enum Procedures {
     static let sale: [any ParsableCommand.Type] = [
         ProcedureCommand<Request>.self, ProcedureCommand<Counter>.self,
         ProcedureCommand<Agree>.self, ProcedureCommand<Accept>.self, ProcedureCommand<Invoice>.self,
-        ProcedureCommand<Credit>.self, ProcedureCommand<Receipt>.self, ProcedureCommand<Paid>.self,
+        ProcedureCommand<Credit>.self, ProcedureCommand<Receipt>.self,
+        ProcedureCommand<Refund>.self, ProcedureCommand<Paid>.self,
         ProcedureCommand<Deliver>.self, ProcedureCommand<Cancel>.self,
         ProcedureCommand<Message>.self, ProcedureCommand<Dispute>.self,
         ProcedureCommand<Release>.self,
@@ -29,10 +30,10 @@ enum Procedures {
         static let usage: Usage = (.request, "--page 38 --kilowatt-hours 5000 --billing Nordwind")
     }
     enum Counter: ProcedureName { static let usage: Usage = (.counter, "41 --price 24.50") }
-    enum Agree: ProcedureName { static let usage: Usage = (.agree, "42") }
+    enum Agree: ProcedureName { static let usage: Usage = (.agree, "41") }
     enum Accept: ProcedureName {
         static let usage: Usage = (
-            .accept, "44 --invoice-number 7 --address Kisumu --bank KCB-1234"
+            .accept, "41 --invoice-number 7 --address Kisumu --bank KCB-1234"
         )
     }
     enum Invoice: ProcedureName {
@@ -41,7 +42,8 @@ enum Procedures {
         )
     }
     enum Credit: ProcedureName { static let usage: Usage = (.credit, "41 --invoice-number C-7") }
-    enum Receipt: ProcedureName { static let usage: Usage = (.receipt, "41") }
+    enum Receipt: ProcedureName { static let usage: Usage = (.receipt, "41 --amount 60.00") }
+    enum Refund: ProcedureName { static let usage: Usage = (.refund, "41 --amount 16.00") }
     enum Paid: ProcedureName { static let usage: Usage = (.paid, "41") }
     enum Deliver: ProcedureName { static let usage: Usage = (.deliver, "41") }
     enum Cancel: ProcedureName { static let usage: Usage = (.cancel, "41") }

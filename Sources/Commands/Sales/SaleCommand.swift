@@ -1,6 +1,7 @@
 import ArgumentParser
 import Catalogue
 import Client
+import Intake
 import Localization
 import Primitives
 import Workflows
@@ -51,15 +52,22 @@ struct SaleCommand: AsyncParsableCommand {
 
     struct EarningsCommand: AsyncParsableCommand {
         static let configuration: CommandConfiguration = CommandConfiguration(
-            commandName: "earnings", abstract: "Sum your invoices by month, project and currency.",
+            commandName: "earnings", abstract: "Sum your books by month, project and currency.",
             discussion: "Example: drec sale earnings --key solar.key --account A3")
         @OptionGroup var signing: SigningOptions
+        @Flag(help: "Print one row for each invoice, credit note, payment and refund.")
+        var csv: Bool = false
+
+        func validate() throws {
+            if csv, signing.node.json { throw ValidationError("give --csv or --json, not both") }
+        }
 
         func run() async throws {
             let earnings: Earnings = try await signing.withBusiness { try await $0.earnings() }
             if earnings.incomplete > 0 {
                 Output.note("documents of \(earnings.incomplete) sales are unavailable")
             }
+            guard !csv else { return Output.bytes(DelimitedText.bytes(of: earnings.table)) }
             let lines: [String] = earnings.rows.map {
                 "\($0.month.text)  \($0.project)  invoiced \($0.invoiced)  "
                     + "received \($0.received.decimal)  overdue \($0.overdue.decimal)"

@@ -1,3 +1,4 @@
+package import Ledger
 package import Primitives
 
 /// The parts of its own node that the portal uses without HTTP.
@@ -18,6 +19,8 @@ package struct HostNode: Sendable {
     /// An owner's devices, each with the fields of its profile that prefill a project page.
     package var deviceProfiles: @Sendable (AccountID) async throws -> [DeviceID: [String: String]] =
         { _ in [:] }
+    /// A document's contents if this node has a copy. Only for mail to its readers.
+    package var heldDocument: @Sendable (LogIndex) async throws -> Document? = { _ in nil }
 
     /// - Parameter catchUp: returns when the node has every block that was final at the call, and
     ///   throws if too few authorities answer.

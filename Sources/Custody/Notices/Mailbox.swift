@@ -1,6 +1,6 @@
 package import Client
 import Ledger
-import Localization
+package import Localization
 package import Primitives
 
 /// A user's email address and choice of topics.
@@ -32,10 +32,18 @@ package struct Mailbox: Sendable {
     }
 
     /// Nil without a confirmed address.
-    package func mail(_ notice: Notice, at now: UInt64) -> Delivery? {
-        address.map {
+    ///
+    /// - Parameters:
+    ///   - headline: replaces the notice's own.
+    ///   - details: the sentences before the link.
+    package func mail(
+        _ notice: Notice, headline: Phrase? = nil, details: [Phrase] = [], at now: UInt64
+    ) -> Delivery? {
+        let lead: Phrase = Phrase("Details are in the portal:")
+        return address.map {
             mail(
-                to: $0, notice.title, Phrase("Details are in the portal:"), notice.outsidePath,
+                to: $0, headline.map(notice.title) ?? notice.title,
+                details.isEmpty ? lead : Phrase(sentences: details + [lead]), notice.outsidePath,
                 id: notice.id, at: now)
         }
     }

@@ -59,7 +59,10 @@ package struct Notice: Equatable, Sendable {
     }
 
     package var title: Phrase {
-        let sentence: Phrase = kind.sentence(amount: amount, name: name ?? Phrase(verbatim: ""))
+        title(kind.sentence(amount: amount, name: name ?? Phrase(verbatim: "")))
+    }
+
+    func title(_ sentence: Phrase) -> Phrase {
         guard client != nil else { return sentence }
         return Phrase(
             "{client}: {news}", ["client": PhraseValue.user(clientName), "news": sentence])

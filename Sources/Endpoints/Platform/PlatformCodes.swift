@@ -94,33 +94,14 @@ enum PlatformCodes {
 
     /// The zone whose main city is nearest to a device, among those of its country.
     static func timeZone(near device: ProtoDeviceDetails) -> String {
-        zones[device.country]?.map {
-            (
-                hypot(
-                    $0.latitude - Double(device.latitudeE2) / 100,
-                    $0.longitude - Double(device.longitudeE2) / 100), $0.name
-            )
-        }.min(by: <)?.1 ?? "UTC"
+        Zone.name(in: device.country, near: (Int(device.latitudeE2), Int(device.longitudeE2)))
+            ?? "UTC"
     }
 
     /// By their lower case, since the platform takes them in any case.
     static let zoneNames: [String: String] =
-        (TimeZone.knownTimeZoneIdentifiers + zones.values.joined().map(\.name) + ["UTC"])
+        (TimeZone.knownTimeZoneIdentifiers + Zone.namesInCountries + ["UTC"])
         .reduce(into: [:]) { $0[$1.lowercased()] = $1 }
-
-    /// By country, from tzdata's lines such as `KE -0117+03649 Africa/Nairobi`.
-    private static let zones: [String: [(name: String, latitude: Double, longitude: Double)]] = {
-        let text: String =
-            (try? String(contentsOfFile: "/usr/share/zoneinfo/zone.tab", encoding: .utf8)) ?? ""
-        return text.split(separator: "\n").reduce(into: [:]) { zones, line in
-            let cells: [Substring] = line.split(separator: "\t")
-            guard cells.count >= 3, let country = Country.named(String(cells[0])),
-                let latitude = Double(cells[1].prefix(3)),
-                let longitude = Double(cells[1].dropFirst(cells[1].count / 2).prefix(4))
-            else { return }
-            zones["\(country.code)", default: []].append((String(cells[2]), latitude, longitude))
-        }
-    }()
 
     // MARK: Countries
 

@@ -108,8 +108,8 @@ extension PartnerRequest {
                     procedure, form.values.text, files: form.files)
                 return CreatedResource(path: Resource.entry(outcome.number).path)
             }
-            return ResultResponse(json: ["number": .unsigned(UInt64(clamping: created.number ?? 0))]
-            )
+            let number: LogIndex = LogIndex(UInt64(clamping: created.number ?? 0))
+            return ResultResponse(json: await business.result(of: procedure, number).json)
         } catch let invalid as InvalidRequest {
             throw PartnerProblem(
                 .unprocessableContent, invalid.description,

@@ -84,6 +84,13 @@ struct DocumentVault: DocumentGateway {
         return try await store.read(part: part, of: record.key)
     }
 
+    func heldContents(of number: LogIndex) async throws -> Document? {
+        guard let record: DocumentRecord = try await gateway.item(number.rawValue),
+            !record.value.isErased(at: gateway.now)
+        else { return nil }
+        return try await stored(record.key)
+    }
+
     func photo(_ hash: Digest, of page: LogIndex, isSmall: Bool) async throws -> [UInt8] {
         let record: DocumentRecord = try await readable(page, "")
         // Anybody may ask, so a missing photo causes no requests to other members.

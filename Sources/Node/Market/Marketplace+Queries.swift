@@ -95,7 +95,8 @@ extension Marketplace: MarketGateway {
             ranges = ranges.intersecting(stock.energy.drecs(of: number))
         }
         return try await vault.gateway.read { [ranges] access in
-            let parts: [DRECRange] = try access.parts(of: ranges, from: query.origin)
+            var parts: [DRECRange] = try access.parts(of: ranges, from: query.origin)
+            if let devices = query.without { parts = try access.parts(of: parts, without: devices) }
             // A page's energy already leaves out its suspended devices.
             return try (query.page == nil ? access.withoutSuspendedDevices(parts) : parts)
                 .oldestFirst

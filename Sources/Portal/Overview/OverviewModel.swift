@@ -12,6 +12,7 @@ import Recording
 import Routines
 import TradePages
 import Wire
+import Workflows
 
 /// The state of an account and its clients, and the work that awaits the user.
 struct OverviewModel: Sendable {
@@ -78,6 +79,11 @@ struct OverviewPage: VisitorPage {
             try await store.basket(of: visitor.account).contains(where: \.isConfirmed)
         {
             model.reminders.append(.unsentRequests)
+        }
+        if isTrader, let count = model.account.totals.work[.reservationsToAnswer], count > 0 {
+            // A forward sale has a task of its own.
+            let rest: UInt64 = count - min(count, try await business.reservationsOfOpenSales())
+            model.account.totals.work[.reservationsToAnswer] = rest > 0 ? rest : nil
         }
         let connections: [Connection] =
             visitor.maySeeSources ? try await store.connections(of: visitor.own) : []

@@ -30,7 +30,9 @@ package struct ProcedureForm {
         state.values.text(of: field) ?? defaults[field] ?? ""
     }
 
-    package func field(_ field: RequestField, isRequired: Bool = false, hint: HTML? = nil)
+    package func field(
+        _ field: RequestField, label: HTML? = nil, isRequired: Bool = false, hint: HTML? = nil
+    )
         -> HTML.FormField
     {
         let control: HTML.FormField.Control =
@@ -42,7 +44,7 @@ package struct ProcedureForm {
             case .choice(let all): .choice(all.map { ($0.name ?? "", $0.label) })
             }
         var result: HTML.FormField = HTML.FormField(
-            field.rawValue, field.texts.map { HTML($0.label) } ?? .empty, control,
+            field.rawValue, label ?? field.texts.map { HTML($0.label) } ?? .empty, control,
             value: text(field),
             hint: hint ?? field.texts?.hint.map { HTML($0) } ?? .empty,
             problem: state.problems[field.rawValue], isRequired: isRequired)

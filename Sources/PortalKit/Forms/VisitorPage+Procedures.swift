@@ -94,7 +94,14 @@ extension Procedure {
                 ), tr("Accept the terms")
             )
         case .deliver:
-            (tr("Has the money arrived? A delivery cannot be undone."), tr("Yes, deliver"))
+            (
+                tr(
+                    """
+                    A delivery cannot be undone. Unless you have recorded a payment, it also \
+                    records the whole invoice as received.
+                    """
+                ), tr("Yes, deliver")
+            )
         case .cancel:
             (
                 tr(

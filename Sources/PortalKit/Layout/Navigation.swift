@@ -104,7 +104,10 @@ struct Navigation {
                 Link(.market, .tag, tr("Market"), if: trades || visitor.isInitiative),
                 Link(
                     .sales, .money, visitor.generates ? tr("Sales") : tr("Purchases"),
-                    if: trades && visitor.roles.contains(.trading))),
+                    if: trades && visitor.roles.contains(.trading)),
+                Link(
+                    .earnings, .chart, tr("Earnings"),
+                    if: trades && visitor.generates && visitor.roles.contains(.trading))),
             group(
                 tr("Account"), Link(.people, .people, tr("People")),
                 Link(.cases, .inbox, tr("Cases"), if: visitor.roles.contains(.admin)),

@@ -118,6 +118,10 @@ package struct EntrySentence {
                 : Phrase(
                     "Bought {amount} kWh from {name} for {price} EDM",
                     ["amount": amount, "name": name(sold.seller), "price": price])
+        case .commitDocument(let document)
+        where document.commitment == nil && document.kind == .request:
+            // Agreeing to a counter-offer withdraws the earlier request too.
+            return Phrase("{name} replaced or withdrew a request", ["name": name(entry.account)])
         case .commitDocument(let document):
             return document.commitment == nil
                 ? Phrase(
@@ -132,12 +136,11 @@ package struct EntrySentence {
                 ["name": name(entry.account), "amount": total(sale.ranges)])
         case .settleSale(let settlement):
             let statuses: [ProtoSaleStep: ProtoSaleStatus] = [.paid: .paid, .deliver: .delivered]
+            let status: Phrase = (statuses[settlement.step] ?? .cancelled).phrase
+            // The ledger's entry knows the escrow's number, which is not the sale's.
+            guard let sale = entry.events.first(V1.SaleChanged.self) else { return status }
             return Phrase(
-                "Sale {number}: {status}",
-                [
-                    "number": settlement.sale.urlText,
-                    "status": (statuses[settlement.step] ?? .cancelled).phrase,
-                ])
+                "Sale of {amount} kWh: {status}", ["amount": sale.kilowattHours, "status": status])
         case .transferUnits(let payment):
             let amount = PhraseValue.number("\(payment.amount)")
             return payment.to == account

@@ -99,6 +99,7 @@ enum ChainSchema {
             try db.execute(sql: TotalsIndex.tables)
             try TotalsIndex.build(ChainAccess(db))
         }
+        migrator.registerMigration("deliveries by local month") { try countDeliveries($0) }
     }
 
     private static func addLapses(_ db: Database) throws {

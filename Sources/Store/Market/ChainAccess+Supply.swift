@@ -43,6 +43,16 @@ extension ChainAccess {
         return ranges.subtracting(try ranges.flatMap { try drecs(in: $0, from: devices) })
     }
 
+    /// The parts of ascending ranges that have no energy of some devices.
+    package func parts(of ranges: [DRECRange], without unwanted: DeviceRanges) throws -> [DRECRange]
+    {
+        try ranges.flatMap { range in
+            let found: [UInt64] = try devices(behind: range).filter(unwanted.contains).map(
+                \.rawValue)
+            return [range].subtracting(try drecs(in: range, from: found))
+        }
+    }
+
     package func devices(behind range: DRECRange) throws -> [DeviceID] {
         try UInt64.fetchAll(
             db, sql: "SELECT DISTINCT device \(placementsBehind(range)) AND device > 0",
@@ -126,22 +136,25 @@ extension ChainAccess {
         return months
     }
 
-    /// The watt-hours that one owner's devices gave to a reservation, by the month in which each
-    /// reading starts. Withdrawn readings have a negative device, and so are left out.
+    /// The watt-hours that one owner's devices gave to a reservation, by the local month in which
+    /// each reading starts. Withdrawn readings have a negative device, and so are left out.
     package func deliveries(to reservation: LogIndex, by owner: AccountID) throws
         -> [CivilMonth: UInt64]
     {
         var months: [CivilMonth: UInt64] = [:]
         let value = try message(ProtoReservationValue.self, for: .reservation(reservation))
+        var local: LocalMonths = LocalMonths(self)
         for project in value?.projects ?? [] {
-            for row in try Row.fetchAll(
+            let rows: RowCursor = try Row.fetchCursor(
                 db,
                 sql: """
-                    SELECT min(start), sum(length) FROM placement CROSS JOIN device_summary
-                    USING (device) WHERE project = ? AND owner = ? GROUP BY start / 86400
+                    SELECT device, start, length FROM placement CROSS JOIN device_summary
+                    USING (device) WHERE project = ? AND owner = ?
                     """, arguments: [project, owner.sql])
-            {
-                months[CivilMonth(Timestamp(unsigned(row[0]))), default: 0] += unsigned(row[1])
+            while let row = try rows.next() {
+                let month: CivilMonth = try local.month(
+                    of: DeviceID(unsigned(row[0])), at: Timestamp(unsigned(row[1])))
+                months[month, default: 0] += unsigned(row[2])
             }
         }
         return months

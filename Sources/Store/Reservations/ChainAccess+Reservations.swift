@@ -34,11 +34,15 @@ extension ChainAccess {
         let ends = try reservations.compactMapValues {
             try (changed[$0] ?? message(ProtoReservationValue.self, for: $0))?.terms.end
         }
+        var months = LocalMonths(self, changes: block.changes.map { ($0.key, $0.value) })
         for applied in block.transactions {
+            let reads = applied.transaction.reads
             for placement in applied.placements {
                 let project = placement.series.project.rawValue
-                guard let end = ends[project] else { continue }
-                let key = ChainAccess.key(project, UInt64(CivilMonth(placement.start).ordinal))
+                let row = Int(placement.readIndex)
+                guard let end = ends[project], reads.indices.contains(row) else { continue }
+                let month = try months.month(of: reads[row].device, at: placement.start)
+                let key = ChainAccess.key(project, UInt64(month.ordinal))
                 tallies.add(.reservedByMonth, key, placement.length)
                 if applied.receipt.time > end { tallies.add(.lateByMonth, key, placement.length) }
             }
@@ -55,6 +59,8 @@ extension ChainAccess {
             }
             return try decode(Value.self, value, key)
         }
+        var months = LocalMonths(self)
+        let devices = Dictionary(withdrawal.windows.map { ($0.row, $0.window.device) }) { $1 }
         for (id, parts) in Dictionary(grouping: withdrawal.placements, by: \.series.project) {
             guard let project: ProtoProjectValue = try current(.project(id)),
                 project.reservation > 0,
@@ -64,7 +70,10 @@ extension ChainAccess {
             // Nil for energy from before this node's snapshot, which has no month here.
             let time = try lineageEntry(at: withdrawal.entry, meeting: [])?.time
             for part in parts {
-                let month = time == nil ? 0 : UInt64(CivilMonth(part.start).ordinal)
+                var month: UInt64 = 0
+                if time != nil, let device = devices[Int(part.readIndex)] {
+                    month = UInt64(try months.month(of: device, at: part.start).ordinal)
+                }
                 let key = ChainAccess.key(id.rawValue, month)
                 tallies.add(.reservedByMonth, key, 0 &- part.length)
                 if let time, time.rawValue > reservation.terms.end {
@@ -81,6 +90,7 @@ extension ChainAccess {
             let reservation = try decode(ProtoReservationValue.self, value, key)
             for project in reservation.projects { ends[project] = reservation.terms.end }
         }
+        var months = LocalMonths(self)
         for (project, end) in ends {
             var entry: LineageEntry?
             var missing =
@@ -94,7 +104,8 @@ extension ChainAccess {
                 missing &-= length
                 // Withdrawn energy has a device below 0, and energy that nobody generated has none.
                 guard row[3] as Int64 > 0 else { continue }
-                let month = UInt64(CivilMonth(Timestamp(start)).ordinal)
+                let device = DeviceID(unsigned(row[3]))
+                let month = UInt64(try months.month(of: device, at: Timestamp(start)).ordinal)
                 tallies.add(.reservedByMonth, ChainAccess.key(project, month), length)
                 let index = LogIndex(unsigned(row[2]))
                 if entry?.index != index { entry = try lineageEntry(at: index, meeting: []) }

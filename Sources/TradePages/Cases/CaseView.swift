@@ -125,6 +125,7 @@ struct CaseView {
                             + $0.badge(in: deal, at: now)
                     })
             ),
+            (tr("Received and not refunded"), .money(deal.account.held)),
         ])
         return .card(
             tr("Enclosed documents"), note: tr("Each one was checked against the ledger."),

@@ -36,7 +36,9 @@ struct ThreadView {
         case .accepted: tr("Forward sale agreed")
         case .invoice: tr("Invoice {number}", ["number": number])
         case .credit: tr("Credit note {number}", ["number": number])
-        case .receipt: tr("Payment received")
+        case .deposit: tr("Deposit request {number}", ["number": number])
+        case .receipt, .payment: tr("Payment received")
+        case .refund: tr("Refund")
         case .note, nil:
             document.header.kind == .request || document.header.number == thread.number
                 ? HTML(document.header.kind.phrase) : tr("Message")
@@ -45,10 +47,18 @@ struct ThreadView {
 
     private func item(_ document: OpenedDocument) -> HTML {
         let header = document.header
+        return """
+            <li><div class="head"><b>\(title(document))</b> <small>\(user: names[header.author]) · \
+            \(HTML.minute(header.time))</small></div>\(body(of: document))</li>
+
+            """
+    }
+
+    func body(of document: OpenedDocument) -> HTML {
+        let header = document.header
         let fields = document.fields
-        let terms: HTML? = SaleTerms(fields).map { terms in
-            author == nil ? terms.html : .paragraph(terms.lines.map(terms.amount).joined(by: "; "))
-        }
+        // A party reads the terms in the sale's timeline.
+        let terms: HTML? = author == nil ? SaleTerms(fields)?.html : nil
         let problem: Phrase? =
             author == nil && document.contents == nil
             ? Phrase("Not enclosed, or altered.") : document.problem
@@ -66,11 +76,7 @@ struct ThreadView {
             hidesFacts ? .empty : .documentFields(fields), .prose(fields["note"]),
             author == nil ? .empty : "<div>\(Self.files(of: document))</div>", withdrawal(document),
         ]
-        return """
-            <li><div class="head"><b>\(title(document))</b> <small>\(user: names[header.author]) · \
-            \(HTML.minute(header.time))</small></div>\(parts)</li>
-
-            """
+        return "\(parts)"
     }
 
     private func withdrawal(_ document: OpenedDocument) -> HTML {

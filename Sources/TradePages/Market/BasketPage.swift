@@ -95,7 +95,8 @@ struct BasketPage: VisitorPage {
         if values["billing"].isEmpty {
             form.problems["billing"] = Phrase("Please fill this in.").localized
         }
-        values.checkLengths(["billing": 5_000, "note": 5_000], &form.problems)
+        values.checkLengths(
+            ["billing": 5_000, "note": 5_000, "orderNumber": Business.numberLength], &form.problems)
         // A colleague may have added items since the form was shown.
         let open: [BasketItem] = try await items().filter {
             !$0.isConfirmed && !values.all("\($0.id)-price").isEmpty
@@ -164,7 +165,8 @@ struct BasketPage: VisitorPage {
         }
         let number: LogIndex = try await once("request \(item.id)") {
             try await business.send(
-                purchase, billing: values.exact("billing"), note: values.exact("note"))
+                purchase, billing: values.exact("billing"), note: values.exact("note"),
+                order: values["orderNumber"])
         }
         try await replace([item.id])
         return number

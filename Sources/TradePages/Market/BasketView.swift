@@ -111,7 +111,7 @@ struct BasketView {
         }
         let main: HTML = form.html(
             tr("Send the request"), isPrimary: true, "\(sections)", form.required(.billing),
-            form.optional(.note), promise)
+            form.optional(.orderNumber, .note), promise)
         let isAbroad: Bool = !ClaimScope.market(of: "\(country)").isSuperset(
             of: items.flatMap(\.purchase.terms.lines).flatMap(\.origin.countries).map(\.description)
         )

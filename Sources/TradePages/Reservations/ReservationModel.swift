@@ -18,6 +18,8 @@ struct ReservationModel: Sendable {
     let names: AccountNames
     /// The owner's own names of its devices.
     var deviceNames: [DeviceID: String] = [:]
+    /// The forward sale that it belongs to, if the account is a party to that.
+    var sale: LogIndex?
 
     /// Nil if there is no such reservation.
     init?(_ entry: LogIndex, _ trading: Trading, _ values: FormValues) async throws {

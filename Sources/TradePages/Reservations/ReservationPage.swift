@@ -27,6 +27,10 @@ struct ReservationPage: VisitorPage {
             model.deviceNames = try await context.names(
                 of: model.devices.items.map(\.device), ownedBy: visitor.account)
         }
+        if isTrader {
+            // The page can do without it. An answer asks again, and says what is missing.
+            model.sale = try? await business.sale(of: model.reservation)
+        }
         return .page(ReservationView(model: model, mayTrade: isTrader, form: form).page)
     }
 
@@ -37,6 +41,9 @@ struct ReservationPage: VisitorPage {
             guard devices != nil || values.filled("devices") == nil else {
                 throw ClientFailure.refused(
                     Phrase("Name devices by their numbers, such as D5..9, D12."))
+            }
+            if !["add", "release", "end"].contains(values["do"]) {
+                try await business.requireNoSale(for: entry)
             }
             if values["do"] == "give", !ConfirmationPage.isConfirmed(values) {
                 let checked = try await answers.checked(entry, devices, declined: false)

@@ -13,6 +13,7 @@ import Workflows
 /// The forms of a reservation's owners and of its buyer.
 extension ReservationView {
     var ownersForms: HTML {
+        guard model.sale == nil else { return .empty }
         let open = model.devices.items.filter { !$0.given }
         let isComplete = model.devices.isComplete
         guard value.takesAnswers(at: model.now), !open.isEmpty || !isComplete else { return .empty }

@@ -50,6 +50,13 @@ struct ReservationView {
         ])
     }
 
+    private var price: HTML {
+        guard let sale = model.sale else { return .reservationHasNoPrice }
+        return tr(
+            "It belongs to <a>sale {number}</a>, which has the price and is answered there.",
+            ["number": sale.urlText], link: .sale(sale))
+    }
+
     private var terms: HTML {
         let target = reservation.targetKilowattHours
         let delivered = reservation.completedKilowattHours
@@ -59,7 +66,7 @@ struct ReservationView {
             actions: ReservationStatus(reservation, at: model.now).badge,
             """
             \(target > 0 && delivered > 0 ? progress : .empty)
-            <p>\(Phrase(sentences: value.terms.conditions))</p><p>\(HTML.reservationHasNoPrice)</p>
+            <p>\(Phrase(sentences: value.terms.conditions))</p><p>\(price)</p>
             """)
     }
 

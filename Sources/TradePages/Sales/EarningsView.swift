@@ -29,7 +29,8 @@ struct EarningsView {
         let cells: [[HTML]] = rows.map { row in
             let start: [HTML] = [
                 HTML(value: row.month.phraseValue), HTML(user: row.project),
-                "\(decimal: row.wattHours.thousandth)",
+                (row.wattHours < 0 ? "−" : "")
+                    + "\(decimal: UInt64(clamping: row.wattHours.magnitude).thousandth)",
             ]
             return start + sums.map { .money(row[keyPath: $0.amount]) }
         }
@@ -43,8 +44,8 @@ struct EarningsView {
             plural: "Documents of {count} sales are unavailable, so these sums may be too low.",
             count: earnings.incomplete)
         return PortalPage(
-            Phrase("Earnings"), menu: .sales,
-            subtitle: tr("Before tax, by the month of the invoice. Currencies are not converted."),
+            Phrase("Earnings"), menu: .earnings,
+            subtitle: tr("Before tax, by the month of each entry. Currencies are not converted."),
             actions: .linkButton(
                 .earnings.with("format", "csv"), tr("Export CSV"), icon: .download),
             body: (earnings.incomplete > 0 ? .notice(gap, .waiting) : .empty)

@@ -12,17 +12,30 @@ import Workflows
 
 /// The seller's next step.
 extension SaleView {
-    var sellerStep: HTML {
+    var sellerStep: Step? {
+        if deal.stage != .agreed, model.forward?.isDelivering == true {
+            return Step(title: tr("Accept the terms"), body: answer)
+        }
         switch deal.stage {
-        case .requested: answer
+        case .requested:
+            let title: HTML =
+                deal.hasSellersTerms
+                ? tr("The buyer has agreed: confirm") : tr("Answer the request")
+            return Step(title: title, body: answer)
         case .countered:
-            .paragraph(tr("The buyer has yet to answer your counter-offer."))
-                + counterForm(isMain: false) + decline
-        case .expired: counterForm(isMain: false)
-        case .unpaid, .paid: invoiceForm + settlement
-        case .delivered: invoiceForm + .linkButton(.earnings, tr("Earnings"), icon: .money)
-        case .agreed: forwardStep
-        case .declined, .withdrawn, .cancelled: .empty
+            return Step(
+                title: tr("Awaiting the buyer"),
+                body: .paragraph(tr("The buyer has yet to answer your counter-offer."))
+                    + counterForm(isMain: false) + decline, isOwn: false)
+        case .expired:
+            return Step(
+                title: HTML(deal.stage.phrase), body: counterForm(isMain: false), isOwn: false)
+        case .unpaid, .paid:
+            return invoiceStep.map { Step(title: $0.title, body: $0.body + settlement) }
+                ?? escrowStep
+        case .delivered, .cancelled: return invoiceStep ?? moneyStep
+        case .agreed: return forwardStep
+        case .declined, .withdrawn: return nil
         }
     }
 
@@ -95,14 +108,14 @@ extension SaleView {
     }
 
     /// Continues from the seller's last invoice.
-    private func prefilled(_ form: ProcedureForm) -> ProcedureForm {
+    func prefilled(_ form: ProcedureForm) -> ProcedureForm {
         var form: ProcedureForm = form
         let last: Invoice? = model.lastInvoice
         form.defaults = [
             .invoiceNumber: last.map { Self.number(after: $0.number) }
                 ?? "\(CivilDay(model.now).year)-001",
             .address: last?.document.fields["address"] ?? "",
-            .bank: last?.bank ?? "", .paymentDays: "30",
+            .bank: last?.bank ?? "", .paymentDays: deal.sale == nil ? "30" : "",
             .taxRate: LocalNumber.text(last?.taxRate ?? 0, places: 2),
         ]
         return form
@@ -117,49 +130,85 @@ extension SaleView {
             + next
     }
 
-    private func invoiceFields(_ form: ProcedureForm) -> HTML {
-        form.required(.invoiceNumber, .address, .bank) + form.optional(.taxRate)
-            + (deal.sale == nil ? form.optional(.paymentDays) : .empty)
+    func invoiceFields(_ form: ProcedureForm) -> HTML {
+        form.required(.invoiceNumber, .address, .bank)
+            + form.optional(.taxRate, .taxNote, .paymentDays)
             + form.files(tr("Official tax invoice, if any"))
     }
 
-    private var invoiceForm: HTML {
-        guard let draft = model.draft else { return .empty }
+    private var invoiceStep: Step? {
+        guard let draft = model.draft else { return nil }
         let invoice: ProcedureForm = prefilled(form(.invoice))
-        return .paragraph(tr("This energy has no invoice yet.")) + draft.html
-            + invoice.html(tr("Send the invoice"), isPrimary: true, invoiceFields(invoice))
+        return Step(
+            title: tr("Send the invoice"),
+            body: .paragraph(tr("This energy has no invoice yet.")) + draft.html
+                + invoice.html(tr("Send the invoice"), isPrimary: true, invoiceFields(invoice)))
+    }
+
+    private var escrowStep: Step {
+        guard !deal.account.payable.isEmpty else {
+            return Step(title: tr("Deliver the certificates"), body: settlement)
+        }
+        let isReported: Bool = deal.stage == .paid && !deal.isMarkedPaidBySeller
+        return Step(
+            title: isReported ? tr("Deliver the certificates") : tr("Awaiting payment"),
+            body: settlement, isOwn: isReported)
     }
 
     private var settlement: HTML {
         guard let sale = deal.sale else { return .empty }
-        let mayCancel: Bool = sale.sellerBoundUntil < model.now && !model.isAfterOutage
-        let wait: HTML =
-            model.isAfterOutage
-            ? tr("The network was interrupted, so the buyer gets one more day.")
-            : tr(
+        let books: SaleAccount = deal.account
+        var wait: Phrase? = deal.cancellationObstacle(at: model.now)
+        if wait == nil, sale.sellerBoundUntil >= model.now {
+            wait = Phrase(
                 "If no money arrives, you can cancel after {day}.",
                 ["day": CivilDay(sale.sellerBoundUntil)])
+        } else if wait == nil, model.isAfterOutage {
+            wait = Phrase("The network was interrupted, so the buyer gets one more day.")
+        }
+        let isReported: Bool = sale.status == .paid && books.held.minor == 0
         let lead: HTML =
-            sale.status == .paid
+            isReported
             ? tr("The buyer reports that it has paid. Check your bank account, then deliver.")
-            : tr("Deliver when the money has arrived.")
-        return .paragraph(lead, mayCancel ? .empty : wait)
-            + .row(
-                form(.deliver).html(tr("Deliver the certificates"), isPrimary: sale.status == .paid)
-                    + (mayCancel
-                        ? form(.cancel).html(tr("Cancel the sale"), isGrave: true) : .empty))
+            : books.held.minor == 0 ? tr("Deliver when the money has arrived.") : .empty
+        let deliver: HTML = form(.deliver).html(
+            tr("Deliver the certificates"), isPrimary: isReported || books.payable.isEmpty)
+        let cancel: HTML =
+            wait == nil ? form(.cancel).html(tr("Cancel the sale"), isGrave: true) : .empty
+        return .paragraph(lead, wait.map { HTML($0) } ?? .empty) + .row(deliver + cancel)
     }
 
-    private var forwardStep: HTML {
-        var commit: HTML = .empty
-        if let state = model.forward, state.open.count > 0 {
-            commit = form(.accept, about: deal.request).html(
-                tr("Commit the devices"), isPrimary: true,
-                .paragraph(tr("Not committed yet: {devices}.", ["devices": state.open.text])))
+    private var forwardStep: Step {
+        if let state = model.forward, state.open.count > 0, deal.account.payable.isEmpty {
+            let commit: HTML = commitForm(state)
+            return Step(
+                title: tr("Commit the devices"), body: commit + (invoiceStep?.body ?? .empty))
         }
-        return commit
-            + (model.draft == nil
-                ? .paragraph(tr("An invoice is drafted here after each month with energy."))
-                : invoiceForm)
+        return invoiceStep ?? moneyStep
+            ?? Step(
+                title: tr("Awaiting the next invoice"),
+                body: .paragraph(tr("An invoice is drafted here after each month with energy.")),
+                isOwn: false)
+    }
+
+    func commitForm(_ state: ForwardState) -> HTML {
+        form(.accept, about: deal.request).html(
+            tr("Commit the devices"), isPrimary: true,
+            .paragraph(tr("Not committed yet: {devices}.", ["devices": state.open.text])))
+    }
+
+    /// The step that settles the account once the certificates need none.
+    var moneyStep: Step? {
+        guard deal.sale?.status.isOpen != true, model.draft == nil else { return nil }
+        if !deal.account.payable.isEmpty {
+            return Step(
+                title: tr("Record the payment"),
+                body: .paragraph(tr("Record it once your bank shows it."))
+                    + receiptForm(isMain: true))
+        }
+        guard deal.payment(at: model.now) == .refundDue else { return nil }
+        return Step(
+            title: tr("Refund the buyer"),
+            body: .paragraph(tr("Record it once your bank shows it.")) + refundForm(isMain: true))
     }
 }

@@ -9,8 +9,25 @@ import Primitives
 import Wire
 import Workflows
 
-/// One sale: its next step, its terms, its invoices and its messages.
+/// One sale: its next step, its story, its account and its certificates.
 struct SaleView {
+    /// The first card of the page.
+    struct Step {
+        let title: HTML
+        let body: HTML
+        /// False while the other party is awaited.
+        var isOwn: Bool = true
+
+        var html: HTML {
+            let label: HTML = isOwn ? tr("Your next step") : tr("Next step")
+            return """
+                <section\(isOwn ? " class=\"turn\"" : .empty)><small>\(label)</small>
+                <h2>\(title)</h2>\(body)</section>
+
+                """
+        }
+    }
+
     let model: SaleModel
     let mayDispute: Bool
     let form: FormState
@@ -18,14 +35,19 @@ struct SaleView {
     var deal: Deal { model.deal }
 
     var page: PortalPage {
-        let next: HTML = model.isSeller ? sellerStep : buyerStep
-        let main: [HTML] = [
-            next.isEmpty ? .empty : .card(tr("Next step"), next), invoices, messages,
-        ]
+        let next: Step? = model.isSeller ? sellerStep : buyerStep
+        let main: [HTML] = [next?.html ?? .empty, timeline, invoices, otherActions]
+        let invoice: HTML? = deal.validInvoices.last.map {
+            .linkButton(
+                InvoiceView.path($0.document.header.number), tr("View invoice"), icon: .document)
+        }
         return PortalPage(
             deal.title(for: model.account, model.names), menu: .sales,
-            subtitle: "\(deal.thread.number.description) \(deal.badge)", actions: steps,
-            body: form.notice + model.alerts + .split("\(main)", aside: terms))
+            subtitle: .sentences([
+                deal.badges(at: model.now), deal.outlook.map { HTML($0) } ?? .empty,
+            ]),
+            actions: invoice ?? .empty,
+            body: form.notice + model.alerts + .split("\(main)", aside: facts))
     }
 
     /// - Parameter document: the terms that the step is about.
@@ -35,114 +57,95 @@ struct SaleView {
             fixed: [.sale: (document?.header.number ?? deal.thread.number).urlText])
     }
 
-    private var steps: HTML {
-        let positions: [Deal.Stage: Int] = [
-            .requested: 0, .countered: 0, .unpaid: 1, .paid: 2, .delivered: 3,
-        ]
-        guard !deal.isForward, let current = positions[deal.stage] else { return .empty }
-        return .steps([tr("Terms"), tr("Payment"), tr("Delivery")], current: current)
-    }
-
-    private var terms: HTML {
-        let other: V1.Account? = model.parties[model.isSeller ? deal.buyer : deal.seller]
-        let verified: HTML =
-            other?.review == nil ? .empty : " " + .status(tr("Verified company"), .good)
-        var facts: [(HTML, HTML)] = [
-            (
-                model.isSeller ? tr("Buyer") : tr("Seller"),
-                other.map { .account($0.id, model.names) + verified } ?? .empty
-            ),
-            (tr("Billing details"), .prose(deal.request.fields["billing"])),
-        ]
-        if let sale = deal.sale, sale.status.isOpen {
-            facts += [
-                (tr("In escrow"), .identifiers(sale.ranges.map(\.description))),
-                (tr("Payment due"), .day(sale.payBy)),
-            ]
-        }
-        if let forward = model.forward {
-            let period: Period = Period(
-                start: forward.reservation.start, end: forward.reservation.end)
-            let delivered: UInt64 = model.deliveries.reduce(0) { $0 + $1.wattHours }
-            facts += [
-                (
-                    tr("Reservation"),
-                    .link(
-                        .reservation(forward.reservation.entry),
-                        tr("{start} to {end}", ["start": period.firstDay, "end": period.lastDay]))
-                ),
-                (
-                    tr("Devices committed"),
-                    "\(forward.committed) / \(forward.reservation.askedDevices)"
-                ),
-                (tr("Delivered so far (kWh)"), "\(decimal: delivered.thousandth)"),
-            ]
-        }
-        let lines: [HTML] = facts.filter { !$1.isEmpty }.map {
-            "<div><small>\($0)</small><div>\($1)</div></div>"
-        }
-        return .card(
-            tr("Terms"), "<div class=\"stack\">\(deal.terms?.html ?? .empty)\(lines)</div>")
-    }
-
-    private var buyerStep: HTML {
+    private var buyerStep: Step? {
         if let offer = deal.counterOffer {
-            return .paragraph(tr("The seller offers these terms instead.")) + offer.html
-                + .row(
-                    form(.agree, about: deal.answer).html(
-                        tr("Agree to these terms"), isPrimary: true) + withdrawal)
+            let agree: ProcedureForm = form(.agree, about: deal.answer)
+            return Step(
+                title: tr("Answer the counter-offer"),
+                body: offer.html
+                    + .row(agree.html(tr("Agree to these terms"), isPrimary: true) + withdrawal))
         }
         let cancel: HTML = form(.cancel).html(tr("Cancel the sale"), isGrave: true)
         switch deal.stage {
         case .requested, .countered:
-            return .paragraph(
-                tr("The seller can accept, decline or make a counter-offer. You will be notified."))
-                + withdrawal
-        case .unpaid:
-            let match: HTML =
-                model.warnings.isEmpty && deal.terms != nil
-                ? .done(tr("The certificates are held for you, and they match your request."))
-                : .empty
-            return match + payment
-                + .row(form(.paid).html(tr("Mark as paid"), isPrimary: true) + cancel)
-        case .paid:
-            return .paragraph(tr("The seller is checking your payment, and will then deliver."))
-                + cancel
-        case .delivered: return redemption
+            let news: HTML =
+                deal.hasSellersTerms
+                ? tr(
+                    "You have agreed to the seller’s terms. You will be notified when it confirms.")
+                : tr(
+                    "The seller can accept, decline or make a counter-offer. You will be notified.")
+            return Step(
+                title: tr("Awaiting the seller"), body: .paragraph(news) + withdrawal, isOwn: false)
+        case .unpaid, .paid: return escrowStep(cancel)
+        case .delivered:
+            if let payment { return Step(title: tr("Pay the invoice"), body: payment + redemption) }
+            guard !model.redeemable.isEmpty else { return nil }
+            return Step(title: tr("Redeem the certificates"), body: redemption)
         case .agreed:
-            return .paragraph(tr("Certificates are issued straight to you, and invoiced monthly."))
-                + (deal.invoices.contains(where: \.isOpen) ? payment : .empty)
+            if let payment { return Step(title: tr("Pay the invoice"), body: payment) }
+            return Step(
+                title: tr("Awaiting the next invoice"),
+                body: .paragraph(
+                    tr("Certificates are issued straight to you, and invoiced monthly.")),
+                isOwn: false)
         case .declined, .withdrawn, .expired, .cancelled:
-            let refund: HTML = tr("The sale is cancelled. Arrange any refund directly.")
-            return (deal.sale == nil ? .empty : .paragraph(refund))
-                + .linkButton(.market, tr("Find other projects"))
+            guard deal.account.surplus.minor == 0 else {
+                return Step(
+                    title: tr("Awaiting the refund"),
+                    body: .paragraph(
+                        tr("The seller is to refund {amount}.", ["amount": deal.account.surplus])),
+                    isOwn: false)
+            }
+            return Step(
+                title: HTML(deal.stage.phrase),
+                body: .linkButton(.market, tr("Find other projects")), isOwn: false)
         }
+    }
+
+    private func escrowStep(_ cancel: HTML) -> Step {
+        let isReported: Bool = deal.stage == .paid && deal.account.held.minor == 0
+        guard let payment, !isReported else {
+            let news: HTML =
+                isReported
+                ? tr("The seller is checking your payment, and will then deliver.")
+                : deal.validInvoices.isEmpty
+                    ? tr("There is no open invoice.")
+                    : tr("The seller has received your payment, and delivers next.")
+            return Step(
+                title: tr("Awaiting the seller"), body: .paragraph(news) + cancel, isOwn: false)
+        }
+        let match: HTML =
+            model.warnings.isEmpty && deal.terms != nil
+            ? .done(tr("The certificates are held for you, and they match your request."))
+            : .empty
+        let report: HTML =
+            deal.stage == .unpaid ? form(.paid).html(tr("Mark as paid"), isPrimary: true) : .empty
+        return Step(title: tr("Pay the invoice"), body: match + payment + .row(report + cancel))
     }
 
     private var withdrawal: HTML {
         deal.isNegotiating ? form(.cancel).html(tr("Withdraw the request"), isGrave: true) : .empty
     }
 
-    private var payment: HTML {
-        guard let invoice = deal.invoices.last(where: \.isOpen) else {
-            return .paragraph(tr("There is no open invoice."))
+    /// Nil if nothing is open.
+    private var payment: HTML? {
+        let open: [Invoice] = deal.account.payable
+        guard let latest = open.last else { return nil }
+        let requests: [HTML] = open.map { invoice in
+            .paragraph(
+                tr(
+                    "Pay <b>{amount}</b> by {day}, quoting <a>invoice {number}</a>, to:",
+                    [
+                        "amount": invoice.balance, "day": CivilDay(invoice.due),
+                        "number": HTML(user: invoice.number),
+                    ],
+                    link: InvoiceView.path(invoice.document.header.number)))
         }
-        return .paragraph(
-            tr(
-                "Pay <b>{amount}</b> by {day}, quoting <a>invoice {number}</a>, to:",
-                [
-                    "amount": invoice.balance, "day": CivilDay(invoice.due),
-                    "number": HTML(user: invoice.number),
-                ],
-                link: InvoiceView.path(invoice.document.header.number))) + .prose(invoice.bank)
+        return "\(requests)" + .prose(latest.bank)
     }
 
     private var redemption: HTML {
-        guard let year = model.redeemable.map(\.series.vintage).max() else {
-            return .row(
-                .linkButton(.certificates, tr("Certificates"))
-                    + .linkButton(.statements, tr("Statements")))
-        }
+        guard let year = model.redeemable.map(\.series.vintage).max() else { return .empty }
         let fields: [HTML.FormField] =
             CertificateForm.claimFields(for: model.parties[deal.buyer]) + [
                 CertificateForm.periodField(year)
@@ -165,16 +168,19 @@ struct SaleView {
     }
 
     private var invoices: HTML {
-        let rows: [[HTML]] = deal.invoices.map { invoice in
-            let credit: HTML? = invoice.creditNote.map {
-                tr("Credit note {number}", ["number": $0.invoiceLink])
+        let rows: [[HTML]] = (deal.account.deposits + deal.invoices).map { invoice in
+            let notes: [HTML] = invoice.creditNotes.map {
+                tr("Credit note {number}", ["number": $0.document.invoiceLink])
             }
             return [
-                .cell(invoice.document.invoiceLink, detail: credit ?? .empty),
+                .cell(
+                    invoice.document.invoiceLink,
+                    detail: invoice.isDeposit ? tr("Deposit") : notes.joined(by: ", ")),
                 .day(invoice.due), .money(invoice.total), invoice.badge(in: deal, at: model.now),
             ]
         }
-        guard !rows.isEmpty else { return .empty }
+        // The header links to a single one.
+        guard rows.count > 1 || rows.count > deal.validInvoices.count else { return .empty }
         return .card(
             tr("Invoices"),
             .table(
@@ -185,9 +191,9 @@ struct SaleView {
                 ], rows, showsCaption: false))
     }
 
-    private var messages: HTML {
-        let message = form(.message)
-        let dispute = form(.dispute)
+    private var otherActions: HTML {
+        guard deal.sale != nil || deal.stage == .agreed else { return .empty }
+        let dispute: ProcedureForm = form(.dispute)
         let escalation: HTML =
             mayDispute
             ? dispute.folded(
@@ -197,14 +203,7 @@ struct SaleView {
                     tr("The other party can read the case and answer it.")),
                 dispute.required(.note), dispute.files(tr("Bank records")))
             : .note(tr("In a dispute, an administrator of your account can open a case."))
-        let thread: ThreadView = ThreadView(
-            thread: deal.thread, names: model.names, author: model.account, path: model.path)
-        return .card(
-            tr("Messages"),
-            thread.html
-                + message.folded(
-                    tr("Write a message"), tr("Send"), message.required(.note), message.files())
-                + (deal.sale != nil || deal.stage == .agreed ? escalation : .empty))
+        return .card(tr("Other actions"), (model.isSeller ? bookkeeping : .empty) + escalation)
     }
 }
 

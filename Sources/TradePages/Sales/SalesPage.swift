@@ -29,6 +29,10 @@ struct SaleModel: Sendable {
     var lastInvoice: Invoice?
     /// The delivered D-RECs, while the buyer has yet to redeem them.
     var redeemable: [DRECRange] = []
+    /// The D-RECs that went into escrow, also after it has closed.
+    var ranges: [DRECRange] = []
+    var countries: [ProjectID: CountryCode] = [:]
+    var offTakers: [(name: Phrase, kilowattHours: UInt64)] = []
     var isAfterOutage: Bool = false
 
     var isSeller: Bool { deal.seller == account }
@@ -86,14 +90,17 @@ struct SalesPage: VisitorPage {
 
     func invoice(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
         let model: SaleModel = try await model(number)
-        guard
-            let invoice = model.deal.invoices.first(where: {
-                $0.document.header.number == number || $0.creditNote?.header.number == number
-            })
-        else { return .redirect(model.path) }
-        let credit: OpenedDocument? =
-            invoice.document.header.number == number ? nil : invoice.creditNote
-        return .page(InvoiceView(invoice: invoice, credit: credit, model: model, form: form).page)
+        for invoice in model.deal.invoices + model.deal.account.deposits {
+            let credit: Invoice.CreditNote? = invoice.creditNotes.first {
+                $0.document.header.number == number
+            }
+            guard credit != nil || invoice.document.header.number == number else { continue }
+            let view: InvoiceView = InvoiceView(
+                invoice: invoice, credit: credit, model: model, form: form,
+                address: pages.settings.address)
+            return .page(view.page)
+        }
+        return .redirect(model.path)
     }
 
     func change(invoice number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
@@ -107,8 +114,7 @@ struct SalesPage: VisitorPage {
         try require(.trading)
         let earnings: Earnings = try await business.earnings()
         guard asFile else { return .page(EarningsView(earnings: earnings).page) }
-        let rows: [[String]] = earnings.rows.map { $0.cells.map(SpreadsheetCell.guarded) }
-        return .file(DelimitedText.bytes(of: [Earnings.columns] + rows), name: "earnings.csv")
+        return .file(DelimitedText.bytes(of: earnings.table), name: "earnings.csv")
     }
 
     private func model(_ number: LogIndex) async throws -> SaleModel {
@@ -123,15 +129,28 @@ struct SalesPage: VisitorPage {
         model.deliveries = try await business.deliveries(of: deal)
         model.warnings = try await business.warnings(
             about: deal, seller: model.parties[deal.seller], model.deliveries)
-        guard model.isSeller else {
-            if deal.stage == .delivered { model.redeemable = try await redeemable(deal) }
-            return model
+        model.ranges = try await ranges(of: deal)
+        model.countries = try await client.projects(Set(model.ranges.map(\.series.project)))
+            .mapValues(\.country)
+        model.offTakers = try await business.offTakers(in: deal)
+        if model.isSeller { return try await addingSellersFacts(to: model) }
+        if deal.stage == .delivered {
+            let held: V1.Supply = try await client.get(
+                .supply(SupplyQuery(of: deal.buyer, page: nil, OriginFilter())))
+            model.redeemable = model.ranges.intersecting(held.ranges.sorted())
         }
+        return model
+    }
+
+    private func addingSellersFacts(to common: SaleModel) async throws -> SaleModel {
+        var model: SaleModel = common
+        let business: Business = business
+        let deal: Deal = model.deal
         model.draft = business.draft(for: deal, model.deliveries)
         if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
             model.allocation = try await business.allocate(terms, of: deal.seller)
         }
-        if deal.stage == .requested, let terms = deal.terms {
+        if deal.stage == .requested, !deal.hasSellersTerms, let terms = deal.terms {
             for line in terms.lines {
                 guard let page = line.page, let offered = line.price,
                     let asked = try await pages.node.ledger.page(page)?.price,
@@ -140,7 +159,7 @@ struct SalesPage: VisitorPage {
                 model.unmetPrices.append((line.name, asked))
             }
         }
-        if model.draft != nil || model.allocation != nil {
+        if model.draft != nil || model.allocation != nil || deal.stage == .agreed {
             model.lastInvoice = try await business.recentInvoices(of: deal.seller).first
         }
         // The buyer could not mark the sale as paid during an outage.
@@ -151,12 +170,10 @@ struct SalesPage: VisitorPage {
         return model
     }
 
-    private func redeemable(_ deal: Deal) async throws -> [DRECRange] {
+    private func ranges(of deal: Deal) async throws -> [DRECRange] {
         guard let sale = deal.sale,
             case .openSale(let opening) = try await client.find(.entry(sale.entry))?.action
         else { return [] }
-        let held: V1.Supply = try await client.get(
-            .supply(SupplyQuery(of: deal.buyer, page: nil, OriginFilter())))
-        return opening.ranges.intersecting(held.ranges.sorted())
+        return opening.ranges.sorted()
     }
 }

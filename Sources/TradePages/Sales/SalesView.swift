@@ -51,8 +51,7 @@ struct SalesView {
             .date(deal.thread.first.header.time),
             (deal.sale?.kilowattHours ?? terms?.kilowattHours).map { "\(grouped: $0)" } ?? .empty,
             terms.map { .money($0.total) } ?? tr("Unavailable"),
-            (deal.isForward ? deal.invoices.first(where: \.isOpen) : nil)?.badge(
-                in: deal, at: now) ?? deal.badge,
+            deal.badges(at: now),
         ]
     }
 
@@ -64,15 +63,31 @@ struct SalesView {
                 tr("New request"), tr("Send the request"),
                 request.required(.seller, .kilowattHours, .currency),
                 request.optional(.price, .vintage), request.required(.billing),
-                request.optional(.note)))
+                request.optional(.orderNumber, .note)))
     }
 }
 
 extension Deal {
     func title(for account: AccountID, _ names: AccountNames) -> Phrase {
-        account == seller
-            ? Phrase("Sale to {name}", ["name": PhraseValue.user(names[buyer])])
-            : Phrase("Purchase from {name}", ["name": PhraseValue.user(names[seller])])
+        let number: String = thread.number.urlText
+        let name: PhraseValue = .user(names[account == seller ? buyer : seller])
+        return account == seller
+            ? Phrase("Sale {number} to {name}", ["number": number, "name": name])
+            : Phrase("Sale {number} from {name}", ["number": number, "name": name])
+    }
+
+    /// The stage and the state of the money. Until the delivery, the money is the stage.
+    func badges(at now: Timestamp) -> HTML {
+        guard let payment = payment(at: now) else { return badge }
+        if stage == .paid, account.held.minor == 0 { return badge }
+        let tone: Tone =
+            switch payment {
+            case .open, .partlyPaid, .refundDue: .waiting
+            case .overdue: .bad
+            case .paid, .advance: .good
+            }
+        let money: HTML = .status(HTML(payment.phrase), tone)
+        return stage == .unpaid || stage == .paid ? money : badge + " " + money
     }
 
     var badge: HTML {

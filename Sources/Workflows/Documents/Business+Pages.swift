@@ -71,8 +71,13 @@ extension Business {
         try input.invalid.check()
         let entry: LogIndex = try await submit(
             upload(.page, page.fields, files: photos ?? [], replacing: old?.header.number))
+        let price: Phrase? = page.price.map {
+            Phrase("The price is {price} per MWh.", ["price": Money($0, page.currency)])
+        }
         return Outcome(
-            number: old?.header.number ?? entry, message: Phrase("The page is published."))
+            number: old?.header.number ?? entry,
+            message: Phrase(
+                sentences: [Phrase("The page is published."), price].compactMap(\.self)))
     }
 
     private func photos(of old: OpenedDocument?, without removed: [Int], adding new: [DocumentFile])

@@ -60,14 +60,44 @@ extension RequestReader {
     }
 
     mutating func price(in currency: Currency, part: String? = nil) -> UInt64? {
-        let before: Phrase? = invalid.problems[.price]
-        let price: UInt64? = decimal(
-            .price, part: part, places: currency.places, in: 1...Money.priceLimit)
-        if currency.places == 0, before == nil, let problem = invalid.problems[.price] {
-            let cause: Phrase = Phrase("{currency} has no decimals.", ["currency": currency.code])
-            invalid.problems[.price] = Phrase(sentences: [problem, cause])
+        minorUnits(.price, part: part, of: currency, upTo: Money.priceLimit)
+    }
+
+    mutating func money(_ field: RequestField, in currency: Currency) -> Money? {
+        minorUnits(field, of: currency, upTo: UInt64(Int64.max)).map { Money($0, currency) }
+    }
+
+    /// An amount that is required.
+    mutating func amount(_ field: RequestField, upTo limit: Money, else problem: Phrase)
+        throws(InvalidRequest) -> Money
+    {
+        require(field)
+        guard let amount = money(field, in: limit.currency) else { throw invalid }
+        guard amount.minor > limit.minor else { return amount }
+        invalid.problems[field] = problem
+        throw invalid
+    }
+
+    private mutating func minorUnits(
+        _ field: RequestField, part: String? = nil, of currency: Currency, upTo limit: UInt64
+    ) -> UInt64? {
+        guard let text = part ?? text(field), !text.isEmpty else { return nil }
+        // No cents have three digits, so `350.000` may well mean thousands, in any language.
+        if (1...2).contains(currency.places) {
+            do {
+                _ = try LocalNumber.canonical(text, isWhole: true)
+            } catch {
+                invalid.problems[field] = error.phrase
+                return nil
+            }
         }
-        return price
+        let before: Phrase? = invalid.problems[field]
+        let value: UInt64? = decimal(field, part: text, places: currency.places, in: 1...limit)
+        if currency.places == 0, before == nil, let problem = invalid.problems[field] {
+            let cause: Phrase = Phrase("{currency} has no decimals.", ["currency": currency.code])
+            invalid.problems[field] = Phrase(sentences: [problem, cause])
+        }
+        return value
     }
 
     mutating func currency() -> Currency? {

@@ -3,10 +3,12 @@ import Client
 import Ledger
 package import Localization
 package import Primitives
+import Wire
 
 /// The D-RECs that fill each line of some terms, as far as there are any.
 package struct Allocation: Sendable {
-    let terms: SaleTerms
+    /// Each line names the vintages that are available.
+    var terms: SaleTerms
     /// For each line, the oldest vintage first.
     var lines: [[DRECRange]] = []
 
@@ -71,13 +73,47 @@ extension Business {
         async throws -> Allocation
     {
         var allocation: Allocation = Allocation(terms: terms)
-        for line in terms.lines {
+        for (index, line) in terms.lines.enumerated() {
             var query: SupplyQuery = SupplyQuery(of: seller, page: line.page, line.origin)
             query.sale = sale
-            let supply: [DRECRange] = try await client.find(.supply(query))?.ranges.sorted() ?? []
+            let supply: [DRECRange] = try await self.supply(query, among: line.devices)
+            if !supply.isEmpty {
+                allocation.terms.lines[index].origin.vintages = Set(supply.map(\.series.vintage))
+            }
             let free: [DRECRange] = supply.subtracting(allocation.ranges).oldestFirst
             allocation.lines.append(Holdings.take(line.kilowattHours, from: free).oldestFirst)
         }
         return allocation
+    }
+
+    /// The kWh in a sale's escrow from each off-taker, if the request allowed several.
+    package func offTakers(in deal: Deal) async throws -> [(name: Phrase, kilowattHours: UInt64)] {
+        let allowed: Set<ProtoOffTaker> = Set(deal.terms?.lines.flatMap(\.origin.offTakers) ?? [])
+        guard let sale = deal.sale, sale.status.isOpen, allowed.count > 1 else { return [] }
+        var found: [(name: Phrase, kilowattHours: UInt64)] = []
+        for offTaker in ProtoOffTaker.allCases where allowed.contains(offTaker) {
+            var query: SupplyQuery = SupplyQuery(of: deal.seller, page: nil, OriginFilter())
+            query.origin.offTakers = [offTaker]
+            query.sale = sale.entry
+            found.append((offTaker.phrase, try await client.get(.supply(query)).kilowattHours))
+        }
+        return found
+    }
+
+    /// Leaves out the devices that joined the page after the request.
+    private func supply(_ query: SupplyQuery, among devices: DeviceRanges?) async throws
+        -> [DRECRange]
+    {
+        var ranges: [DRECRange] = try await client.find(.supply(query))?.ranges.sorted() ?? []
+        guard let devices, let number = query.page, let page = try await client.find(.page(number))
+        else { return ranges }
+        let added: DeviceRanges = DeviceRanges(kept: page.devices).removing(devices)
+        // Batches keep the URL short.
+        for batch in added.messages.batched(upTo: V1.pageLimit) {
+            var narrower: SupplyQuery = query
+            narrower.without = DeviceRanges(kept: batch)
+            ranges = ranges.intersecting(try await client.get(.supply(narrower)).ranges.sorted())
+        }
+        return ranges
     }
 }

@@ -11,10 +11,14 @@ package struct ForwardState: Sendable {
     package let committed: Int
     /// The seller's devices that can still be committed.
     package let open: DeviceRanges
+
+    package var isDelivering: Bool { committed > 0 }
 }
 
 /// Invoices, and the checks that protect the buyer who pays them.
 extension Business {
+    /// The length of a number in a party's books.
+    package static let numberLength: Int = 60
     private static let paymentDays: ClosedRange<UInt64> = 7...59
     private static let takeoverWarningSeconds: UInt64 = 30 * Timestamp.secondsPerDay
 
@@ -35,8 +39,58 @@ extension Business {
                 kept: try await client.find(.page(number))?.devices ?? [])
             free = DeviceRanges(free.devices.filter(page.contains))
         }
+        if let requested = terms.lines.first?.devices {
+            free = DeviceRanges(free.devices.filter(requested.contains))
+        }
         return ForwardState(
             reservation: reservation, committed: devices.count(where: \.given), open: free)
+    }
+
+    /// The account's forward sale that a reservation belongs to.
+    ///
+    /// - Throws: ``UnreadableDocument`` while a request that may name it cannot be read.
+    package func sale(of reservation: V1.Reservation) async throws -> LogIndex? {
+        var later: [V1.DocumentHeader] = []
+        try await client.forEach(
+            .documents(party: account, author: reservation.buyer, kind: .request)
+        ) { header in
+            if header.number > reservation.entry { later.append(header) }
+            return header.number > reservation.entry
+        }
+        let requests: [OpenedDocument] = try await documents.open(later)
+        if let found = requests.last(where: {
+            SaleTerms($0.fields)?.reservation == reservation.entry
+        }) {
+            return found.header.thread
+        }
+        if requests.contains(where: { $0.status == .unavailable && !$0.header.withdrawn }) {
+            throw UnreadableDocument(.unavailable)
+        }
+        return nil
+    }
+
+    /// The number of unanswered reservations among the account's latest 200 sales.
+    package func reservationsOfOpenSales() async throws -> UInt64 {
+        var count: UInt64 = 0
+        for thread in try await threads(of: .request, after: nil).threads {
+            guard let deal = Deal(thread, at: now), deal.seller == account, deal.stage != .declined,
+                let state = try await forwardState(of: deal)
+            else { continue }
+            if !state.isDelivering, state.open.count > 0 { count += 1 }
+        }
+        return count
+    }
+
+    /// Committing devices without the sale would give their energy away without a price.
+    package func requireNoSale(for entry: LogIndex) async throws {
+        guard let reservation = try await client.find(.reservation(entry)),
+            let number = try await sale(of: reservation)
+        else { return }
+        throw ClientFailure.refused(
+            Phrase(
+                "This reservation belongs to sale {number}. Answer it there.",
+                ["number": "\(number.rawValue)"]),
+            advice: "Use drec sale accept \(number.rawValue), or drec sale cancel.")
     }
 
     /// A forward sale's energy by month, latest first.
@@ -54,9 +108,8 @@ extension Business {
             return deal.sale != nil && deal.stage != .cancelled && deal.validInvoices.isEmpty
                 ? deal.terms : nil
         }
-        let due: UInt64 = deliveries.filter { $0.month < CivilMonth(now) }.reduce(0) {
-            $0 + $1.wattHours
-        }
+        let month: CivilMonth = CivilMonth(deal.day(at: now).start)
+        let due: UInt64 = deliveries.filter { $0.month < month }.reduce(0) { $0 + $1.wattHours }
         guard due > deal.invoicedWattHours else { return nil }
         terms.lines[0].wattHours = due - deal.invoicedWattHours
         return terms
@@ -74,75 +127,85 @@ extension Business {
         return try await documents.open(page.items).compactMap(Invoice.init)
     }
 
+    static func serialFields(_ lines: [[DRECRange]]) -> [String: String] {
+        // The escrow on the ledger names those of a single line.
+        guard lines.count > 1 else { return [:] }
+        return Dictionary(
+            uniqueKeysWithValues: lines.enumerated().map {
+                ("serials.\($0)", $1.map(\.description).joined(separator: " "))
+            })
+    }
+
     func uploadInvoice(
-        _ terms: SaleTerms, due: Timestamp, in deal: Deal, _ input: inout RequestReader,
+        _ terms: SaleTerms, _ more: [String: String], due: Timestamp,
+        as type: MessageType = .invoice, in deal: Deal, _ input: inout RequestReader,
         _ files: [DocumentFile]
     ) async throws -> AnyAction {
-        var fields: [String: String] = terms.fields
-        fields["number"] = input.words(.invoiceNumber, limit: 60, isRequired: true)
+        var fields: [String: String] = terms.withoutDevices.fields.merging(more) { $1 }
+        fields["number"] = try await unusedNumber(&input)
         fields["address"] = input.words(.address, isRequired: true)
         fields["bank"] = input.words(.bank, isRequired: true)
         fields["taxRate"] = "\(input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0)"
-        (fields["due"], fields["billing"]) = (due.description, deal.request.fields["billing"])
-        if try await recentInvoices(of: account).contains(where: { $0.number == fields["number"] })
-        {
-            input.invalid.problems[.invoiceNumber] = Phrase("Another invoice has this number.")
-        }
-        return try await upload(
-            .invoice, fields, about: deal.request, in: deal, &input, files: files)
+        if input.text(.taxNote) != nil { fields["taxNote"] = input.words(.taxNote, limit: 500) }
+        fields["due"] = due.description
+        fields["billing"] = deal.request.fields["billing"]
+        fields["order"] = deal.request.fields["order"]
+        return try await upload(type, fields, about: deal.request, in: deal, &input, files: files)
     }
 
     func invoice(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
         let deal: Deal = try await deal(&input, as: \.seller)
-        // A document that cannot be reached may be an invoice. Withdrawing it declares it lost.
-        if deal.thread.documents.contains(where: {
-            $0.status == .unavailable && $0.header.author == account && !$0.header.withdrawn
-        }) {
-            throw ClientFailure.refused(
-                Phrase("One of your documents is unavailable. If it is lost, withdraw it first."))
-        }
+        try requireOwnDocuments(in: deal)
+        guard input.text(.deposit) == nil else { return try await deposit(deal, &input, files) }
         guard let terms = draft(for: deal, try await deliveries(of: deal)) else {
             throw ClientFailure.refused(Phrase("There is nothing to invoice now."))
         }
-        let due: Timestamp = deal.sale?.payBy ?? dueDate(&input)
-        return Outcome(
-            number: try await submit(uploadInvoice(terms, due: due, in: deal, &input, files)),
-            message: Phrase("The invoice is sent."))
-    }
-
-    private func named(among invoices: [Invoice], _ input: inout RequestReader) throws
-        -> OpenedDocument
-    {
-        let number: LogIndex? = input.number(.invoice)
-        guard
-            let found = invoices.map(\.document).last(where: {
-                number ?? $0.header.number == $0.header.number
-            })
-        else {
-            throw InvalidRequest([.invoice: Phrase("This sale has no such open invoice.")])
+        var due: Timestamp = dueDate(&input)
+        if input.text(.paymentDays) == nil, let payBy = deal.sale?.payBy,
+            CivilDay(payBy) > max(CivilDay(now), deal.day(at: now))
+        {
+            due = payBy
         }
-        return found
+        let invoice: AnyAction = try await uploadInvoice(
+            terms, certificateFields(of: deal), due: due, in: deal, &input, files)
+        return Outcome(number: try await submit(invoice), message: Phrase("The invoice is sent."))
     }
 
-    func credit(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.seller)
-        let invoice: OpenedDocument = try named(
-            among: deal.invoices.filter { !$0.isCredited }, &input)
-        let fields: [String: String] = [
-            "number": input.words(.invoiceNumber, limit: 60, isRequired: true)
-        ]
-        return Outcome(
-            number: try await submit(
-                upload(.credit, fields, about: invoice, in: deal, &input, files: files)),
-            message: Phrase("The credit note is sent."))
+    /// The serials of the invoice that is replaced, or the series of a forward sale.
+    private func certificateFields(of deal: Deal) async throws -> [String: String] {
+        guard let entry = deal.terms?.reservation else {
+            return deal.invoices.last?.document.fields.filter { $0.key.hasPrefix("serials.") }
+                ?? [:]
+        }
+        let projects: [ProjectID] = try await client.get(.reservation(entry)).projects
+        let series: [SeriesID] = try await client.projects(projects).values.flatMap(\.series).map(
+            \.id)
+        return ["series": series.sorted().map { "DREC\($0)" }.joined(separator: ", ")]
     }
 
-    func receipt(_ input: inout RequestReader) async throws -> Outcome {
-        let deal: Deal = try await deal(&input, as: \.seller)
-        let invoice: OpenedDocument = try named(among: deal.invoices.filter(\.isOpen), &input)
+    private func deposit(_ deal: Deal, _ input: inout RequestReader, _ files: [DocumentFile])
+        async throws -> Outcome
+    {
+        guard deal.stage == .agreed, let terms = deal.terms, let cost = terms.total else {
+            throw InvalidRequest([
+                .deposit: Phrase("Only an agreed sale of future energy takes a deposit.")
+            ])
+        }
+        guard !deal.invoices.contains(where: \.isOpen) else {
+            throw InvalidRequest([.deposit: Phrase("An invoice is still open.")])
+        }
+        let rate: UInt64 = input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0
+        let whole: Int128 = cost.minor + cost.minor.scaled(by: Int128(rate), over: 10_000)
+        let limit: Money = Money(max(0, whole - deal.account.held.minor), terms.currency)
+        let amount: Money = try input.amount(
+            .deposit, upTo: limit,
+            else: Phrase("Only {amount} of the order is not paid yet.", ["amount": limit]))
+        let due: Timestamp = dueDate(&input)
+        let request: AnyAction = try await uploadInvoice(
+            terms, ["amount": "\(amount.minor)"], due: due, as: .deposit, in: deal, &input, files)
         return Outcome(
-            number: try await submit(upload(.receipt, about: invoice, in: deal, &input)),
-            message: Phrase("The receipt is sent."))
+            number: try await submit(request),
+            message: Phrase("The request for a deposit of {amount} is sent.", ["amount": amount]))
     }
 
     /// Reasons not to pay. The ledger cannot read the request, so it cannot check these.
@@ -167,13 +230,14 @@ extension Business {
             deal.sale.map { $0.kilowattHours * WattHours.perDREC }
             ?? deliveries.reduce(0) { $0 + $1.wattHours }
         let differs: Bool = deal.validInvoices.contains {
-            deal.isForward
-                ? $0.terms.with(kilowattHours: [terms.kilowattHours]) != terms : $0.terms != terms
+            let stated: SaleTerms =
+                deal.isForward ? $0.terms.with(kilowattHours: [terms.kilowattHours]) : $0.terms
+            return stated.withoutDevices != terms.withoutDevices
         }
-        if differs || deal.invoicedWattHours > owed {
+        if differs || deal.account.hasForeignInvoice || deal.invoicedWattHours > owed {
             warnings.append(Phrase("The invoices do not match the agreed terms and the energy."))
         }
-        guard account == deal.buyer, let invoice = deal.invoices.last(where: \.isOpen) else {
+        guard account == deal.buyer, let invoice = deal.account.payable.last else {
             return warnings
         }
         return try await warnings + paymentWarnings(invoice, seller)
@@ -206,26 +270,5 @@ extension Business {
             warnings.append(Phrase("The seller is suspended. Only the initiative can deliver now."))
         }
         return warnings
-    }
-
-    /// A deal with its documents and warnings, for programs.
-    package func report(_ number: LogIndex) async throws -> [String: CanonicalJSON] {
-        let deal: Deal = try await deal(number)
-        let found: [Phrase] = try await warnings(
-            about: deal, seller: client.find(.account(deal.seller)), deliveries(of: deal))
-        var report: [String: CanonicalJSON] = deal.summary
-        report["warnings"] = .array(found.map { .string($0.description) })
-        report["documents"] = deal.thread.json
-        report["invoices"] = .array(
-            deal.invoices.map {
-                [
-                    "document": .unsigned($0.document.header.number.rawValue),
-                    "number": .string($0.number), "net": .string($0.net.decimal),
-                    "tax": .string($0.tax.decimal), "total": .string($0.total.decimal),
-                    "prepaid": .string($0.prepaid.decimal),
-                    "status": $0.isOpen ? "open" : $0.isCancelled ? "cancelled" : "received",
-                ]
-            })
-        return report
     }
 }

@@ -22,15 +22,18 @@ extension Business {
     func request(_ input: inout RequestReader) async throws -> Outcome {
         let billing: String = input.words(.billing, isRequired: true)
         let note: String = input.words(.note)
+        let order: String = input.words(.orderNumber, limit: Self.numberLength)
         var purchase: Purchase = try await purchase(&input)
         if purchase.period != nil {
             purchase.terms.reservation = try await reserve(purchase)
-        } else if let obstacle = try await allocate(purchase.terms, of: purchase.seller).obstacle {
-            throw InvalidRequest([.kilowattHours: obstacle])
+        } else {
+            let found: Allocation = try await allocate(purchase.terms, of: purchase.seller)
+            if let obstacle = found.obstacle { throw InvalidRequest([.kilowattHours: obstacle]) }
+            purchase.terms = found.terms
         }
         return Outcome(
-            number: try await send(purchase, billing: billing, note: note),
-            message: Phrase("The request is sent."))
+            number: try await send(purchase, billing: billing, note: note, order: order),
+            message: Phrase(sentences: [Phrase("The request is sent."), purchase.terms.sentence]))
     }
 
     /// Checks one line of a purchase against its page.
@@ -77,7 +80,7 @@ extension Business {
         return Period(start: first, end: Timestamp(last.rawValue + Timestamp.secondsPerDay))
     }
 
-    /// Writes the page's present origins into the line, so that editing the page changes no order.
+    /// Writes the page's devices and origins into the line, so that editing it changes no order.
     private static func fit(_ line: inout SaleTerms.Line, to page: V1.Listing, isForward: Bool)
         -> [RequestField: Phrase]
     {
@@ -88,6 +91,7 @@ extension Business {
             isForward ? page.forward : page.availableKilowattHours > 0
         else { return [.page: Phrase("This project does not offer such energy now.")] }
         (line.name, line.origin) = (page.name ?? "", common)
+        line.devices = DeviceRanges(kept: page.devices)
         if isForward { line.origin.vintages = [] }
         // The rest of a project can always be bought.
         let least: UInt64 = min(
@@ -137,10 +141,12 @@ extension Business {
         try await submit(reservation(for: purchase).action)
     }
 
-    package func send(_ purchase: Purchase, billing: String, note: String) async throws -> LogIndex
+    package func send(_ purchase: Purchase, billing: String, note: String, order: String)
+        async throws -> LogIndex
     {
         var fields: [String: String] = purchase.terms.fields
         (fields["billing"], fields["note"]) = (billing, note)
+        if !order.isEmpty { fields["order"] = order }
         return try await submit(upload(.request, fields, to: [purchase.seller]))
     }
 
@@ -148,13 +154,18 @@ extension Business {
     func agree(_ input: inout RequestReader) async throws -> Outcome {
         let deal: Deal = try await deal(&input, as: \.buyer)
         guard let offer = deal.counterOffer, let answer = deal.answer else { throw deal.wrongStage }
-        try requireNamed(answer, &input)
+        try requireNamed(answer, in: deal, isOnly: deal.counterOffers.count == 1, &input)
+        let order: String = input.words(.orderNumber, limit: Self.numberLength)
+        try input.invalid.check()
         var fields: [String: String] = offer.fields
         fields["billing"] = deal.request.fields["billing"]
+        fields["order"] = order.isEmpty ? deal.request.fields["order"] : order
         let request: AnyAction = try await upload(
             .request, fields, to: [deal.seller], in: deal.thread.number)
         if !deal.request.header.withdrawn { try await withdraw(deal.request.header) }
-        return Outcome(number: try await submit(request), message: Phrase("The request is sent."))
+        return Outcome(
+            number: try await submit(request),
+            message: Phrase(sentences: [Phrase("You have agreed to the terms."), offer.sentence]))
     }
 
     /// The billing details of the account's latest request.

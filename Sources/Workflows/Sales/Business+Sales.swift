@@ -37,8 +37,13 @@ extension Business {
     }
 
     /// Terms are accepted by their own number, so that newer ones cannot be slipped in.
-    func requireNamed(_ terms: OpenedDocument, _ input: inout RequestReader) throws {
-        guard try input.subject(.sale) != terms.header.number else { return }
+    ///
+    /// - Parameter isOnly: whether the caller can mean no others. The sale's number does then.
+    func requireNamed(
+        _ terms: OpenedDocument, in deal: Deal, isOnly: Bool, _ input: inout RequestReader
+    ) throws {
+        let named: LogIndex = try input.subject(.sale)
+        if named == terms.header.number || isOnly && named == deal.thread.number { return }
         throw ClientFailure.refused(
             Phrase("There are newer terms. Check them first."),
             advice: "They are document \(terms.header.number.rawValue): give that number.")
@@ -54,6 +59,8 @@ extension Business {
         fields["refers"] = subject.map { "\($0.header.number.rawValue)" }
         fields["note"] = input.words(.note, isRequired: type == .note)
         try input.invalid.check()
+        if type.isDated { fields["utcOffset"] = "\(try await utcOffset())" }
+        if deal.sale?.closed != nil { fields["closed"] = "yes" }
         return try await upload(
             .message, fields, files: files, to: [deal.buyer, deal.seller], in: deal.thread.number)
     }
@@ -93,22 +100,25 @@ extension Business {
             input.invalid.problems[.kilowattHours] = try await allocate(terms, of: account).obstacle
         }
         let offer: AnyAction = try await upload(
-            .counter, terms.fields, about: deal.request, in: deal, &input)
+            .counter, terms.withoutDevices.fields, about: deal.request, in: deal, &input)
         return Outcome(
-            number: try await submit(offer), message: Phrase("The counter-offer is sent."))
+            number: try await submit(offer),
+            message: Phrase(sentences: [Phrase("The counter-offer is sent."), terms.sentence]))
     }
 
     func accept(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
         let deal: Deal = try await deal(&input, as: \.seller)
-        guard deal.isNegotiating || deal.stage == .agreed, let terms = deal.terms else {
-            throw deal.wrongStage
-        }
-        try requireNamed(deal.request, &input)
+        let state: ForwardState? = try await forwardState(of: deal)
+        // Energy that already goes to the buyer must be invoiced, whatever became of the request.
+        guard deal.isNegotiating || deal.stage == .agreed || state?.isDelivering == true,
+            let terms = deal.terms
+        else { throw deal.wrongStage }
+        try requireNamed(deal.request, in: deal, isOnly: deal.hasSellersTerms, &input)
         guard terms.total != nil else {
             throw ClientFailure.refused(
                 Phrase("The buyer asks for your price. Send a counter-offer."))
         }
-        if deal.isForward { return try await acceptForward(deal, &input) }
+        if deal.isForward { return try await acceptForward(deal, state, &input) }
         let found: Allocation = try await allocate(terms, of: account)
         if let obstacle = found.obstacle {
             let advice: Phrase = Phrase(
@@ -118,7 +128,8 @@ extension Business {
         }
         let due: Timestamp = dueDate(&input)
         // Uploaded first, so that an invalid invoice or a full quota locks nothing.
-        let invoice: AnyAction = try await uploadInvoice(terms, due: due, in: deal, &input, files)
+        let invoice: AnyAction = try await uploadInvoice(
+            terms, Self.serialFields(found.lines), due: due, in: deal, &input, files)
         var sale: ProtoOpenSale = ProtoOpenSale()
         (sale.request, sale.buyer) = (deal.request.header.number.rawValue, deal.buyer.rawValue)
         (sale.ranges, sale.payBy) = (found.ranges.map { ProtoRange($0) }, due.rawValue)
@@ -130,10 +141,12 @@ extension Business {
     }
 
     /// Repeating it commits the devices that are still missing.
-    private func acceptForward(_ deal: Deal, _ input: inout RequestReader) async throws -> Outcome {
+    private func acceptForward(_ deal: Deal, _ state: ForwardState?, _ input: inout RequestReader)
+        async throws -> Outcome
+    {
         let waits: Bool = input.flag(.afterDeposit) ?? false
         try input.invalid.check()
-        guard let state = try await forwardState(of: deal) else {
+        guard let state else {
             throw ClientFailure.refused(Phrase("The reservation does not match the request."))
         }
         guard state.open.count > 0 || state.committed > 0 && deal.stage != .agreed else {
@@ -161,6 +174,13 @@ extension Business {
             guard step == .cancel, deal.isNegotiating else { throw deal.wrongStage }
             return try await endNegotiation(deal, &input)
         }
+        if step == .cancel, sale.seller == account, sale.status.isOpen {
+            let deal: Deal = try await deal(number)
+            try requireOwnDocuments(in: deal)
+            if let obstacle = deal.cancellationObstacle(at: now) {
+                throw ClientFailure.refused(obstacle)
+            }
+        }
         try await decide(
             .settleSale(.with { ($0.sale, $0.step) = (sale.entry.rawValue, step) }),
             explainingIn: [sale.buyer, sale.seller].contains(account) ? sale.request : nil, &input)
@@ -177,6 +197,10 @@ extension Business {
     private func endNegotiation(_ deal: Deal, _ input: inout RequestReader) async throws -> Outcome
     {
         let state: ForwardState? = try await forwardState(of: deal)
+        if state?.isDelivering == true {
+            throw ClientFailure.refused(
+                Phrase("Devices are already committed, so the seller has to accept the terms."))
+        }
         if account == deal.buyer {
             if let reservation = state?.reservation, reservation.end > max(now, reservation.start) {
                 try await submit(ending(reservation.entry, releasing: nil))

@@ -8,6 +8,14 @@ import Wire
 /// The purpose of a message in a sale's thread. The raw values are stored in documents.
 package enum MessageType: String, Sendable {
     case note, counter, declined, accepted, invoice, credit, receipt
+    /// A request for a deposit.
+    case deposit
+    /// Money that differs from the rest of one invoice, which a receipt would stand for.
+    case payment
+    case refund
+
+    /// Whether the seller's books depend on its local day.
+    var isDated: Bool { ![.note, .counter, .declined].contains(self) }
 }
 
 extension OpenedDocument {
@@ -53,8 +61,8 @@ package struct Deal: Sendable {
     package let stage: Stage
     /// The seller's latest counter-offer or refusal of that request.
     package let answer: OpenedDocument?
-    /// Only the seller's messages count as invoices, credit notes and receipts.
-    let history: InvoiceHistory
+    /// Only the seller's messages count in it.
+    package let account: SaleAccount
 
     /// Nil for a thread of another kind.
     package init?(_ thread: DocumentThread, at now: Timestamp) {
@@ -70,10 +78,10 @@ package struct Deal: Sendable {
             $0.refers == request.header.number && ($0.type == .counter || $0.type == .declined)
         }
         (self.thread, self.seller, self.sale) = (thread, seller, sale)
-        history = InvoiceHistory(
-            own, delivered: sale?.status == .delivered ? sale?.closed : nil,
-            isCancelled: sale?.status == .cancelled)
         (self.request, self.answer, terms) = (request, answer, SaleTerms(request.fields))
+        // The request may be unavailable while an invoice is not.
+        let priced: SaleTerms? = terms ?? own.lazy.compactMap { Invoice($0) }.first?.terms
+        account = SaleAccount(own, sale: sale, currency: priced?.currency ?? .dollar)
         stage =
             if let sale {
                 Stage(rawValue: "\(sale.status)") ?? .cancelled
@@ -102,10 +110,36 @@ package struct Deal: Sendable {
             let offer = answer.flatMap({ SaleTerms($0.fields) }),
             offer.reservation == terms?.reservation
         else { return nil }
-        return offer
+        return offer.keepingDevices(of: terms)
     }
 
-    package var invoices: [Invoice] { history.invoices }
+    /// Whether a request repeats the seller's latest counter-offer before it.
+    func isAgreement(_ document: OpenedDocument) -> Bool {
+        let offer: OpenedDocument? = counterOffers.last {
+            $0.header.number < document.header.number
+        }
+        guard let offered = offer.flatMap({ SaleTerms($0.fields) }) else { return false }
+        return SaleTerms(document.fields)?.withoutDevices == offered.withoutDevices
+    }
+
+    var counterOffers: [OpenedDocument] {
+        thread.documents.filter { $0.header.author == seller && $0.type == .counter }
+    }
+
+    /// Whether the buyer has agreed to the seller's own terms.
+    package var hasSellersTerms: Bool { isAgreement(request) }
+
+    /// The last day on which the open request or counter-offer can be accepted.
+    package var answerBy: CivilDay {
+        CivilDay(Timestamp((answer ?? request).header.time.rawValue + LedgerLimits.requestSeconds))
+    }
+
+    /// The seller's local day.
+    package func day(at time: Timestamp) -> CivilDay {
+        CivilDay(time, utcOffset: account.utcOffset)
+    }
+
+    package var invoices: [Invoice] { account.invoices }
     package var validInvoices: [Invoice] { invoices.filter { !$0.isCancelled } }
 
     package var invoicedWattHours: UInt64 {
@@ -127,6 +161,7 @@ package struct Deal: Sendable {
                 ?? .null,
             "currency": shown.map { .string($0.currency.code) } ?? .null,
             "total": shown?.total.map { .string($0.decimal) } ?? .null,
+            "balance": .string(account.balance.decimal),
             "complete": .boolean(thread.isComplete),
         ]
     }

@@ -1,4 +1,6 @@
 package import Catalogue
+import Ledger
+package import Localization
 package import Primitives
 
 /// The quantities, origins and prices of a request, a counter-offer or an invoice.
@@ -9,6 +11,8 @@ package struct SaleTerms: Equatable, Sendable {
         /// The page's name at the time, since a page can be erased.
         package var name: String = ""
         package var origin: OriginFilter = OriginFilter()
+        /// The page's devices at the request; nil without a page, and from release 0.10.0.
+        var devices: DeviceRanges?
         package var wattHours: UInt64 = 0
         /// Minor units per MWh; nil if the buyer asks for a quote.
         package var price: UInt64?
@@ -31,7 +35,35 @@ package struct SaleTerms: Equatable, Sendable {
         lines.contains { $0.price == nil } ? nil : cost(of: lines[...])
     }
 
-    func cost(of lines: ArraySlice<Line>) -> Money {
+    /// The terms as a seller writes them. Only the buyer's request says which devices count.
+    var withoutDevices: SaleTerms { keepingDevices(of: nil) }
+
+    func keepingDevices(of request: SaleTerms?) -> SaleTerms {
+        var changed: SaleTerms = self
+        for (index, line) in lines.enumerated() {
+            changed.lines[index].devices = request?.lines.first { $0.page == line.page }?.devices
+        }
+        return changed
+    }
+
+    /// The prices per MWh of the lines that have one.
+    var prices: [Money] { lines.compactMap(\.price).map { Money($0, currency) } }
+
+    /// The quantity, the prices and the total, as a sentence.
+    package var sentence: Phrase {
+        let amount: PhraseValue = .number(lines.reduce(0) { $0 + $1.wattHours }.thousandth)
+        guard let total else {
+            return Phrase("{amount} kWh, price on request.", ["amount": amount])
+        }
+        return Phrase(
+            "{amount} kWh at {price} per MWh, or {total} before tax.",
+            [
+                "amount": amount, "price": PhraseValue.list(prices.map(\.phraseValue)),
+                "total": total,
+            ])
+    }
+
+    package func cost(of lines: ArraySlice<Line>) -> Money {
         Money(of: lines.map { ($0.wattHours, $0.price ?? 0) }, currency)
     }
 
@@ -42,6 +74,7 @@ package struct SaleTerms: Equatable, Sendable {
             var own: [String: String] = line.origin.parameters
             own["page"] = line.page.map { "\($0.rawValue)" }
             own["name"] = line.name
+            own["devices"] = line.devices?.text
             own["wattHours"] = "\(line.wattHours)"
             own["price"] = line.price.map { "\($0)" }
             for (name, value) in own { fields["line.\(index).\(name)"] = value }
@@ -68,7 +101,9 @@ extension SaleTerms {
             lines.append(
                 Line(
                     page: fields[prefix + "page"].flatMap { LogIndex(argument: $0) },
-                    name: fields[prefix + "name"] ?? "", origin: origin, wattHours: wattHours,
+                    name: fields[prefix + "name"] ?? "", origin: origin,
+                    devices: fields[prefix + "devices"].flatMap { DeviceRanges($0) },
+                    wattHours: wattHours,
                     price: price > 0 ? price : nil))
         }
         guard !lines.isEmpty, reservation == nil || lines.count == 1 else { return nil }

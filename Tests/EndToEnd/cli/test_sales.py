@@ -114,15 +114,15 @@ class SaleTests(SalesNetwork):
         self.drec("sale", "cancel", sale, *self.buyer)
         self.assertIsNone(self.on_ledger(sale)["standing"])
 
-    def test_neither_party_can_slip_in_newer_terms(self):
+    def test_the_seller_cannot_slip_in_newer_terms_and_confirms_its_own_by_the_sales_number(self):
         seller, _, page = self.shop()
         first = self.number(*self.order(page, 1_000))
         seen, newer = (self.number("sale", "counter", first, "--price", price, *seller) for price in ("25", "99"))
         self.refused("sale", "agree", seen, *self.buyer, says=("newer terms", newer))
-        request = self.number("sale", "agree", newer, *self.buyer)
-        self.refused("sale", "accept", first, *invoice_options(), *seller, says=("newer terms", request))
+        self.refused("sale", "agree", first, *self.buyer, says=("newer terms", newer))
+        self.drec("sale", "agree", newer, *self.buyer)
         self.drec("page", "publish", "--page", page, "--price", "500", "--consent", "yes", *seller)
-        self.drec("sale", "accept", request, *invoice_options(), *seller)
+        self.drec("sale", "accept", first, *invoice_options(), *seller)
         self.assertEqual(self.show(first)["invoices"][0]["total"], "99.00")
 
     def test_a_credit_note_corrects_the_tax_and_a_receipt_counts_as_earnings_before_tax(self):
@@ -161,7 +161,10 @@ class SaleTests(SalesNetwork):
         self.refused("sale", "accept", sale, *seller, says="No device is left")
         self.drec("device", "reinstate", second, *self.initiative)
         reservation = str(self.show(sale)["reservation"])
-        self.refused("reservation", "accept", reservation, *seller, says=(f"suspended: {first}", f"commit {second}"))
+        self.refused("reservation", "accept", reservation, *seller, says=f"belongs to sale {sale}")
+        ask = ("reservation", "ask", "--devices", f"{first},{second}", "--from", period[1], "--through", period[3])
+        plain = str(self.json(*ask, *self.buyer)["entry"])
+        self.refused("reservation", "accept", plain, *seller, says=(f"suspended: {first}", f"commit {second}"))
         self.drec("sale", "accept", sale, *seller)
         asked = self.ask(f"/v1/reservations/{reservation}/devices")["items"]
         self.assertEqual([one["device"] for one in asked if one["given"]], [second])

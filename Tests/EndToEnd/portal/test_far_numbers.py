@@ -86,6 +86,11 @@ class FarNumberTests(FarNetwork):
         def sale(number, **more):
             return lambda: {"sale": number() if callable(number) else number, **more}
 
+        def received():
+            number = self.escrowed()
+            self.perform("developer", "sale-receipt", sale=number)
+            return number
+
         def claim():
             return {"kilowattHours": "1", "beneficiary": "Acme", "location": "KEN", "purpose": "Use", "period": "2023"}
 
@@ -94,8 +99,9 @@ class FarNumberTests(FarNetwork):
             "sale-request": ("buyer", self.wish),
             "sale-counter": ("developer", sale(records["request"], price="25")),
             "sale-accept": ("developer", lambda: {"sale": self.requested(), **self.invoice()}),
-            "sale-credit": ("developer", lambda: {"sale": self.escrowed(), "invoiceNumber": "C"}),
+            "sale-credit": ("developer", lambda: {"sale": self.escrowed(), "invoiceNumber": f"C{next(self.numbers)}"}),
             "sale-receipt": ("developer", sale(self.escrowed)),
+            "sale-refund": ("developer", sale(received, amount="0.01")),
             "sale-deliver": ("developer", sale(self.escrowed, note="Done")),
             "sale-cancel": ("buyer", sale(self.escrowed, note="Sorry")),
             "sale-message": ("buyer", sale(records["sale"], note="Thanks")),
@@ -222,11 +228,15 @@ class FarNumberTests(FarNetwork):
     def test_numbers_inside_documents(self):
         sale, request = self.escrowed(), self.requested()
         self.perform("developer", "sale-counter", sale=request, price="25")
+        self.perform("developer", "sale-receipt", sale=sale, amount="0.02", day=str(TODAY))
         self.perform("developer", "sale-receipt", sale=sale)
+        self.perform("developer", "sale-refund", sale=sale, amount="0.01")
+        self.perform("developer", "sale-credit", sale=sale, invoiceNumber="Discount", amount="0.01")
         self.perform("developer", "sale-credit", sale=sale, invoiceNumber="Credit")
         case = self.send_dispute(sale)
         forward = self.records["forward"]
         self.perform("developer", "sale-accept", sale=forward, afterDeposit="yes")
+        self.perform("developer", "sale-invoice", sale=forward, deposit="1", **self.invoice())
         # The copies of a page take its devices, so it must not be the one that sells.
         page = self.perform("developer", "page-publish", name="Shed", devices="D2,D4", price="24", currency="EUR",
                             goals="4,7", peopleServed="300", minimumOrder="1", consent="yes")

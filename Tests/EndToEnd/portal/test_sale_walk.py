@@ -114,7 +114,7 @@ def request(buyer):
 def counter(seller):
     seller.awaits("A buyer asks for your certificates", "/my")
     seller.click("View sales")
-    seller.click("Sale to Nordwind")
+    seller.click("to Nordwind")
     seller.awaits("EUR 22.00")
     seller.click("Make a counter-offer")
     seller.fill(price="24.50")
@@ -215,7 +215,7 @@ def test_a_sale_survives_a_kill_after_every_step_and_the_loss_of_a_member(networ
     seller.fill(account="Lakeside Solar", code=sheet, login="lakeside", name="Achieng", password=PASSWORD)
     seller.click("Recover the account")
     buyer.awaits("was taken over")
-    buyer.click("-002")
+    buyer.click("View invoice")
     buyer.look("invoice")
     seller.visit(path)
     seller.click("Deliver the certificates")

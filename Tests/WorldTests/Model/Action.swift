@@ -13,6 +13,7 @@ enum Action: CaseIterable, Sendable {
     case publishPage, requestSale, negotiate, openSale, openSaleTwice, openSaleInterrupted
     case paySale, deliverSale, cancelSale, arbitrate, settleDishonestly, misuseEscrow
     case sellForward, invoiceForward, suspendDevice, reinstateDevice
+    case transferMoney, correctInvoice, giveDiscount, refund, askDeposit
     case upload, replaceByUpload, submitByToken, replaceByToken, transferByToken
     case submitToPlatform, sendDelta
     case connectVendor, connectLogger, disconnect, payIntoInbox
@@ -49,6 +50,7 @@ enum Action: CaseIterable, Sendable {
         case .openSale, .suspendDevice, .deliverSale: 7
         case .paySale, .cancelSale, .arbitrate, .settleDishonestly, .misuseEscrow, .invoiceForward:
             4
+        case .transferMoney, .correctInvoice, .refund: 5
         case .setBond, .assignKit, .publishPage: 1
         case .close, .sell, .handOver, .ban, .banInterrupted, .retire, .delegate, .registerDeemed: 1
         default: 2
@@ -127,6 +129,11 @@ enum Action: CaseIterable, Sendable {
         case .misuseEscrow: try world.misuseEscrow()
         case .sellForward: try world.sellForward()
         case .invoiceForward: try world.invoiceForward()
+        case .transferMoney: try world.transferMoney()
+        case .correctInvoice: try world.correctInvoice()
+        case .giveDiscount: try world.giveDiscount()
+        case .refund: try world.refund()
+        case .askDeposit: try world.askDeposit()
         case .suspendDevice: try world.suspendDevice()
         case .reinstateDevice: try world.reinstateDevice()
         case .upload: try world.submit(by: .upload)

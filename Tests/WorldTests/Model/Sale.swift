@@ -23,7 +23,8 @@ final class Sale {
     var kilowattHours: Int
     /// In cents per MWh.
     var price: Int
-    var vintage: Int?
+    /// The years that the page offered when the buyer ordered.
+    var vintages: Set<Int> = []
     /// The document with the final terms.
     var request = 0
     var stage = Stage.requested
@@ -37,6 +38,18 @@ final class Sale {
     var invoices: [Int] = []
     /// The time of each invoice for future energy.
     var invoiceTimes: [Date] = []
+    /// In hundredths of a percent, on the invoices that are valid.
+    var taxRate = 0
+    var wasEverTaxed = false
+    /// The cents that the seller has taken off the valid invoices.
+    var discount = 0
+    /// The day by which a corrected invoice is to be paid.
+    var correctedDue: Date?
+    /// The cents that went to the seller on the bank's statement; negative for a refund.
+    var transfers: [Int] = []
+    /// The cents on the statement that the seller has not looked at yet.
+    var unnoticed = 0
+    var hasReceipts = false
     /// The time at which it reached its stage.
     var since = Date.distantFuture
 
@@ -47,7 +60,14 @@ final class Sale {
 
     var seller: String { page.owner }
     var isInEscrow: Bool { stage == .unpaid || stage == .paid }
-    var invoicedCents: Int { invoices.map(cents).reduce(0, +) }
+    var invoicedCents: Int { invoices.map(cents).reduce(0, +) - discount }
+    var paidCents: Int { transfers.reduce(0, +) }
+
+    /// With tax. Negative if the seller holds money of the buyer.
+    var owedCents: Int {
+        let tax = invoices.map { (cents(for: $0) * taxRate + 5_000) / 10_000 }.reduce(0, +)
+        return (stage == .cancelled ? 0 : invoicedCents + tax) - paidCents
+    }
 
     /// The day on which the seller's promise to wait ends, or the request lapses.
     var deadline: Date? {

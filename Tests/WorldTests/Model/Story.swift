@@ -34,7 +34,7 @@ struct Story: Sendable {
         .publishPage, .requestSale, .negotiate, .openSale, .misuseEscrow, .settleDishonestly,
         .cancelSale, .openSaleInterrupted, .paySale, .suspendDevice, .deliverSale, .reinstateDevice,
         .settleDishonestly, .pay, .openSaleTwice, .arbitrate, .approve, .sellForward,
-        .invoiceForward,
+        .invoiceForward, .transferMoney, .giveDiscount, .correctInvoice, .refund, .askDeposit,
     ]
 
     /// Three stories that have every action between them.
@@ -66,7 +66,7 @@ struct Story: Sendable {
                 .submitToPlatform, .transferByToken, .connectVendor, .connectLogger, .openSale,
                 .sellForward, .orderTransfer, .orderRedemption, .passDays, .invoiceForward,
                 .payIntoInbox, .passDeadline, .cancelLateSale, .endOrder, .disconnect, .disconnect,
-                .passMonth, .passDeadline, .submitByToken,
+                .passMonth, .passDeadline, .submitByToken, .transferMoney,
             ], isTour: true),
     ]
 

@@ -21,6 +21,8 @@ enum Invariant: CaseIterable, Sendable {
     /// A buyer gets the promised energy of a page's plants once, D-RECs in escrow go nowhere else,
     /// deadlines hold, and earnings equal the energy that was sold.
     case sales
+    /// Each party's money and open balances agree with the bank, and a closed month stays as it is.
+    case books
     /// Proofs hold and give the node's verdict, and totals equal the sum of their parts.
     case truth
     /// Routines record each settled day of a source with its true energy, and move each order's

@@ -24,6 +24,10 @@ extension World {
             .filter { $0.vintage == vintage ?? $0.vintage }
     }
 
+    func stock(for sale: Sale, in state: Observation? = nil) -> [Span] {
+        stock(of: sale.page, in: state).filter { sale.vintages.contains($0.vintage) }
+    }
+
     func checkStock(of page: ProjectPage) throws {
         struct Listing: Decodable {
             let page: Int?
@@ -77,7 +81,7 @@ extension World {
         require(
             sale.ranges.kilowattHours == sale.kilowattHours, .sales,
             "an escrow has another quantity than was agreed", "\(ranges)")
-        let foreign = ranges.subtracting(stock(of: sale.page, vintage: sale.vintage, in: before))
+        let foreign = ranges.subtracting(stock(for: sale, in: before))
         require(
             foreign.isEmpty, .sales, "an escrow has other energy than was ordered", "\(foreign)")
     }
@@ -104,35 +108,10 @@ extension World {
         for sale in sales {
             if sale.isInEscrow { try settleHonestly(sale, oneIn(3) ? .cancel : .deliver) }
             if sale.stage == .forward { try invoice(sale) }
+            if !sale.invoices.isEmpty || !sale.transfers.isEmpty { try reconcile(sale) }
         }
         for page in pages { try checkStock(of: page) }
         for seller in Set(sales.map(\.seller)).sorted() { try checkEarnings(of: seller) }
-    }
-
-    /// Nobody pays for future energy, and each invoice gives 30 days.
-    private func overdueCents(of sale: Sale) -> [Int] {
-        zip(sale.invoices, sale.invoiceTimes).filter { days(since: $1) > 30 }
-            .map { wattHours, _ in sale.cents(for: wattHours) }
-    }
-
-    private func checkEarnings(of seller: String) throws {
-        let outcome = try sign("sale earnings --json", as: seller)
-        let rows = try decoder.decode(Page<[String: String]>.self, from: outcome.output).items
-        for (index, page) in pages.enumerated() where page.owner == seller {
-            let own = rows.filter { $0["project"] == "Page-\(index)" && $0["currency"] == "EUR" }
-            let stated = ["wattHours", "invoiced", "received", "overdue"].map { column in
-                own.compactMap { Int($0[column, default: ""].replacing(".", with: "")) }.reduce(
-                    0, +)
-            }
-            let sold = sales.filter { $0.page === page && $0.stage != .cancelled }
-            let real = [
-                sold.flatMap(\.invoices), sold.map(\.invoicedCents),
-                sold.filter { $0.stage == .delivered }.map(\.invoicedCents),
-                sold.flatMap(overdueCents),
-            ].map { $0.reduce(0, +) }
-            require(
-                stated == real, .sales, "earnings differ from the energy that was sold",
-                "page \(page.number): \(stated), not \(real)")
-        }
+        try closeBooks()
     }
 }

@@ -25,7 +25,7 @@ extension World {
         suspended.contains(sale.seller) || suspended.contains(sale.buyer)
     }
 
-    private static func euros(_ cents: Int) -> String {
+    static func euros(_ cents: Int) -> String {
         "\(cents / 100).\(cents / 10 % 10)\(cents % 10)"
     }
 
@@ -68,7 +68,7 @@ extension World {
         let amount = available == 0 || oneIn(12) ? available + 1 : part(of: 0..<available).count
         let buyer = page.owner == Cast.owner && oneIn(4) ? Cast.newOwner : Cast.buyer
         let sale = Sale(from: page, to: buyer, kilowattHours: amount)
-        sale.vintage = vintage
+        sale.vintages = Set(stock(of: page, vintage: vintage).map(\.vintage))
         guard try request(sale, vintage.map { "--vintage \($0)" } ?? "") else {
             require(
                 amount > available || hasSuspendedParty(sale), .recovery,
@@ -111,7 +111,7 @@ extension World {
 
     func openSale(_ delivery: Delivery = .once) throws -> Bool {
         guard let sale = try pendingSale() else { return false }
-        let available = stock(of: sale.page, vintage: sale.vintage).kilowattHours
+        let available = stock(for: sale).kilowattHours
         let accept = "sale accept \(sale.request) "
         let lateness = daysLate(sale)
         sale.stage = .accepting
@@ -165,11 +165,13 @@ extension World {
     /// The seller takes its D-RECs back once the deadline has passed, and not before.
     func cancelLateSale() throws -> Bool {
         guard let sale = pick(sales.filter(\.isInEscrow)) else { return false }
-        let lateness = daysLate(sale)
+        let lateness = min(daysLate(sale), sale.correctedDue.map(days) ?? .max)
+        let holdsMoney = sale.paidCents > sale.unnoticed
         let isAccepted = try settle(sale, .cancel, as: sale.seller)
         require(!isAccepted || lateness >= 0, .sales, "a seller cancelled before the deadline")
+        require(!isAccepted || !holdsMoney, .books, "a seller kept money and certificates")
         require(
-            isAccepted || lateness <= 0 || hasSuspendedParty(sale), .recovery,
+            isAccepted || lateness <= 0 || holdsMoney || hasSuspendedParty(sale), .recovery,
             "a seller cannot cancel after the deadline")
         return isAccepted
     }
@@ -195,9 +197,14 @@ extension World {
 
     private func settle(_ sale: Sale, _ step: Settlement, as account: String) throws -> Bool {
         let before = seen
+        // Nobody claims a payment or delivers for one that was not made. A seller who sends
+        // receipts may deliver with a part still open.
+        let isPaidFor = step == .paid || step == .deliver && !sale.hasReceipts
         let isAccepted = try run("sale \(step) \(sale.request)", as: account) {
             sale.stage = step == .paid ? .paid : step == .deliver ? .delivered : .cancelled
             sale.since = now
+            if isPaidFor { wire(max(0, sale.owedCents), for: sale) }
+            if isPaidFor, step == .deliver { sale.unnoticed = 0 }
         }
         if isAccepted, step != .paid { checkSettlement(of: sale, since: before) }
         return isAccepted

@@ -35,6 +35,7 @@ extension World {
         try jump(to: end)
         checkSettledDays()
         checkPaidDays()
+        try closeBooks()
         return true
     }
 

@@ -65,6 +65,8 @@ final class World {
     var claims: [Claim] = []
     var pages: [ProjectPage] = []
     var sales: [Sale] = []
+    /// The accountant's copy of each seller's earnings before a month.
+    var closedBooks: [String: (month: String, rows: Set<[String: String]>)] = [:]
     var nextSerial = 501
     /// The Wh by which attested readings were corrected downwards.
     var correctedAway = 0

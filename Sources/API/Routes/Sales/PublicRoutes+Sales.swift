@@ -1,5 +1,6 @@
 import Catalogue
 import Gateway
+import Ledger
 import Localization
 import Primitives
 
@@ -73,12 +74,18 @@ extension PublicRoutes {
         table.read(
             "/v1/accounts/{id}/supply", "Its D-RECs that can go into escrow, by page and origin.",
             as: SupplyQuery.answer, id: .account,
-            taking: Set(OriginFilter.names + ["page", "sale"])
+            taking: Set(OriginFilter.names + ["page", "sale", "without"])
         ) { asked in
             var query: SupplyQuery = SupplyQuery(
                 of: try await account(asked).id, page: try asked.value("page", .entry),
                 try OriginFilter(parsing: asked.parameter))
             query.sale = try asked.value("sale", .entry)
+            if let text = asked.parameter("without") {
+                guard let devices = DeviceRanges(text) else {
+                    throw Problem.badParameter("without", wanted: "devices, such as D5..9,D12")
+                }
+                query.without = devices
+            }
             guard let market = gateway.market else { return [] }
             guard let ranges = try await market.supply(query) else {
                 throw Problem.unknown("page or sale", "\(query.page ?? query.sale ?? LogIndex(0))")
