@@ -361,7 +361,7 @@ let package = Package(
             dependencies: [
                 "AccountPages", "Catalogue", "Client", "Custody", "FleetPages", "FormData",
                 "Intake", "Ledger", "Localization", "Markup", "PortalKit", "Primitives",
-                "Recording", "Routines", "TradePages", "Wire", httpTypes, hummingbird,
+                "Recording", "Routines", "TradePages", "Wire", "Workflows", httpTypes, hummingbird,
             ], swiftSettings: house),
         // The ledger as Parquet tables.
         .target(

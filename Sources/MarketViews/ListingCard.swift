@@ -51,9 +51,9 @@ extension MarketListing {
     package var options: [(isForward: Bool, html: HTML)] {
         let years: String = available.keys.sorted().map { String($0) }.joined(separator: ", ")
         let now: HTML =
-            tr("<b>{energy}</b> now", ["energy": HTML.megawattHours(kilowattHours)])
+            tr("<b>{energy}</b> now", ["energy": HTML.supply(kilowattHours)])
             + .small(HTML(years))
-        let yearly: HTML = .megawattHours(devices.yearlyWattHours / WattHours.perDREC)
+        let yearly: HTML = .supply(devices.yearlyWattHours / WattHours.perDREC)
         let later: HTML =
             tr("<b>{energy}</b> a year", ["energy": yearly])
             + .small(
@@ -120,5 +120,10 @@ extension DevelopmentGoal {
 extension HTML {
     package static func megawattHours(_ kilowattHours: UInt64) -> HTML {
         "\(decimal: kilowattHours.thousandth)\u{A0}MWh"
+    }
+
+    /// Rounded down to two decimals, since many readers take `21.466` for thousands.
+    fileprivate static func supply(_ kilowattHours: UInt64) -> HTML {
+        megawattHours(kilowattHours < 1_000 ? kilowattHours : kilowattHours / 10 * 10)
     }
 }

@@ -99,7 +99,10 @@ struct InvoiceView {
         let notes: [HTML] = [
             .paragraph(
                 tr(
-                    "<b>No electricity is supplied.</b> Each certificate carries the attributes of 1 kWh."
+                    """
+                    <b>No electricity is supplied.</b> Each certificate carries the attributes of \
+                    1 kWh.
+                    """
                 )),
             .prose(invoice.document.fields["taxNote"]), .prose(shown.fields["note"]),
             ThreadView.files(of: shown),

@@ -14,7 +14,10 @@ extension SaleView {
     var facts: HTML {
         let privacy: HTML = .small(
             tr(
-                "The ledger shows both companies and the certificates. Prices and messages are private."
+                """
+                The ledger shows both companies and the certificates. Prices and messages are \
+                private.
+                """
             ))
         return "<div class=\"stack\">\(account)\(certificates)\(party)\(privacy)</div>"
     }

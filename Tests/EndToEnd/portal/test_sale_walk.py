@@ -91,7 +91,7 @@ def publish(seller):
     seller.look("editor")
     seller.attach("roof.jpg", photo())
     seller.click("Publish")
-    seller.sees("Kisumu Schools", "5.498 MWh", "stay <b>open</b>", "SDG 4", "Verified company")
+    seller.sees("Kisumu Schools", "5.49 MWh", "stay <b>open</b>", "SDG 4", "Verified company")
     seller.look("projects")
 
 
@@ -145,7 +145,7 @@ def deliver(seller):
     seller.awaits("The buyer reports that it has paid")
     seller.click("Deliver the certificates")
     seller.click("Yes, deliver")
-    seller.click("Earnings")
+    seller.menu("Earnings")
     seller.sees("Received EUR 122.50", "Kisumu Schools")
 
 
@@ -220,7 +220,7 @@ def test_a_sale_survives_a_kill_after_every_step_and_the_loss_of_a_member(networ
     seller.visit(path)
     seller.click("Deliver the certificates")
     seller.click("Yes, deliver")
-    seller.click("Earnings")
+    seller.menu("Earnings")
     seller.sees("Received EUR 132.50")
     seller.menu("Cases")
     seller.sees("Unavailable")

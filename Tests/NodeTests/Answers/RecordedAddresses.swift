@@ -57,7 +57,7 @@ enum RecordedAddresses {
         "descending": "true", "offset": "3", "count": "1", "awaiting": "A7",
         "region": "southernAfrica", "reviewed": "true", "grid": "true", "since": "2019",
         "forward": "true", "goal": "7",
-        "order": "price", "page": "75", "sale": "76", "small": "true",
+        "order": "price", "page": "75", "sale": "76", "small": "true", "without": "D1",
         "file": String(repeating: "0", count: 64), "party": "A2", "author": "A3", "thread": "75",
         "starts": "request", "claimant": "other", "/v1/documents kind": "case",
         "/v1/sales status": "delivered", "/v1/threads ids": "75,79",
