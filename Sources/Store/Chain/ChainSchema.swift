@@ -103,6 +103,7 @@ enum ChainSchema {
             try db.execute(sql: ChainAccess.suspendedRunTable)
             try ChainAccess(db).indexAllSuspendedRuns()
         }
+        migrator.registerMigration("deliveries by local month") { try countDeliveries($0) }
     }
 
     private static func addLapses(_ db: Database) throws {

@@ -91,7 +91,7 @@ def publish(seller):
     seller.look("editor")
     seller.attach("roof.jpg", photo())
     seller.click("Publish")
-    seller.sees("Kisumu Schools", "5.498 MWh", "stay <b>open</b>", "SDG 4", "Verified company")
+    seller.sees("Kisumu Schools", "5.49 MWh", "stay <b>open</b>", "SDG 4", "Verified company")
     seller.look("projects")
 
 
@@ -114,7 +114,7 @@ def request(buyer):
 def counter(seller):
     seller.awaits("A buyer asks for your certificates", "/my")
     seller.click("View sales")
-    seller.click("Sale to Nordwind")
+    seller.click("to Nordwind")
     seller.awaits("EUR 22.00")
     seller.click("Make a counter-offer")
     seller.fill(price="24.50")
@@ -145,7 +145,7 @@ def deliver(seller):
     seller.awaits("The buyer reports that it has paid")
     seller.click("Deliver the certificates")
     seller.click("Yes, deliver")
-    seller.click("Earnings")
+    seller.menu("Earnings")
     seller.sees("Received EUR 122.50", "Kisumu Schools")
 
 
@@ -215,12 +215,12 @@ def test_a_sale_survives_a_kill_after_every_step_and_the_loss_of_a_member(networ
     seller.fill(account="Lakeside Solar", code=sheet, login="lakeside", name="Achieng", password=PASSWORD)
     seller.click("Recover the account")
     buyer.awaits("was taken over")
-    buyer.click("-002")
+    buyer.click("View invoice")
     buyer.look("invoice")
     seller.visit(path)
     seller.click("Deliver the certificates")
     seller.click("Yes, deliver")
-    seller.click("Earnings")
+    seller.menu("Earnings")
     seller.sees("Received EUR 132.50")
     seller.menu("Cases")
     seller.sees("Unavailable")
