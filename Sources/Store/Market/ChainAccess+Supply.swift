@@ -137,10 +137,15 @@ extension ChainAccess {
     }
 
     /// The watt-hours that one owner's devices gave to a reservation, by the local month in which
-    /// each reading starts. Withdrawn readings have a negative device, and so are left out.
+    /// each reading starts. Withdrawn readings have a negative device, and so are left out. So is
+    /// energy that a suspension puts in doubt, which must not be invoiced.
     package func deliveries(to reservation: LogIndex, by owner: AccountID) throws
         -> [CivilMonth: UInt64]
     {
+        guard try !isInDoubt(.account(owner)) else { return [:] }
+        let doubted: Set<UInt64> = try Set(suspendedDevices()).filter {
+            try isInDoubt(.device(DeviceID($0)))
+        }
         var months: [CivilMonth: UInt64] = [:]
         let value = try message(ProtoReservationValue.self, for: .reservation(reservation))
         var local: LocalMonths = LocalMonths(self)
@@ -152,6 +157,7 @@ extension ChainAccess {
                     USING (device) WHERE project = ? AND owner = ?
                     """, arguments: [project, owner.sql])
             while let row = try rows.next() {
+                guard !doubted.contains(unsigned(row[0])) else { continue }
                 let month: CivilMonth = try local.month(
                     of: DeviceID(unsigned(row[0])), at: Timestamp(unsigned(row[1])))
                 months[month, default: 0] += unsigned(row[2])

@@ -35,7 +35,8 @@ struct ClaimsPage: VisitorPage {
             let report: ClaimReport = try claim.folder.load(ReportFiles.report)
         {
             let warnings: [Phrase] =
-                try await replacement(of: report) + claim.folder.reportWarnings()
+                try await replacement(of: report) + suspension(in: report)
+                + claim.folder.reportWarnings()
             return .page(ClaimReportView(report: report, warnings: warnings, forms: forms).page)
         }
         return .page(ClaimPlanView(stage: stage, plan: try claim.plan(), forms: forms).page)
@@ -72,6 +73,23 @@ struct ClaimsPage: VisitorPage {
         state.notice = state.alert("")
         guard let id = sent.values.filled("claim") else { return try list(state) }
         return try await page(id, state)
+    }
+
+    /// A warning if a suspension puts energy of the report in doubt now.
+    private func suspension(in report: ClaimReport) async throws -> [Phrase] {
+        let counted: Set<UInt64> = Set(report.redemptions.map(\.entry))
+        let doubted: UInt64 = try await client.all(
+            .redemptions(account: visitor.account, beneficiary: report.beneficiary)
+        ).filter { counted.contains($0.entry.rawValue) }.flatMap(\.parts)
+            .filter { $0.verdict == .doubted && $0.isFromSuspendedSource }.kilowattHours
+        guard doubted > 0 else { return [] }
+        return [
+            Phrase(
+                """
+                This report is out of date: a suspension puts {amount} kWh of it in doubt. Do not \
+                publish it until the suspension is lifted.
+                """, ["amount": doubted])
+        ]
     }
 
     /// A warning if the report has been restated, here or elsewhere.

@@ -146,6 +146,10 @@ extension SaleView {
     }
 
     private var escrowStep: Step {
+        if model.isDoubted {
+            return Step(
+                title: tr("Awaiting the end of a suspension"), body: settlement, isOwn: false)
+        }
         guard !deal.account.payable.isEmpty else {
             return Step(title: tr("Deliver the certificates"), body: settlement)
         }
@@ -175,7 +179,9 @@ extension SaleView {
             tr("Deliver the certificates"), isPrimary: isReported || books.payable.isEmpty)
         let cancel: HTML =
             wait == nil ? form(.cancel).html(tr("Cancel the sale"), isGrave: true) : .empty
-        return .paragraph(lead, wait.map { HTML($0) } ?? .empty) + .row(deliver + cancel)
+        let obstacle: HTML = wait.map { HTML($0) } ?? .empty
+        guard !model.isDoubted else { return .paragraph(obstacle) + .row(cancel) }
+        return .paragraph(lead, obstacle) + .row(deliver + cancel)
     }
 
     private var forwardStep: Step {

@@ -34,6 +34,8 @@ struct SaleModel: Sendable {
     var countries: [ProjectID: CountryCode] = [:]
     var offTakers: [(name: Phrase, kilowattHours: UInt64)] = []
     var isAfterOutage: Bool = false
+    /// Whether the seller's D-RECs in escrow are doubted.
+    var isDoubted: Bool = false
 
     var isSeller: Bool { deal.seller == account }
     var names: AccountNames { AccountNames(parties.compactMapValues(\.legalName)) }
@@ -146,7 +148,8 @@ struct SalesPage: VisitorPage {
         var model: SaleModel = common
         let business: Business = business
         let deal: Deal = model.deal
-        model.draft = business.draft(for: deal, model.deliveries)
+        model.isDoubted = try await business.doubt(about: deal) != nil
+        if !model.isDoubted { model.draft = business.draft(for: deal, model.deliveries) }
         if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
             model.allocation = try await business.allocate(terms, of: deal.seller)
         }

@@ -21,9 +21,10 @@ extension ClaimSteps {
         if standing?.isKnown == true || counted.contains(where: { $0.claim == file.id }) {
             try folder.keep(file)
         }
+        let holdings: [Standing.Part] = try await held()
         var planner: Planner = Planner(
-            client: client, loader: try await ProofLoader(client), lots: try await usable(),
-            tally: ClaimTally(file))
+            client: client, loader: try await ProofLoader(client),
+            lots: holdings.filter { $0.verdict == .available }, tally: ClaimTally(file))
         if standing != nil { planner.tally.record = try expectedRecord(binding: counted) }
         try await planner.loader.count(counted.flatMap(\.ranges).merged, in: &planner.tally)
         let markets: [ClaimPlan.Market] = try await planner.selectInEachMarket()
@@ -50,6 +51,9 @@ extension ClaimSteps {
         plan.findings = Self.findings(
             others: all.filter { !file.counts($0) }.flatMap(\.ranges).kilowattHours,
             suspended: planner.suspended.count)
+        if let warning = holdings.filter(\.isFromSuspendedSource).warning() {
+            plan.findings.append(warning)
+        }
         try folder.save(plan, as: ClaimPlan.fileName)
         return plan
     }

@@ -30,10 +30,10 @@ package struct ClaimSteps: Sendable {
         }
     }
 
-    /// The parts of the account's lots that can be redeemed, ascending.
-    func usable() async throws -> [Standing.Part] {
-        try await (client.parts(of: account, .plain) + client.parts(of: account, .official)).filter
-        { $0.verdict == .available }.sorted { $0.range < $1.range }
+    /// The parts of the account's lots that are neither spent nor for sale, ascending.
+    func held() async throws -> [Standing.Part] {
+        try await (client.parts(of: account, .plain) + client.parts(of: account, .official))
+            .sorted { $0.range < $1.range }
     }
 
     /// The plan's transactions that are not on the ledger yet.
@@ -58,7 +58,7 @@ package struct ClaimSteps: Sendable {
                     "Other certificates were redeemed for this period since planning. Plan again."))
         }
         let lost: UInt64 = open.flatMap(\.certificates).merged.subtracting(
-            try await usable().map(\.range).merged
+            try await held().filter { $0.verdict == .available }.map(\.range).merged
         ).kilowattHours
         guard lost == 0 else {
             throw ClientFailure.refused(

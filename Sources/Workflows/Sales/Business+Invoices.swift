@@ -157,6 +157,7 @@ extension Business {
         let deal: Deal = try await deal(&input, as: \.seller)
         try requireOwnDocuments(in: deal)
         guard input.text(.deposit) == nil else { return try await deposit(deal, &input, files) }
+        if let doubt = try await doubt(about: deal) { throw ClientFailure.refused(doubt) }
         guard let terms = draft(for: deal, try await deliveries(of: deal)) else {
             throw ClientFailure.refused(Phrase("There is nothing to invoice now."))
         }
@@ -208,13 +209,28 @@ extension Business {
             message: Phrase("The request for a deposit of {amount} is sent.", ["amount": amount]))
     }
 
+    /// Why the D-RECs in escrow can be neither invoiced nor delivered now; nil if they can.
+    package func doubt(about deal: Deal) async throws -> Phrase? {
+        guard let sale = deal.sale, sale.status.isOpen else { return nil }
+        do {
+            try await client.requireUsable(sale.ranges, refusing: [.doubted])
+            return nil
+        } catch ClientFailure.refused(let reason) {
+            return reason.phrase
+        }
+    }
+
     /// Reasons not to pay. The ledger cannot read the request, so it cannot check these.
     package func warnings(about deal: Deal, seller: V1.Account?, _ deliveries: [V1.Delivery])
         async throws -> [Phrase]
     {
         guard let terms = deal.terms else { return [] }
         var warnings: [Phrase] = []
-        if let sale = deal.sale, sale.status.isOpen {
+        if let doubt = try await doubt(about: deal) {
+            let advice: Phrase = Phrase(
+                "The sale cannot be delivered now. The buyer should not pay, and may cancel it.")
+            warnings.append(Phrase(sentences: [doubt, advice]))
+        } else if let sale = deal.sale, sale.status.isOpen {
             let found: Allocation = try await allocate(terms, of: deal.seller, in: sale.entry)
             if found.shortage != nil {
                 warnings.append(

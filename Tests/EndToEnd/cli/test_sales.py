@@ -170,7 +170,7 @@ class SaleTests(SalesNetwork):
         self.assertEqual([one["device"] for one in asked if one["given"]], [second])
 
     def test_a_forward_sale_invoices_a_month_and_then_its_late_reading(self):
-        seller, _, page = self.shop("--forward", "yes")
+        seller, device, page = self.shop("--forward", "yes")
         today = datetime.date.today()
         start = (today - datetime.timedelta(45)).replace(day=1)
         period = ("--first-day", str(start), "--last-day", str(today + datetime.timedelta(90)))
@@ -180,6 +180,9 @@ class SaleTests(SalesNetwork):
         self.drec("sale", "invoice", sale, *invoice_options(), *seller)
         self.refused("sale", "invoice", sale, *invoice_options(), *seller, says="nothing to invoice")
         self.submit(seller, reads("roof", [day], 100_000))
+        self.drec("device", "suspend", device, "--reason", "false-data", *self.initiative)
+        self.refused("sale", "invoice", sale, *invoice_options(), *seller, says="nothing to invoice")
+        self.drec("device", "reinstate", device, *self.initiative)
         self.drec("sale", "invoice", sale, *invoice_options(), *seller)
         shown = self.show(sale)
         self.assertEqual(([one["total"] for one in shown["invoices"]], shown["warnings"]), (["34.61", "2.45"], []))

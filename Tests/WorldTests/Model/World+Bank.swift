@@ -46,7 +46,10 @@ extension World {
 
     /// The seller replaces an invoice by one with another tax rate.
     func correctInvoice() throws -> Bool {
-        guard let sale = pick(invoicedSales.filter { $0.isInEscrow || $0.stage == .delivered }),
+        let candidates = invoicedSales.filter {
+            $0.isInEscrow && !hasSuspectEnergy($0) || $0.stage == .delivered
+        }
+        guard let sale = pick(candidates),
             let rate = pick([0, 750, 1_600].filter { $0 != sale.taxRate })
         else { return false }
         try reconcile(sale)

@@ -105,6 +105,26 @@ extension RoutineTests {
         }
     }
 
+    @Test func `doubted energy in escrow is neither invoiced nor delivered`() async throws {
+        try await TestMember.run { member in
+            let sale = try await TestSale(member)
+            try await sale.accept()
+            try await sale.step("credit", "--invoice-number C")
+            try await member.drec("device suspend D1 --reason false-data", as: .initiative)
+            try await member.runUntilIdle()
+            #expect(try await member.notices(.certificatesDoubted, of: .buyer) == [50])
+            #expect(try await sale.text(for: .buyer).contains("should not pay"))
+            #expect(try await !sale.text(for: .owner).contains("Deliver the certificates"))
+            let invoice = "--invoice-number N-2 \(TestSale.bank)"
+            try await sale.refuses("invoice", invoice, saying: "doubted")
+            try await sale.refuses("deliver", saying: "doubted")
+            try await member.drec("device reinstate D1", as: .initiative)
+            try await sale.step("invoice", invoice)
+            try await sale.step("deliver")
+            #expect(try await member.balance(of: .buyer) == 50)
+        }
+    }
+
     @Test func `a seller who holds money cancels only after a refund`() async throws {
         try await TestMember.run { member in
             let sale = try await TestSale(member)
