@@ -131,6 +131,10 @@ extension ClaimGuard {
 }
 
 extension V1.Account {
+    /// Whether the roles that clients have delegated to it are in force. The portal holds private
+    /// data that the ledger does not guard, so it applies the ledger's rule itself.
+    package var mayActForClients: Bool { status == .active }
+
     /// Whether neither account is the other, its sponsor or its delegate.
     package func isIndependent(of other: V1.Account) -> Bool {
         id != other.id && !isTied(to: other.id) && !other.isTied(to: id)

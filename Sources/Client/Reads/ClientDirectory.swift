@@ -36,15 +36,16 @@ package struct ClientDirectory: Sendable {
 
     package init(of aggregator: AccountID, role: KeyRoles, _ client: NodeClient) async throws {
         self.client = client
+        let account = try await client.get(.account(aggregator))
         let own = Member(
-            id: aggregator, name: try await client.get(.account(aggregator)).name,
-            isPermitted: true, isInFleet: true, devices: nil)
+            id: aggregator, name: account.name, isPermitted: true, isInFleet: true, devices: nil)
         members =
             [own]
             + (try await client.clients(TotalsQuery(aggregator))).map {
                 Member(
                     id: $0.account.id, name: $0.account.name,
-                    isPermitted: $0.roles.isSuperset(of: role), isInFleet: !$0.roles.isEmpty,
+                    isPermitted: account.mayActForClients && $0.roles.isSuperset(of: role),
+                    isInFleet: !$0.roles.isEmpty,
                     devices: $0.totals.devices.counts.values.reduce(0, +))
             }
         owners = members.filter { $0.devices != 0 }.map(\.id)

@@ -222,7 +222,7 @@ package struct Authenticator: Sendable {
             hasSecond: session.second != nil,
             needsSecond: try await store.requiresCodes(own.account),
             since: Timestamp(session.since),
-            isActive: accounts[own.account]?.status == .active)
+            mayActForClients: accounts[own.account]?.mayActForClients == true)
     }
 
     /// Switches to a client's account, or back to the user's own.

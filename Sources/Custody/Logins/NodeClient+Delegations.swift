@@ -2,10 +2,8 @@ import Catalogue
 package import Client
 package import Ledger
 package import Primitives
-import Wire
 
-/// The portal holds private data that the ledger does not guard, so it applies the ledger's rule
-/// itself: a delegation counts only while the delegate's account is active.
+/// The delegations that are in force.
 extension NodeClient {
     /// The roles that `owner` has delegated to `delegate`; nil if none are in force.
     package func roles(of delegate: AccountID, for owner: AccountID) async throws -> KeyRoles? {
@@ -14,7 +12,7 @@ extension NodeClient {
     }
 
     func roles(of delegate: V1.Account, for owner: AccountID) async throws -> KeyRoles? {
-        guard delegate.id != owner, delegate.status == .active else { return nil }
+        guard delegate.id != owner, delegate.mayActForClients else { return nil }
         return try await all(.delegations(of: owner)).first {
             $0.delegate == delegate.id && $0.validUntilEntry == nil
         }?.roles
@@ -24,7 +22,7 @@ extension NodeClient {
     package func clientRoles(of delegate: AccountID) async throws -> [AccountID: KeyRoles] {
         let delegating: [V1.ClientAccount] = try await clients(TotalsQuery(delegate))
             .filter { !$0.roles.isEmpty }
-        guard !delegating.isEmpty, try await get(.account(delegate)).status == .active else {
+        guard !delegating.isEmpty, try await get(.account(delegate)).mayActForClients else {
             return [:]
         }
         return delegating.reduce(into: [:]) { $0[$1.account.id] = $1.roles }

@@ -25,8 +25,8 @@ package struct Visitor: Sendable {
     package let needsSecond: Bool
     /// The time of the user's previous visit.
     package let since: Timestamp
-    /// Whether the own account is approved and not suspended. Only then do its delegations count.
-    package var isActive: Bool = true
+    /// Whether the delegations to the own account are in force.
+    package var mayActForClients: Bool = true
     /// Whether the user votes for an account that runs an authority.
     package var isMember: Bool = false
     package var isNetworkStalled: Bool = false

@@ -76,21 +76,21 @@ struct PlatformRequest: Sendable {
     /// The token's roles for those of the accounts for which it has any.
     func roles(for accounts: Set<AccountID>) async throws -> [AccountID: KeyRoles] {
         if accounts == [caller.account] { return [caller.account: caller.roles] }
-        return try await chain.read { pages in
-            let own: ProtoAccountValue? = try pages.message(
-                ProtoAccountValue.self, for: .account(caller.account))
-            // A delegation counts only while the delegate's account is active.
-            let candidates: Set<AccountID> =
-                own?.status == .active ? accounts : accounts.intersection([caller.account])
-            return try candidates.reduce(into: [:]) { found, account in
-                let delegation: ProtoDelegationValue? = try pages.message(
-                    ProtoDelegationValue.self, for: .delegation(from: account, to: caller.account))
-                let lent: KeyRoles = KeyRoles(
-                    rawValue: delegation?.removedAt == 0 ? delegation?.roles ?? 0 : 0)
-                let roles: KeyRoles = caller.roles.intersection(
-                    account == caller.account ? .all : lent)
-                if !roles.isEmpty { found[account] = roles }
+        var key: ProtoKeyValue = ProtoKeyValue()
+        key.account = caller.account.rawValue
+        key.roles = caller.roles.rawValue
+        let single: [KeyRoles] = (0..<UInt32.bitWidth).map { KeyRoles(rawValue: 1 << $0) }
+            .filter(caller.roles.contains)
+        return try await chain.read { [key] pages in
+            var found: [AccountID: KeyRoles] = [:]
+            for id in accounts {
+                guard let account = try pages.message(ProtoAccountValue.self, for: .account(id))
+                else { continue }
+                for role in single where try pages.permits(key, role, for: id, account) {
+                    found[id, default: []].insert(role)
+                }
             }
+            return found
         }
     }
 

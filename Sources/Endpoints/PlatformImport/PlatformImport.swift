@@ -88,7 +88,7 @@ package struct PlatformImport {
         var accounts: [UInt64: AccountID] = try await store.importedAccounts()
         let own: V1.Account = try await client.get(.account(signer.account))
         let clients: [V1.Account] = try await client.clients(TotalsQuery(own.id)).filter {
-            !$0.roles.isEmpty
+            own.mayActForClients && !$0.roles.isEmpty
         }.map(\.account)
         let permitted: Set<AccountID> = Set(clients.map(\.id) + [own.id])
         let aggregators: Int = export.organizations.count { $0.request.kind == .aggregator }

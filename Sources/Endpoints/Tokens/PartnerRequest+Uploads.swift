@@ -56,7 +56,7 @@ extension PartnerRequest {
         }
         // A suspended aggregator's own files hold its clients' data too.
         if try await context.store.mentionsClients(job: found.id),
-            try await context.client.get(.account(caller.account)).status != .active
+            try await !context.client.get(.account(caller.account)).mayActForClients
         {
             throw missing
         }

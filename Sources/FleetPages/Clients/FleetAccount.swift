@@ -58,7 +58,7 @@ package struct FleetLoader: VisitorPage {
 
     /// A user who acts for a client does not see that client's own clients.
     package var scope: TotalsQuery {
-        TotalsQuery(visitor.account, withClients: !visitor.isClient && visitor.isActive)
+        TotalsQuery(visitor.account, withClients: !visitor.isClient && visitor.mayActForClients)
     }
 
     /// The accounts that the user's own account has registered or may act for.
@@ -66,7 +66,7 @@ package struct FleetLoader: VisitorPage {
         let invited = try await store.firstPersonKeys(sponsoredBy: visitor.own)
         var clients: [FleetAccount] = []
         for record in try await client.clients(TotalsQuery(visitor.own, year: year)) {
-            let mayAct: Bool = visitor.isActive && !record.roles.isEmpty
+            let mayAct: Bool = visitor.mayActForClients && !record.roles.isEmpty
             let roles: KeyRoles? = mayAct ? record.roles.intersection(visitor.roles) : nil
             var client = FleetAccount(record.account, roles: roles, totals: record.totals)
             if visitor.maySponsor {

@@ -112,7 +112,7 @@ struct JobPage: VisitorPage {
             job.account == visitor.account, job.isOpen(to: visitor.roles)
         else { return nil }
         // A suspended aggregator's own files hold its clients' data too.
-        if !visitor.isActive, try await store.mentionsClients(job: job.id) { return nil }
+        if !visitor.mayActForClients, try await store.mentionsClients(job: job.id) { return nil }
         // A delegation does not extend to the clients of the account that gave it.
         return visitor.isClient && job.choices.servesClients == true ? nil : job
     }
