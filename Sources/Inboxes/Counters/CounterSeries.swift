@@ -49,6 +49,16 @@ package struct CounterSeries: Sendable {
                 <= Int128(capacity.rawValue) * seconds * 11 / 10
     }
 
+    /// Whether one counter of a device can have shown both samples.
+    package static func mayShow(
+        _ one: CounterSample, and other: CounterSample, scale: CounterScale, capacity: Watts
+    ) -> Bool {
+        let series: CounterSeries = CounterSeries(scale: scale, baseline: nil, samples: [])
+        let first: CounterSample = one.time <= other.time ? one : other
+        let last: CounterSample = one.time <= other.time ? other : one
+        return series.canReach(last, from: first.value, at: first.time, capacity)
+    }
+
     /// A defect needs faults on most days, so single resets and spikes are not one.
     func defect(_ capacity: Watts) -> Defect? {
         var changes: [CounterSample] = []

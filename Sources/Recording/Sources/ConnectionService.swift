@@ -82,6 +82,7 @@ package struct ConnectionService: Sendable {
             try await context.keys.revoke(key, by: signer)
             try await store.retire([key], of: connection.account)
         }
+        try await store.keepHistory(of: connection, context.keys.portalKey)
         try await store.write("DELETE FROM connection WHERE id = \(connection.id)")
     }
 

@@ -43,7 +43,7 @@ class InboxTests(unittest.TestCase):
 
     def plant(self, name):
         device = self.portal.device(name)
-        return device, self.inbox().link_counters({"solar": device}, ZONE)
+        return device, self.inbox().link_counters({name: device}, ZONE)
 
     def assertNowhere(self, *texts):
         node = self.portal.site.node
@@ -128,7 +128,7 @@ class InboxTests(unittest.TestCase):
             "readings", "submit", portal.write(f"device,start,end,wh\nBarn,{start},{end},8000\n"), *portal.owner
         )
         for _ in range(2):
-            inbox.write("solar", counts)
+            inbox.write("Barn", counts)
             self.assertIn("Reset or jump", inbox.do("fetch"))
             self.assertEqual(portal.recorded(device), settled(portal, energy) | filed)
         self.assertEqual(portal.text("/my/notifications").count(f"A counter of {inbox.name} was reset"), 1)
@@ -137,8 +137,8 @@ class InboxTests(unittest.TestCase):
         portal, device, inbox = self.portal, self.portal.device("Shed"), self.inbox()
         energy = portal.sunshine(5)
         first, *rest = list(counter(energy, ZONE).items())[::24]
-        inbox.write("solar", dict([first]))
-        inbox.link_counters({"solar": device}, ZONE).write("solar", dict(rest))
+        inbox.write("Shed", dict([first]))
+        inbox.link_counters({"Shed": device}, ZONE).write("Shed", dict(rest))
         inbox.do("fetch")
         self.assertEqual(portal.recorded(device), settled(portal, energy))
 
@@ -146,7 +146,7 @@ class InboxTests(unittest.TestCase):
         portal, (device, inbox) = self.portal, self.plant("Mill")
         energy = portal.sunshine(7)
         for day, value in energy.items():
-            inbox.write("solar", counter({day: value}, ZONE, start=0))
+            inbox.write("Mill", counter({day: value}, ZONE, start=0))
 
         def refuses(reason):
             self.assertIn(reason, inbox.do("fetch"))

@@ -60,6 +60,8 @@ package struct SiteLinker: Sendable {
         var zones: [DeviceID?: String] = try await store.sites(
             of: connection.id, where: "deviceNumber IN \(list: ids.values.map(\.rawValue))"
         ).reduce(into: [:]) { $0[$1.device?.id] = $1.zoneName }
+        let namesakes: Namesakes = try await Namesakes(
+            of: requests.map(\.site), in: connection, matcher)
         var sites: [Site] = []
         var problems: [Int64: Phrase] = [:]
         for request in requests {
@@ -87,13 +89,15 @@ package struct SiteLinker: Sendable {
                     Phrase("This device already gets its readings from another source.")
                 } else if let other = elsewhere[site.code], other != device.id {
                     Self.linkedElsewhere
+                } else if namesakes.record(request.site, forOtherThan: device.id) {
+                    Self.linkedElsewhere
                 } else {
                     Self.problem(with: device)
                 }
             sites.append(site)
         }
         if problems.isEmpty {
-            try await store.save(try await starting(sites, devices, from: first))
+            try await store.save(try await starting(sites, devices, from: first, namesakes))
         }
         return problems
     }
@@ -102,7 +106,8 @@ package struct SiteLinker: Sendable {
     package func confirm() async throws {
         var sites: [Site] = try await store.sites(of: connection.id, where: "stage = 'proposed'")
         // Other links may have recorded since the proposal.
-        let earliest: [Int] = try await earliestDays(of: sites)
+        let namesakes: Namesakes = try await Namesakes(of: sites, in: connection, matcher)
+        let earliest: [Int] = try await earliestDays(of: sites, namesakes)
         for index in sites.indices {
             let first: Int = max(sites[index].firstDay, earliest[index])
             sites[index].stage = .linked
@@ -117,11 +122,15 @@ package struct SiteLinker: Sendable {
             let insert: Statement = try db.cachedStatement(
                 sql: "INSERT OR IGNORE INTO site_history VALUES (?, ?)")
             for site in sites {
-                guard elsewhere[site.code] ?? site.device?.id == site.device?.id else {
+                guard elsewhere[site.code] ?? site.device?.id == site.device?.id,
+                    !namesakes.record(site, forOtherThan: site.device?.id)
+                else {
                     throw ClientFailure.refused(Self.linkedElsewhere)
                 }
                 try site.update(db, columns: PortalStore.linkColumns)
-                try insert.execute(arguments: [fingerprint(site), site.device?.number])
+                try insert.execute(arguments: [
+                    connection.fingerprints(of: site, portalKey).lasting, site.device?.number,
+                ])
             }
         }
     }
@@ -138,14 +147,15 @@ package struct SiteLinker: Sendable {
         return device.meterKey.map { _ in Phrase("This device’s meter has to sign its readings.") }
     }
 
-    private func starting(_ sites: [Site], _ devices: [DeviceID: V1.Device], from first: LocalDay?)
-        async throws -> [Site]
-    {
+    private func starting(
+        _ sites: [Site], _ devices: [DeviceID: V1.Device], from first: LocalDay?,
+        _ namesakes: Namesakes
+    ) async throws -> [Site] {
         let ends: [DeviceID: Timestamp] =
             first == nil ? try await matcher.client.recordedUntil(Array(devices.keys)) : [:]
         let history: Int = scale == nil ? Self.historyDays : Int(CounterSample.keptDays)
         let oldest: Int = LocalDay(store.clock.now, in: .utc).number - history
-        return zip(sites, try await earliestDays(of: sites)).map { site, earliest in
+        return zip(sites, try await earliestDays(of: sites, namesakes)).map { site, earliest in
             guard let device = site.device.flatMap({ devices[$0.id] }) else { return site }
             // A date without a zone was stored as midnight in UTC.
             let commissioned: [Int] = [site.zone, .utc].map {
@@ -164,21 +174,21 @@ package struct SiteLinker: Sendable {
 
     /// A site starts after the readings of other devices that it has fed, or its energy would be
     /// issued twice. It also starts after the days that its device's other sites have recorded.
-    private func earliestDays(of sites: [Site]) async throws -> [Int] {
+    private func earliestDays(of sites: [Site], _ namesakes: Namesakes) async throws -> [Int] {
         let found: [(former: [DeviceID], cursor: Int?)] = try await store.queue.read { db in
             let history: Statement = try db.cachedStatement(
-                sql: "SELECT device FROM site_history WHERE fingerprint = ? AND device != ?")
+                sql: "SELECT device FROM site_history WHERE fingerprint IN (?, ?)")
             let cursor: Statement = try db.cachedStatement(
                 sql: """
                     SELECT min(cursor) FROM site
                     WHERE deviceNumber = ? AND connection = ? AND stage = 'linked'
                     """)
             return try sites.map { site in
-                (
-                    try UInt64.fetchAll(
-                        history, arguments: [fingerprint(site), site.device?.number]
-                    )
-                    .map { DeviceID($0) },
+                let (lasting, local) = connection.fingerprints(of: site, portalKey)
+                let fed: [DeviceID] = try UInt64.fetchAll(history, arguments: [lasting, local])
+                    .map { DeviceID($0) }
+                return (
+                    namesakes.devices(fedBy: site, among: fed).filter { $0 != site.device?.id },
                     try Int.fetchOne(cursor, arguments: [site.device?.number, connection.id])
                 )
             }
@@ -188,12 +198,6 @@ package struct SiteLinker: Sendable {
         return zip(sites, found).map { site, found in
             max(site.firstDay(from: found.former.compactMap { ends[$0] }.max()), found.cursor ?? 0)
         }
-    }
-
-    /// The same for a site in every connection to its vendor.
-    private func fingerprint(_ site: Site) -> Data {
-        let text: String = "site \(connection.kind) \(connection.host) \(site.code)"
-        return Data(Digest.keyed(portalKey, over: Array(text.utf8)).bytes)
     }
 
     /// The devices that this vendor's sites feed in other connections. Two accounts may link a site
