@@ -36,8 +36,12 @@ package protocol LedgerGateway: Sendable {
     func isPending(_ id: Digest) async -> Bool
     /// Which rows the rules would refuse, were the refused ones left out and the replaced
     /// readings withdrawn. Nothing changes.
-    func dryRun(reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads])
-        async throws -> [RowRefusal]
+    ///
+    /// - Parameter isDeferred: whether rows above the expected generation are held, not refused.
+    func dryRun(
+        reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
+        isDeferred: Bool
+    ) async throws -> [RowRefusal]
     /// Stores the off-chain profiles whose roots the chain commits to, and then throws if there
     /// were others.
     func storeProfiles(_ documents: [[UInt8]]) async throws

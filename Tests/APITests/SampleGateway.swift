@@ -123,9 +123,10 @@ struct SampleGateway: ListedGateway {
 
     func refusal(of id: Digest) async -> Refusal? { refusals[id] }
 
-    func dryRun(reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads])
-        async throws -> [RowRefusal]
-    {
+    func dryRun(
+        reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
+        isDeferred: Bool
+    ) async throws -> [RowRefusal] {
         guard account.rawValue <= 3 else { throw Refusal(.accountUnknown, "account") }
         return []
     }

@@ -68,9 +68,10 @@ struct MemoryGateway: ListedGateway {
     ) async throws -> SettledTransaction? { nil }
     func isPending(_ id: Digest) async -> Bool { pending.contains(id) }
     func refusal(of id: Digest) async -> Refusal? { refusals[id] }
-    func dryRun(reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads])
-        async throws -> [RowRefusal]
-    { [] }
+    func dryRun(
+        reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads],
+        isDeferred: Bool
+    ) async throws -> [RowRefusal] { [] }
     func storeProfiles(_ documents: [[UInt8]]) async throws {}
     func profile(_ request: ProfileRequest) async throws -> [UInt8]? { nil }
     func eraseProfile(root: Digest, key: PublicKey, signature: Signature) async throws {}

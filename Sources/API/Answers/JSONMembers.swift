@@ -52,9 +52,12 @@ struct DryRunOrder {
     let rows: [ReadRow]
     /// From the optional member `replaces`.
     let replaced: [ProtoReplacedReads]
+    /// From the optional member `deferred`.
+    let isDeferred: Bool
 
     init(parsing bytes: [UInt8]) throws {
-        let members = try JSONMembers(parsing: bytes, names: ["account", "reads", "replaces"])
+        let members = try JSONMembers(
+            parsing: bytes, names: ["account", "reads", "replaces", "deferred"])
         account = try members.value("account", .account)
         let columns = try members.value("reads", "columns of reads") { json in
             let columns = try? ProtoReadColumns(jsonUTF8Data: Data(json.canonicalBytes))
@@ -69,6 +72,11 @@ struct DryRunOrder {
             throw Problem.badBody("#/reads", "The columns differ in length.")
         }
         self.rows = rows
+        isDeferred =
+            try members.has("deferred")
+            && members.value("deferred", "true or false") { json -> Bool? in
+                if case .boolean(let flag) = json { flag } else { nil }
+            }
         replaced =
             try !members.has("replaces")
             ? []

@@ -16,7 +16,9 @@ extension OpenAPI {
             [
                 "account": .account, "reads": .open("ReadColumns in Protobuf's JSON."),
                 "replaces": .list(.open("ReplacedReads in Protobuf's JSON: withdrawn first.")),
-            ], optional: ["replaces"]),
+                "deferred": .described(
+                    .boolean, "Reads above the expected generation are held, not refused."),
+            ], optional: ["replaces", "deferred"]),
         "ContentsNode": .object(["network": .hash, "node": .hash]),
         "ContentsQuery": .object([
             "documents": .list(

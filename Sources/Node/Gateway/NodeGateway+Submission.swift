@@ -149,12 +149,15 @@ extension NodeGateway {
     package func refusal(of id: Digest) async -> Refusal? { inbox.verdict(of: id)?.refusal }
 
     package func dryRun(
-        reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads] = []
+        reads: [ReadRow], of account: AccountID, replacing replaced: [ProtoReplacedReads] = [],
+        isDeferred: Bool = false
     ) async throws -> [RowRefusal] {
         let network = network.hash
         let time = now
         return try await read { access in
-            guard let parameters = try access.parameters(at: time) else { return [] }
+            guard var parameters = try access.parameters(at: time) else { return [] }
+            // The expected generation only decides whether deferred rows wait for a review.
+            if isDeferred { parameters.expectationSigmasPpm = 0 }
             var execution = BlockExecution(
                 context: BlockContext(
                     network: network, height: Height(0), time: time, parameters: parameters,

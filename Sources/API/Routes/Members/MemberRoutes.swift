@@ -138,7 +138,8 @@ struct MemberRoutes: Sendable {
         let bytes = try await MemberRoutes.json(of: request)
         let order = try DryRunOrder(parsing: bytes)
         let refusals = try await gateway.dryRun(
-            reads: order.rows, of: order.account, replacing: order.replaced)
+            reads: order.rows, of: order.account, replacing: order.replaced,
+            isDeferred: order.isDeferred)
         let refused = refusals.map { CanonicalJSON(row: $0.row, $0.refusal) }
         let answer: CanonicalJSON = [
             "account": .id(order.account), "rows": .integer(Int64(order.rows.count)),
