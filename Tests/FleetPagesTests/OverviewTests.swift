@@ -1,4 +1,5 @@
 import Catalogue
+import Ledger
 import Localization
 import Primitives
 import Testing
@@ -40,6 +41,27 @@ struct OverviewTests {
             "Farm 1 · 86 rows of june.csv were refused", "1 more item concerns your clients",
             "9 clients 150 4,275 95% 2,700", "1–8 of 9 Show all", "Available, with clients")
         #expect(OverviewView(model: model).page.markup.contains(#"name="to" value="/my/jobs/7""#))
+    }
+
+    @Test("A delegate gets only the tasks that its roles allow, and no way to others' certificates")
+    func delegate() throws {
+        var model = try model(.aggregator)
+        model.clients = [try FleetSamples.account(3, "Farm", scale: 1)]
+        model.totals = model.clients[0].totals
+        model.clients[0].totals.work = [.requestsToAnswer: 1, .releasedReviews: 1]
+        let tasks: [(KeyRoles, shown: String, hidden: String)] = [
+            (.metering, "Readings were released", "A buyer asks"),
+            (.trading, "A buyer asks", "Readings were released"),
+        ]
+        for (roles, shown, hidden) in tasks {
+            model.clients[0].roles = roles
+            expect(model, shows: shown, "0 kWh in your own account", "View by client")
+            let text = OverviewView(model: model).page.text
+            #expect(!text.contains(hidden) && !text.contains("own certificates"))
+        }
+        model.account.totals = model.totals
+        model.reminders = [.pendingRecovery(mayCancel: false)]
+        expect(model, shows: "View your own certificates", "Tell one of the account’s")
     }
 
     @Test("Faulty certificates are in the balance, but neither available nor redeemed")

@@ -76,7 +76,7 @@ import Workflows
     @Test func `only a valid and affordable offer of another seller can be bought`() async throws {
         let cases: [(TradingNode.Record, total: CanonicalJSON, text: String)] = [
             ([:], "173.4", "Fee 3.4 EDM Total 173.4 EDM Buy 2 MWh now"),
-            ([:], "1200.6", "You have only 1,200.5 EDM"),
+            ([:], "1200.6", "You have only 1,200.5 EDM, and the smallest purchase costs 1,200.6"),
             (["seller": "A4"], "1", "Extend the offer"),
             (["standing": "frozen"], "1", "are frozen"),
             (["until": Samples.day("2026-06-14")], "1", "Expired"),

@@ -41,8 +41,18 @@ extension Attention {
         Phrase("They are still in your basket."),
         Phrase("Your basket"), to: .basket)
 
-    package static let pendingRecovery: Attention = Attention(
-        .warning, .waiting, Phrase("A new recovery sheet is pending"),
-        Phrase("Cancel it unless you know who has it: it can take the account over."),
-        Phrase("Keys and recovery"), to: .keys)
+    /// Everybody is warned, but only the account's own administrators can cancel it.
+    package static func pendingRecovery(mayCancel: Bool) -> Attention {
+        let title: Phrase = Phrase("A new recovery sheet is pending")
+        guard mayCancel else {
+            return Attention(
+                .warning, .waiting, title,
+                Phrase("It can take the account over. Tell one of the account’s administrators."),
+                Phrase("People"), to: .people)
+        }
+        return Attention(
+            .warning, .waiting, title,
+            Phrase("Cancel it unless you know who has it: it can take the account over."),
+            Phrase("Keys and recovery"), to: .keys)
+    }
 }

@@ -1,10 +1,22 @@
 package import Catalogue
 import Custody
+import Ledger
 import Localization
 import Markup
 
 /// The entries for the ledger's counts of open work.
 extension Attention {
+    /// The role without which a user cannot do that work; none for work that only informs.
+    static func role(for kind: OpenWork) -> KeyRoles {
+        switch kind {
+        case .releasedReviews, .rejectedReviews, .attestedVerifications: .metering
+        case .reservationsToAnswer, .requestsToAnswer, .salesToInvoice, .salesToPay,
+            .salesToDeliver:
+            .trading
+        default: []
+        }
+    }
+
     /// Work on the account's own readings and devices.
     static func ownWork(_ kind: OpenWork, _ count: UInt64) -> Attention? {
         switch kind {

@@ -1,5 +1,6 @@
 import Catalogue
 package import Custody
+import Ledger
 package import Localization
 package import Markup
 import PortalKit
@@ -42,11 +43,14 @@ package struct Attention: Sendable {
     /// The entries about an account's own status, uploads, readings and certificates.
     package static func items(of account: FleetAccount) -> [Attention] {
         let totals = account.totals
-        var items = [status(account.status)] + account.sources.flatMap(source)
+        let roles = account.roles ?? []
+        var items = [status(account.status)] + account.sources.flatMap { source($0, roles) }
         let reported = account.sources.compactMap(\.jobWithRefusals)
         items.append(account.latestFile.flatMap { reported.contains($0.id) ? nil : file($0) })
         items += HoldingState.allCases.map { fault($0, totals.held($0)) }
-        items += OpenWork.allCases.map { kind in totals.work[kind].flatMap { ownWork(kind, $0) } }
+        items += OpenWork.allCases.filter { roles.contains(role(for: $0)) }.map { kind in
+            totals.work[kind].flatMap { ownWork(kind, $0) }
+        }
         return items.compactMap(\.self)
     }
 
@@ -67,7 +71,9 @@ package struct Attention: Sendable {
     }
 
     /// The partner's error may name hosts and logins, so only the operator's log has it.
-    private static func source(_ source: FleetAccount.SourceProblem) -> [Attention?] {
+    private static func source(_ source: FleetAccount.SourceProblem, _ roles: KeyRoles)
+        -> [Attention?]
+    {
         let name = PhraseValue.user(source.name)
         let failure = Attention(
             .plug, .bad, Phrase("Readings from {source} could not be fetched", ["source": name]),
@@ -80,7 +86,8 @@ package struct Attention: Sendable {
                 Phrase("No certificates are issued for them until they are corrected."),
                 Phrase("Fix rows"), to: .job($0))
         }
-        return [source.hasFailed ? failure : nil, refusals]
+        let mayOpen = !roles.isDisjoint(with: Job.Kind.reads.roles)
+        return [source.hasFailed ? failure : nil, mayOpen ? refusals : nil]
     }
 
     private static func file(_ file: FileSummary) -> Attention? {

@@ -37,7 +37,7 @@ struct PresentationPage: Sendable {
         let number: UInt64 = listing.number.rawValue
         return listing.offer == nil
             ? .linkButton("\(portal)/my/market?page=\(number)", tr("Request to buy"))
-            : .linkButton("\(portal)/my/market/\(number)", tr("Buy now"))
+            : .linkButton("\(portal)/my/market/\(number)", tr("View offer"))
     }
 
     func page(_ asked: PageRequest) async throws -> Page {

@@ -8,7 +8,8 @@ import Primitives
 /// An account's certificates by state, and by vintage.
 struct BalanceView {
     let totals: AccountTotals
-    let withClients: Bool
+    /// The account's own part, if the totals include clients.
+    let own: AccountTotals?
 
     private var states: [HoldingState] {
         HoldingState.allCases.filter { $0 == .available || totals.held($0) > 0 }
@@ -21,10 +22,18 @@ struct BalanceView {
         let sum = states.map(totals.held).reduce(0, +)
         return .card(
             tr("Balance"),
-            note: withClients ? tr("All vintages, with clients") : tr("All vintages"),
+            note: own != nil ? tr("All vintages, with clients") : tr("All vintages"),
             .meter(states.map { (totals.held($0), $0.tone) })
                 + .amounts(rows, total: (tr("Total"), "\(grouped: sum) kWh"))
-                + "<p>\(HTML.link(.certificates, tr("View certificates")))</p>\n")
+                + "<p>\(links.joined(by: " · "))</p>\n")
+    }
+
+    /// The page of certificates shows only one account's.
+    private var links: [HTML] {
+        guard let own else { return [.link(.certificates, tr("View certificates"))] }
+        let clients = HTML.link(.clients, tr("View by client"))
+        guard own.held(.available) > 0 else { return [clients] }
+        return [clients, .link(.certificates, tr("View your own certificates"))]
     }
 
     /// Empty without certificates.

@@ -120,9 +120,11 @@ struct OverviewPage: VisitorPage {
             own.totals = try await client.totals(TotalsQuery(own.id, year: totals.year))
         }
         let all = try await loader.withUploads([own] + clients, at: now)
+        let recovery: Attention = .pendingRecovery(
+            mayCancel: !visitor.isClient && visitor.roles.contains(.admin))
         return OverviewModel(
             now: now, account: all[0], totals: totals, clients: Array(all.dropFirst()),
-            reminders: account.recovery?.due == nil ? [] : [.pendingRecovery])
+            reminders: account.recovery?.due == nil ? [] : [recovery])
     }
 
     private func endedReservations(

@@ -18,7 +18,8 @@ struct OverviewView {
     private var totals: AccountTotals { model.totals }
 
     var page: PortalPage {
-        let balance = BalanceView(totals: totals, withClients: !model.clients.isEmpty)
+        let balance = BalanceView(
+            totals: totals, own: model.clients.isEmpty ? nil : model.account.totals)
         let hasChart = totals.devices.lastReadingDay != nil
         let main =
             hasChart ? GenerationChart(totals: totals, now: model.now).card : balance.byVintage
@@ -81,13 +82,9 @@ struct OverviewView {
 
     private var figures: [HTML] {
         guard model.duties.isEmpty else { return networkFigures + model.duties.compactMap(figure) }
-        let offered = totals.held(.offered)
         let available = energy(
             model.clients.isEmpty ? tr("Available") : tr("Available, with clients"),
-            totals.held(.available),
-            note: offered == 0
-                ? tr("To redeem or transfer")
-                : tr("{amount} kWh more for sale or in escrow", ["amount": offered]))
+            totals.held(.available), note: availability)
         let redeemed = energy(tr("Redeemed"), totals.held(.redeemed), note: tr("All years"))
         guard model.generates else {
             let number = HTML.stat(
@@ -96,6 +93,19 @@ struct OverviewView {
             return [available, redeemed, number]
         }
         return fleetFigures + [available, redeemed]
+    }
+
+    /// Clients' certificates can be moved only in their own accounts.
+    private var availability: HTML {
+        guard model.clients.isEmpty else {
+            return tr(
+                "{amount} kWh in your own account",
+                ["amount": model.account.totals.held(.available)])
+        }
+        let offered = totals.held(.offered)
+        return offered == 0
+            ? tr("To redeem or transfer")
+            : tr("{amount} kWh more for sale or in escrow", ["amount": offered])
     }
 
     private var fleetFigures: [HTML] {

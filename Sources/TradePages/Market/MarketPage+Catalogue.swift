@@ -33,10 +33,7 @@ extension MarketPage {
         let cards: HTML = search.cards { listing in
             let isOwn: Bool = listing.seller.id == visitor.account
             if listing.offer != nil {
-                return listing.terms(
-                    .linkButton(
-                        .offer(listing.number),
-                        isOwn ? tr("View offer") : tr("Buy now")))
+                return listing.terms(.linkButton(.offer(listing.number), tr("View offer")))
             }
             return isOwn || !isTrader || listing.options.isEmpty
                 ? listing.terms(.empty) : basket.form(for: listing, form)

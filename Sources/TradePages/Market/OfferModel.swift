@@ -16,6 +16,8 @@ struct OfferModel: Sendable {
     let wanted: UInt64?
     /// Nil if the account cannot buy from this offer.
     private(set) var purchase: (quote: V1.Quotation, balance: V1.Units)?
+    /// The total of the smallest purchase, if the account cannot pay even that.
+    private(set) var unaffordableMinimum: V1.Units?
 
     /// Nil if the offer has ended.
     ///
@@ -32,9 +34,12 @@ struct OfferModel: Sendable {
         hasExpired = offer.until < trading.now
         guard !isOwn, !hasExpired, !offer.isBlocked else { return }
         let units = min(offer.units, max(offer.least, units ?? offer.units))
-        purchase = (
-            try await client.get(.quote(offer: entry, units: units)),
-            try await client.get(.balance(of: trading.account)).amount
-        )
+        let quote = try await client.get(.quote(offer: entry, units: units))
+        let balance = try await client.get(.balance(of: trading.account)).amount
+        purchase = (quote, balance)
+        guard balance < quote.total else { return }
+        let least = min(offer.units, max(offer.least, 1))
+        let minimum = try await client.get(.quote(offer: entry, units: least)).total
+        if balance < minimum { unaffordableMinimum = minimum }
     }
 }

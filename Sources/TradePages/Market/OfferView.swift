@@ -65,6 +65,7 @@ struct OfferView {
 
     private var purchase: HTML {
         guard let (quote, balance) = model.purchase else { return .empty }
+        if let minimum = model.unaffordableMinimum { return shortage(balance, of: minimum) }
         let amount: HTML = "\(grouped: quote.units) \(offer.unitSymbol)"
         let field = HTML.FormField(
             "units", tr("Amount, {unit}", ["unit": offer.unitSymbol]),
@@ -86,16 +87,28 @@ struct OfferView {
             HTML.formNumber, .hidden("do", "buy"), .hidden("units", String(quote.units)),
             .hidden("total", quote.total.description),
         ]
-        let shortage = tr(
+        let tooMany = tr(
             "You have only {balance}. Buy fewer, or ask the initiative for EDM.",
             ["balance": HTML.edm(balance.micro)])
         let button: HTML =
             balance < quote.total
-            ? .notice(shortage, .waiting)
+            ? .notice(tooMany, .waiting)
             : .form(offer.path, tr("Buy {amount} now", ["amount": amount]), "\(fields)")
         return .card(
             tr("Buy"), note: tr("A purchase cannot be undone."),
             "<div class=\"stack\">\(notice)\(price)\(button)<p>\(back)</p></div>")
+    }
+
+    private func shortage(_ balance: V1.Units, of minimum: V1.Units) -> HTML {
+        let text = tr(
+            "You have only {balance}, and the smallest purchase costs {total}.",
+            ["balance": HTML.edm(balance.micro), "total": HTML.edm(minimum.micro)])
+        let advice = tr(
+            """
+            Offers are paid in EDM, this network’s unit of account. Ask the initiative for EDM, or \
+            <a>request certificates from a project</a> and pay its invoice.
+            """, link: .market)
+        return .card(tr("Buy"), .notice(text, .waiting) + .paragraph(advice))
     }
 
     private var sellersForms: HTML {
