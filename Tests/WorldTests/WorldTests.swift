@@ -76,29 +76,6 @@ struct WorldTests {
                 "an unfinished certificate is stranded at New Year",
             ])
     }
-
-    /// Once a fault is mended, its action gets a weight and joins a tour.
-    @Test("The world finds the faults that are not mended yet", .enabled(if: !isQuick))
-    func knownFaults() async throws {
-        let faults = try await InProcessDriver.drive { driver in
-            let stage = Stage(driver)
-            let stories = [
-                Story(seed: 6, actions: [.upload, .sendDeltaUnaware], isTour: true),
-                Story(
-                    seed: 16, isLive: true,
-                    actions: [.connectLogger, .passDays, .moveCounter], isTour: true),
-            ]
-            return try stories.map { try stage.play($0).findings.map(\.fault) }
-        }
-        #expect(
-            faults == [
-                [
-                    "an accepted import did not record its rows",
-                    "a reading has other energy than its owner stated",
-                ],
-                ["a source recorded other energy than its plant generated"],
-            ])
-    }
 }
 
 /// Plays stories, and collects their failures and the actions that were never accepted.

@@ -1,6 +1,6 @@
 package import Intake
 import Ledger
-import Primitives
+package import Primitives
 import Wire
 
 /// The expected result of importing a file, found by a dry run of the importer itself.
@@ -36,15 +36,19 @@ package struct ReadForecast {
     package private(set) var series: [ExternalID: Series] = [:]
     package private(set) var corrections: [(id: ExternalID, change: ReadCorrection)] = []
 
-    /// - Parameter refuse: receives each row that the import would refuse.
+    /// - Parameters:
+    ///   - carries: the path of the carry file that the import would use for an account.
+    ///   - refuse: receives each row that the import would refuse.
     package init(
-        _ file: ReadFile, _ recorded: RecordedReads, replaces: Bool, refuse: (RefusedRow) -> Void
+        _ file: ReadFile, _ recorded: RecordedReads, replaces: Bool,
+        carries: @escaping @Sendable (AccountID) -> String, refuse: (RefusedRow) -> Void
     ) async throws {
         (self.file, self.recorded) = (file, recorded)
         var importer = try await ReadImport(
             Signer(client: recorded.client, account: recorded.owner, keys: [], path: ""),
             recorded: recorded,
             plan: ReadImport.Plan(isDryRun: true, replaces: replaces), carries: nil)
+        importer.sentPath = carries
         var rows = try ReadRows(file, batchSize: Self.rowLimit)
         let items = try rows.nextBatch() ?? []
         var isComplete = items.count < Self.rowLimit
@@ -94,14 +98,18 @@ package struct ReadForecast {
     ) async throws {
         var outcomes: [Intake.ReadRecord.Place: Outcome] = [:]
         var refusals: [Intake.ReadRecord.Place: RefusedRow] = [:]
+        // The importer turns some counters into the energy of their steps.
+        var submitted: [Intake.ReadRecord.Place: Intake.ReadRecord] = [:]
         for event in events {
             switch event {
             case .reading(let read, let status, _) where outcomes[read.record.place] == nil:
                 outcomes[read.record.place] = status == .acceptable ? .accepted : .heldForAttestors
+                submitted[read.record.place] = read.record
             case .known(let record, _): outcomes[record.place] = .known
             case .refused(let row, let record?):
                 outcomes[record.place] = row.code == .aboveExpected ? .heldForReview : .refused
                 refusals[record.place] = row
+                submitted[record.place] = record
             case .replaceable(let change, let records):
                 for record in records { outcomes[record.place] = .corrected }
                 if let id = records.first?.externalID { corrections.append((id, change)) }
@@ -122,7 +130,7 @@ package struct ReadForecast {
             }
             guard let device = try await recorded.device(record.externalID) else { continue }
             series[record.externalID, default: Series(device: device, rows: [])].rows.append(
-                (record, outcome))
+                (submitted[record.place] ?? record, outcome))
         }
     }
 }

@@ -17,7 +17,7 @@ package struct DevicePreview {
         _ id: ExternalID, _ series: SeriesSurvey, in file: ReadFile, device: ResolvedDevice?
     ) {
         (self.id, self.series, self.device) = (id, series, device)
-        (kind, isUTC, double) = (file.kind, file.isUTC, file.doubles[id])
+        (kind, isUTC, double) = (file.kind(of: id), file.isUTC, file.doubles[id])
     }
 
     package var wattHours: UInt64 { series.energy(kind).rawValue }
@@ -28,6 +28,8 @@ package struct DevicePreview {
         guard let watts = device?.capacityWatts, watts > 0 else { return nil }
         return bestDayWattHours.multipliedReportingOverflow(by: 10).partialValue / watts
     }
+
+    package var isTooHigh: Bool { fullPowerTenths ?? 0 > 120 }
 
     /// The likeliest mistake in these rows.
     package var doubt: ImportProblem? {
@@ -41,7 +43,7 @@ package struct DevicePreview {
             )
         }
         guard let tenths = fullPowerTenths, bestDayWattHours > 0 else { return nil }
-        if tenths > 120 {
+        if isTooHigh {
             let energy = PhraseValue.number(bestDayWattHours.thousandth)
             return ImportProblem(
                 kind == .energy

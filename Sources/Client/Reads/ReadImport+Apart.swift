@@ -45,8 +45,7 @@ extension ReadImport {
                     take(&report, (whole.reads, receipt))
                 case .failure(let refused as ItemRefused) where refused.index < whole.reads.count:
                     let record = whole.reads[refused.index].record
-                    report.refuse(record, ImportProblem(refused.reason))
-                    let others = records.filter { $0.place != record.place }
+                    let others = refuse(record, among: records, because: refused.reason)
                     let again = refusals < Signer.resends ? [others] : ReadImport.byDevice(others)
                     open += again.filter { !$0.isEmpty }.map { ($0, refusals + 1) }
                     refusedBytes.append(bytes[place])
@@ -56,5 +55,29 @@ extension ReadImport {
             try carryFile?.save(carries, refused: refusedBytes.compactMap(\.self))
             if let failure { throw failure }
         }
+    }
+
+    /// - Returns: the rows that are worth sending again.
+    private mutating func refuse(
+        _ record: Intake.ReadRecord, among records: [Intake.ReadRecord],
+        because reason: FailureReason
+    ) -> [Intake.ReadRecord] {
+        let blocksLater = record.kind == .aggregate && ReadImport.deadEnds.contains(reason.code)
+        var others: [Intake.ReadRecord] = []
+        for other in records {
+            let isLater =
+                other.externalID == record.externalID && other.kind == .aggregate
+                && other.end > record.end
+            guard other.place == record.place || blocksLater && isLater else {
+                others.append(other)
+                continue
+            }
+            refuse(
+                other,
+                RefusedRow(
+                    line: other.line, device: other.externalID.text, problem: ImportProblem(reason))
+            )
+        }
+        return others
     }
 }

@@ -123,9 +123,14 @@ extension ReadImport {
             size + ReadImport.spareBytes <= LedgerLimits.transactionBytes
         else { return .refused(ImportProblem(), isTooLarge: true) }
         do {
-            return .rows(
-                try await signer.client.refusedRows(
-                    rows, account: signer.account, replacing: replaced))
+            let refusals = try await signer.client.refusedRows(
+                rows, account: signer.account, replacing: replaced)
+            let held = refusals.filter { $0.refusalCode == .aboveExpected }
+            guard !held.isEmpty else { return .rows(refusals) }
+            // Rows that are held count towards the ceilings of the others.
+            let wrong = try await signer.client.refusedRows(
+                rows, account: signer.account, replacing: replaced, isDeferred: true)
+            return .rows(held + wrong)
         } catch ClientFailure.refused(let reason) {
             // A node of 0.6.0 does not know the member, and cannot check the rows beforehand.
             if reason.status == 400, try await !hasRules7() { return .rows([]) }
@@ -225,6 +230,7 @@ extension ReadImport {
                 try carryFile?.expect([($0, carries)])
             }
             try carryFile?.save(carries)
+            try await remember(corrected: part)
             return (reads, receipt)
         } catch ClientFailure.refused(let reason) {
             refuse(part, because: ImportProblem(reason))

@@ -56,6 +56,29 @@ extension ReadImport {
         if let failure { throw failure }
     }
 
+    /// A dry run leaves out the rows that need a review, but once held they count towards the
+    /// ceilings. So they are tried again in the order in which they would be recorded.
+    mutating func previewExceptional() async throws {
+        let reads = whole(exceptional).reads
+        exceptional = []
+        guard !reads.isEmpty else { return }
+        let devices = Set(reads.map(\.record.externalID))
+        let earlier = whole(permitted.filter { devices.contains($0.externalID) }).reads
+        let all = try rows(earlier + reads)
+        let (client, account) = (signer.client, signer.account)
+        let ordinary = try await client.refusedRows(all, account: account)
+        let deferred = try await client.refusedRows(all, account: account, isDeferred: true)
+        let refusals = Dictionary(ordinary.map { ($0.row, $0) }) { $1 }
+        let final = Dictionary(deferred.map { ($0.row, $0) }) { $1 }
+        for (index, read) in zip(earlier.count..., reads) {
+            if let refusal = refusals[index] {
+                refuse(read.record, RefusedRow(read.record, final[index] ?? refusal))
+            } else {
+                report.permit([read])
+            }
+        }
+    }
+
     /// “Already recorded” alone would let one believe that such rows are certificates.
     mutating func countKnownThatWait() async throws {
         guard !report.knownOfBatch.isEmpty else { return }

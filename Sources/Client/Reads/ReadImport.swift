@@ -50,6 +50,8 @@ package struct ReadImport: Sendable {
     let plan: Plan
     let carryPath: (@Sendable (AccountID) -> String)?
     var carryFile: CarryFile?
+    /// The carry path that names an account's ``SentReadings``, even if that file is not opened.
+    var sentPath: (@Sendable (AccountID) -> String)?
     var recorded: RecordedReads
     /// Shows what a replacement withdraws, and throws if the user does not want that.
     package var confirm: (@Sendable (String) throws -> Void)?
@@ -72,6 +74,14 @@ package struct ReadImport: Sendable {
     var rules: UInt64?
     /// Devices of which this batch repeats a recorded counter.
     var withKnownCounter: Set<ExternalID> = []
+    /// Rows whose start is not the sender's own statement.
+    var inferred: Set<Intake.ReadRecord.Place> = []
+    /// Those of them that overlap other readings, and are not reported yet.
+    var overlapped: [Intake.ReadRecord] = []
+    /// Counters that the ledger cannot count from its last one.
+    var blocked: [(record: Intake.ReadRecord, refusal: RefusedRow)] = []
+    /// The rows that a dry run has accepted, which use up a part of their months' ceilings.
+    var permitted: [Intake.ReadRecord] = []
     /// Rows of this batch that have tried to replace a reading of 0 Wh.
     private var replaced: Set<Intake.ReadRecord.Place> = []
 
@@ -87,6 +97,7 @@ package struct ReadImport: Sendable {
         self.plan = plan
         self.recorded = recorded
         carryPath = carries
+        sentPath = carries
         report = ReadReport(isQuiet: plan.isQuiet)
         // Check the account first, or every row would report an unknown device.
         guard try await account != nil else {
@@ -132,10 +143,13 @@ package struct ReadImport: Sendable {
     {
         try await act(for: owner)
         let earlier = report.entriesUnderReview.count
-        let (distinct, repeated) = ReadImport.apart(records)
+        let ends = deltaEnds(in: records)
+        let (distinct, repeated) = ReadImport.apart(try await withStarts(records, ends))
         try await submitAll(try await withoutCorrections(distinct, isLast: isLast))
         // Recorded by now, unless they were refused.
         try await submitAll(repeated)
+        try await settle(ends)
+        inferred = []
         try await countKnownThatWait()
         entriesUnderReview[owner, default: []].formUnion(
             report.entriesUnderReview.dropFirst(earlier))
@@ -143,10 +157,17 @@ package struct ReadImport: Sendable {
 
     /// Includes the rows that need a review or attestation.
     mutating func submitAll(_ records: [Intake.ReadRecord]) async throws {
-        try await submit(try await withoutKnownCounters(records))
-        try await submitExceptional()
-        try await submitEvidence()
+        permitted = []
+        try await submitWithChecks(try await withoutKnownCounters(records))
+        try await submitBlockedCounters(among: records)
         try await noteUncountedEnergy(in: records)
+    }
+
+    mutating func submitWithChecks(_ records: [Intake.ReadRecord]) async throws {
+        try await submit(records)
+        if plan.isDryRun { try await previewExceptional() } else { try await submitExceptional() }
+        try await submitEvidence()
+        try await reportOverlaps()
     }
 
     mutating func submit(_ records: [Intake.ReadRecord]) async throws {
@@ -158,7 +179,10 @@ package struct ReadImport: Sendable {
             records = try await withoutMisplacedStarts(try await withoutRefused(records))
             if records.isEmpty { return }
             let (whole, carries) = whole(records)
-            if plan.isDryRun { return report.permit(whole) }
+            if plan.isDryRun {
+                permitted += records
+                return report.permit(whole)
+            }
             var action = ProtoSubmitReads()
             action.deferMint = plan.isDeferred
             do {
@@ -208,19 +232,17 @@ package struct ReadImport: Sendable {
 
     // MARK: Rows that can be accepted
 
-    /// Counters that are recorded must not begin to count anew behind a change of the meter.
-    private mutating func withoutKnownCounters(
-        _ records: [Intake.ReadRecord]
-    ) async throws -> [Intake.ReadRecord] {
-        let counters = records.filter { $0.kind == .aggregate }
-        guard !counters.isEmpty else { return records }
-        let matches = try await recorded.find(counters).filter(\.value.isSame)
-        for record in counters {
-            guard let match = matches[record.place] else { continue }
-            report.recognise(record, match)
-            withKnownCounter.insert(record.externalID)
+    /// Reports a refused row, unless its period was inferred and needs a closer look.
+    mutating func refuse(_ record: Intake.ReadRecord, _ row: RefusedRow) {
+        if row.recordedWattHours != nil {
+            report.refuse(record, row)
+        } else if record.kind == .aggregate, ReadImport.deadEnds.contains(row.code) {
+            blocked.append((record, row))
+        } else if inferred.contains(record.place), row.code == .windowsOverlap {
+            overlapped.append(record)
+        } else {
+            report.refuse(record, row)
         }
-        return records.filter { $0.kind != .aggregate || matches[$0.place] == nil }
     }
 
     /// The records that the ledger would accept now; the others are reported.
@@ -231,8 +253,7 @@ package struct ReadImport: Sendable {
         while !records.isEmpty {
             let (whole, _) = whole(records)
             let refusals = try await signer.client.refusedRows(
-                try rows(whole), account: signer.account
-            ).filter { !plan.isDeferred || $0.refusalCode != .aboveExpected }
+                try rows(whole), account: signer.account, isDeferred: plan.isDeferred)
             if refusals.isEmpty { break }
             let refused = try refusals.map { (record: try $0.item(in: whole).record, refusal: $0) }
             let repeated = refused.compactMap { record, refusal in
@@ -262,14 +283,14 @@ package struct ReadImport: Sendable {
                     takeAttested(record, match)
                 } else if let match, match.isSame {
                     report.recognise(record, match)
-                } else if refusal.refusalCode == .aboveExpected, !plan.isDryRun {
+                } else if refusal.refusalCode == .aboveExpected {
                     exceptional.append(record)
                 } else if refusal.refusalCode == .startMissing, watched.contains(record.externalID)
                 {
                     // It goes on from a row that only evidence can bring.
                     evidence.append(record)
                 } else {
-                    report.refuse(
+                    refuse(
                         record,
                         RefusedRow(record, refusal, insteadOf: match, at: windows[record.place]))
                 }

@@ -11,6 +11,8 @@ struct ReadReport {
     private var rows: [(line: Int, event: ReadEvent)] = []
     /// The known rows of the last batch, by the entry that has them.
     private(set) var knownOfBatch: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
+    /// The refused rows of the batch; 0 for a refusal that is not the ledger's.
+    private(set) var refusalNumbers: [Intake.ReadRecord.Place: Int] = [:]
     /// Entries of this import that are pending a review.
     private var heldEntries: Set<LogIndex> = []
     /// Entries of this import that are pending attestation.
@@ -94,6 +96,7 @@ struct ReadReport {
 
     mutating func refuse(_ record: Intake.ReadRecord?, _ row: RefusedRow) {
         totals.refusals[row.number ?? 0, default: 0] += 1
+        if let record { refusalNumbers[record.place] = row.number ?? 0 }
         if row.problem.remedy == .replace { totals.hasReplaceable = true }
         rows.append((row.line, .refused(row, record)))
     }
@@ -109,6 +112,7 @@ struct ReadReport {
     /// Hands over the results since the last call. The rows come last, in the file's order.
     mutating func take() -> (events: [ReadEvent], totals: ReadTotals) {
         defer { (events, rows, totals, entriesUnderReview) = ([], [], ReadTotals(), []) }
+        refusalNumbers = [:]
         let order = rows.indices.sorted { rows[$0].line < rows[$1].line }
         return (events + order.map { rows[$0].event }, totals)
     }

@@ -94,11 +94,13 @@ struct NodeBackup {
         }
     }
 
-    /// The node replaces these files whole, or deletes them.
+    /// The node replaces these files whole, or deletes them. ``SentReadings`` are left out: with an
+    /// old copy, senders would seem to have missed all readings since then.
     private mutating func copyLooseFiles() throws {
         let portal = names(in: "portal").filter { name in
             !NodeBackup.skippedPrefixes.contains(where: name.hasPrefix) && !name.hasSuffix(".lock")
                 && !name.hasSuffix(".new") && name != "connectors"
+                && !name.contains(SentReadings.marker)
         }
         let paths =
             ["base.snapshot", "webhooks.json"] + portal.map { "portal/\($0)" }

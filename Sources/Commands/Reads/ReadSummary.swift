@@ -14,7 +14,9 @@ struct ReadSummary {
     var rows: Int { reads.series.rows }
 
     private var energy: UInt64 {
-        reads.series.values.reduce(0) { $0 &+ $1.energy(reads.kind).rawValue }
+        zip(reads.series.keys, reads.series.values).reduce(0) {
+            $0 &+ $1.1.energy(reads.kind(of: $1.0)).rawValue
+        }
     }
 
     var sentence: String {
@@ -25,7 +27,7 @@ struct ReadSummary {
         ]
         if let period { parts.append(period) }
         let amount = "\(energy.thousandth) kWh"
-        switch reads.kind {
+        switch reads.commonKind {
         case .energy:
             parts.append(amount + (reads.isDerived ? " derived from payments" : " in \(columns)"))
             if let length = reads.windowLength { parts.append("each row \(length)") }

@@ -12,6 +12,8 @@ struct PlatformReading: Sendable {
         case recorded(heldIn: LogIndex?, ReadEvent.Status)
         case known(heldIn: LogIndex?)
         case refused(ImportProblem)
+
+        var isRefused: Bool { if case .refused = self { true } else { false } }
     }
 
     let device: NamedDevice
@@ -20,6 +22,16 @@ struct PlatformReading: Sendable {
     let start: Timestamp?
     let end: Timestamp
     let energy: NanoWattHours
+
+    var delta: SentReadings.Delta { SentReadings.Delta(device: device.id, end: end) }
+}
+
+extension PlatformFields {
+    /// The end of a delta, even if its value cannot be read.
+    func delta(of device: NamedDevice, endingAt name: String) -> SentReadings.Delta? {
+        guard (try? kind()) == .delta, let end = try? time(name) else { return nil }
+        return SentReadings.Delta(device: device.id, end: end)
+    }
 }
 
 extension PlatformReading {

@@ -3,6 +3,7 @@ import Client
 import Custody
 import Intake
 import Ledger
+import Localization
 import Primitives
 import Recording
 import Wire
@@ -10,14 +11,10 @@ import Wire
 /// Records one account's readings, for requests, uploads and the import alike.
 struct PlatformRecorder {
     static let batchSize: Int = LedgerLimits.readsPerTransaction
-    /// Refusals of a window that every longer one would get too. The next delta starts after it.
-    private static let deadEnds: Set<RefusalCode?> = [
-        .windowStraddlesChange, .windowStraddlesHandover, .windowOutsideAssignment, .windowTooLong,
-        .historyTooOld,
-    ]
 
     private let context: PortalContext
     private let channel: ProtoChannel
+    private let sent: SentReadings
     private var session: ReadSession
     /// False if the key is a user's file, which the portal must not store.
     var issuesWhenReleased: Bool = true
@@ -30,23 +27,30 @@ struct PlatformRecorder {
     {
         self.context = context
         self.channel = channel
+        sent = SentReadings(carryPath: signer.carryPath, network: try await signer.client.network())
         session = try await ReadSession(signer, carries: path)
     }
 
     func close() throws { try session.close() }
+
+    /// Keeps the periods of deltas free whose values could not be read.
+    func passOver(_ deltas: [SentReadings.Delta], by signer: Signer) throws {
+        _ = try sent.announce(deltas, from: signer.platformSender, at: context.clock.now)
+    }
 
     /// - Returns: the outcome of each reading, of at most ``batchSize``.
     mutating func record(_ readings: [PlatformReading], by signer: Signer) async throws
         -> [PlatformReading.Outcome]
     {
         var outcomes: [PlatformReading.Outcome?] = readings.map { _ in nil }
-        let records: [Intake.ReadRecord] = try await records(of: readings, &outcomes)
+        let records: [Intake.ReadRecord] = try await records(of: readings, by: signer, &outcomes)
         let hashes: [ExternalID: Digest] = records.reduce(into: [:]) {
             $0[$1.externalID] = readings[$1.line].device.hash
         }
+        let inferred: [Intake.ReadRecord] = records.filter { $0.kind == .delta }
         let (events, held): ([ReadEvent], Set<LogIndex>) = try await session.submit(
-            records, hashes: hashes, by: signer, channel: channel)
-        var skipped: [DeviceID: Timestamp] = [:]
+            records, inferred: Set(inferred.map(\.place)), hashes: hashes, by: signer,
+            channel: channel)
         for event in events {
             switch event {
             case .reading(let read, let status, let entry):
@@ -55,16 +59,14 @@ struct PlatformRecorder {
             case .known(let record, let entry):
                 outcomes[record.line] = .known(
                     heldIn: entry.flatMap { held.contains($0) ? $0 : nil })
-            case .refused(let row, _):
-                outcomes[row.line] = .refused(row.problem)
-                let reading: PlatformReading = readings[row.line]
-                if reading.kind == .delta, Self.deadEnds.contains(row.code) {
-                    skipped.merge([reading.device.id: reading.end], uniquingKeysWith: max)
-                }
+            case .refused(let row, _): outcomes[row.line] = .refused(row.problem)
             default: break
             }
         }
-        try await context.store.advance(deltaStarts: skipped)
+        let taken: [SentReadings.Delta] = zip(readings, outcomes).compactMap { reading, outcome in
+            reading.kind == .delta && outcome?.isRefused == false ? reading.delta : nil
+        }
+        try sent.settle(taken, from: signer.platformSender)
         if issuesWhenReleased, !held.isEmpty {
             try await context.issueOnRelease(
                 held.sorted(), of: signer.account,
@@ -78,32 +80,30 @@ struct PlatformRecorder {
 
     /// Explicit windows and counters, whose lines are the readings' indices.
     private func records(
-        of readings: [PlatformReading], _ outcomes: inout [PlatformReading.Outcome?]
+        of readings: [PlatformReading], by signer: Signer,
+        _ outcomes: inout [PlatformReading.Outcome?]
     )
         async throws -> [Intake.ReadRecord]
     {
-        var (chains, stopped) = try await chains(for: readings.filter { $0.kind == .delta })
+        let starts: [Int: DeltaChain.Start] = try await starts(of: readings, by: signer)
+        let foreign: Set<Int> = try await afterOtherSenders(readings, starts, signer)
         var records: [Intake.ReadRecord] = []
         var firsts: [DeviceID: Timestamp] = [:]
-        let now: Timestamp = context.clock.now
-        for (index, reading) in readings.enumerated().sorted(by: { $0.1.end < $1.1.end }) {
-            let id: DeviceID = reading.device.id
-            var found: DeltaChain.Start? =
-                reading.kind == .delta
-                ? chains[id]?.start(ofDeltaEnding: reading.end, now: now)
-                : reading.start.map { .at($0) }
-            if found == .first, let code = stopped[id] { found = .refused(code) }
-            chains[id]?.add(end: reading.end)
-            var start: Timestamp?
-            switch found {
+        for (index, reading) in readings.enumerated() {
+            var start: Timestamp? = reading.start
+            switch starts[index] {
             case .refused(let code): outcomes[index] = .refused(ImportProblem(FailureReason(code)))
             case .first:
                 outcomes[index] = .recorded(heldIn: nil, .accepted)
-                firsts[id] = reading.end
-            case .at(let time): start = time
+                firsts[reading.device.id] = reading.end
+            case .afterReading(let time) where foreign.contains(index):
+                outcomes[index] = .refused(Self.unknownStart(after: time))
+            case .at(let time), .afterReading(let time): start = time
             case nil: break
             }
-            guard outcomes[index] == nil, let label = ExternalID("\(id)") else { continue }
+            guard outcomes[index] == nil, let label = ExternalID("\(reading.device.id)") else {
+                continue
+            }
             records.append(
                 Intake.ReadRecord(
                     line: index, externalID: label, start: start, end: reading.end,
@@ -111,6 +111,69 @@ struct PlatformRecorder {
         }
         try await context.store.advance(deltaStarts: firsts)
         return records
+    }
+
+    private static func unknownStart(after time: Timestamp) -> ImportProblem {
+        var problem: ImportProblem = ImportProblem(
+            Phrase(
+                """
+                This delta follows no earlier one, and another sender has recorded readings until \
+                {time}. Send the energy since then with a start and an end.
+                """,
+                ["time": time]), Phrase("The next reading counts from this one."))
+        problem.number = Int(RefusalCode.startMissing.rawValue)
+        return problem
+    }
+
+    /// The starts of the deltas, by their indices.
+    private func starts(of readings: [PlatformReading], by signer: Signer) async throws -> [Int:
+        DeltaChain.Start]
+    {
+        let deltas: [PlatformReading] = readings.filter { $0.kind == .delta }
+        var (chains, stopped) = try await chains(for: deltas)
+        let now: Timestamp = context.clock.now
+        // A time before the device existed is a mistake, which no later delta counts from.
+        let possible: [PlatformReading] = deltas.filter {
+            $0.end >= chains[$0.device.id]?.commissioned ?? $0.end
+        }
+        let positions: [SentReadings.Delta: SentReadings.Position] = try sent.announce(
+            possible.map(\.delta), from: signer.platformSender, at: now)
+        var starts: [Int: DeltaChain.Start] = [:]
+        for (index, reading) in readings.enumerated().sorted(by: { $0.1.end < $1.1.end }) {
+            let id: DeviceID = reading.device.id
+            if reading.kind == .delta {
+                starts[index] = chains[id]?.start(
+                    ofDeltaEnding: reading.end, positions[reading.delta], now: now)
+            }
+            if starts[index] == .first, let code = stopped[id] { starts[index] = .refused(code) }
+            chains[id]?.add(end: reading.end)
+        }
+        return starts
+    }
+
+    /// The indices of the deltas whose start would be the end of a reading that another key sent.
+    private func afterOtherSenders(
+        _ readings: [PlatformReading], _ starts: [Int: DeltaChain.Start], _ signer: Signer
+    ) async throws -> Set<Int> {
+        var doubted: [(index: Int, time: DevicePeriod)] = []
+        for case (let index, .afterReading(let time)) in starts {
+            doubted.append((index, DevicePeriod(readings[index].device.id, from: time, to: time)))
+        }
+        let client: NodeClient = context.client
+        var isOwn: [LogIndex: Bool] = [:]
+        var foreign: Set<Int> = []
+        for (one, reads) in zip(doubted, try await client.resolve(doubted.map(\.time)) ?? []) {
+            guard let entry = reads.first(where: { $0.row.end == one.time.start })?.entry else {
+                continue
+            }
+            if isOwn[entry] == nil {
+                isOwn[entry] = try await client.find(.entry(entry))?.signers.contains {
+                    $0.publicKey == signer.keys[0].publicKey
+                }
+            }
+            if isOwn[entry] != true { foreign.insert(one.index) }
+        }
+        return foreign
     }
 
     /// - Returns: also the reasons why devices without readings cannot begin a chain.
@@ -157,4 +220,8 @@ struct PlatformRecorder {
         }
         return (chains, stopped)
     }
+}
+
+extension Signer {
+    var platformSender: SentReadings.Sender { .init(.platform, key: keys.first?.publicKey) }
 }

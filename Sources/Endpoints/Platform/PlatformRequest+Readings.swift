@@ -61,7 +61,28 @@ extension PlatformRequest {
         let boundary: Timestamp? = try await chain.read { pages in
             try pages.lastRevision(of: device.id).map { Timestamp($0.value.countsFrom) }
         }
-        return try items.enumerated().map { index, item in
+        do {
+            return try readings(in: items, shared, of: device, boundary)
+        } catch {
+            // The request records nothing, and the sender's next delta must not take its time.
+            let deltas: [SentReadings.Delta] = items.compactMap {
+                $0.adding(shared).fields.delta(of: device, endingAt: "endtimestamp")
+            }
+            _ = try sentReadings(of: device.owner).announce(
+                deltas, from: .init(.platform, key: caller.key.publicKey), at: client.clock.now)
+            throw error
+        }
+    }
+
+    private func sentReadings(of owner: AccountID) -> SentReadings {
+        SentReadings(carryPath: service.context.signer(owner).carryPath, network: chain.network)
+    }
+
+    private func readings(
+        in items: [PlatformJSON], _ shared: [String: PlatformJSON], of device: NamedDevice,
+        _ boundary: Timestamp?
+    ) throws -> [PlatformReading] {
+        try items.enumerated().map { index, item in
             do {
                 return try PlatformReading(
                     item.adding(shared).fields, times: ("starttimestamp", "endtimestamp"),
@@ -105,7 +126,7 @@ extension PlatformRequest {
         }
     }
 
-    /// Scripts continue from this time, so it includes a first delta, with no energy.
+    /// Scripts continue from this time, so it includes a first or refused delta, with no energy.
     func latestReading() async throws -> PlatformJSON {
         let device: PlatformDevice = try await load(device().id)
         let id: DeviceID = device.record.id
@@ -118,6 +139,8 @@ extension PlatformRequest {
         let ends: [UInt64?] = [
             latest?.end.rawValue, counter, device.record.value.countsFrom,
             try await store.deltaStarts(of: [id])[id]?.rawValue,
+            try sentReadings(of: AccountID(device.record.value.owner))
+                .latestDelta(of: id, by: .platform)?.rawValue,
         ]
         let end: Timestamp = Timestamp(ends.compactMap(\.self).max() ?? 0)
         guard end.rawValue > 0 else { throw PlatformError(.badRequest, "Read not found") }

@@ -43,7 +43,7 @@ struct PlatformUpload {
                     "unit", "value", "endDate|endtimestamp",
                 ], optional: ["startDate|starttimestamp", "timezone"], usualDates: .monthFirst)
             recorder = try await PlatformRecorder(
-                context, signer, carries: signer.path + ".carry", channel: job.channel)
+                context, signer, carries: signer.carryPath, channel: job.channel)
         }
         while let batch = try file.nextBatch() {
             for case .failure(let problem) in batch { refused.add(RefusedRow(problem)) }
@@ -116,6 +116,7 @@ struct PlatformUpload {
         let records: [DeviceID: V1.Device] = try await signer.client.devices(
             Array(Set(devices.values.map(\.id))))
         var readable: [(row: PlatformFields, reading: PlatformReading)] = []
+        var unreadable: [SentReadings.Delta?] = []
         for row in rows {
             guard let device = devices[row["externalId"] ?? ""], device.owner == job.account else {
                 refused.add(
@@ -130,8 +131,11 @@ struct PlatformUpload {
                     boundary: records[device.id]?.countsFrom)
             }) {
                 readable.append((row, reading))
+            } else {
+                unreadable.append(row.delta(of: device, endingAt: "endDate"))
             }
         }
+        try recorder.passOver(unreadable.compactMap(\.self), by: signer)
         var recorder: PlatformRecorder = recorder
         let outcomes: [PlatformReading.Outcome] = try await recorder.record(
             readable.map(\.reading), by: signer)

@@ -64,7 +64,7 @@ extension PlatformImport {
         }) {
             let signer: Signer = signer(for: owner)
             var recorder: PlatformRecorder = try await PlatformRecorder(
-                authenticator.context, signer, carries: signer.path + ".carry", channel: .csv)
+                authenticator.context, signer, carries: signer.carryPath, channel: .csv)
             recorder.issuesWhenReleased = false
             for batch in own.batched(upTo: PlatformRecorder.batchSize) {
                 let outcomes: [PlatformReading.Outcome]

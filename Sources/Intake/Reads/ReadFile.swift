@@ -32,6 +32,9 @@ package struct ReadFile: Sendable {
     /// Consumption only: the question to ask if its rows overlap, because they mix several series.
     private(set) var repeatedSeries: ReadQuestion?
 
+    /// The devices that have rows of the type `aggregate`.
+    private var statedCounters: Set<ExternalID> = []
+
     /// - Throws: ``IntakeError``; ``IntakeError/question(_:)`` if the file is ambiguous.
     package init(_ table: TableFile, _ options: ReadOptions = ReadOptions()) throws(IntakeError) {
         try options.check()
@@ -91,6 +94,16 @@ package struct ReadFile: Sendable {
 
     /// Whether ``ReadRows`` gives all rows of one device before those of the next.
     package var isByDevice: Bool { series.areContiguous && (series.count < 2 || !isSorted) }
+
+    /// The meaning of one device's values. It differs from ``kind`` if rows state their own types.
+    package func kind(of device: ExternalID) -> ValueKind {
+        kind == .energy && statedCounters.contains(device) ? .counter : kind
+    }
+
+    /// The meaning that the values of all devices have; ``kind`` if they differ.
+    package var commonKind: ValueKind {
+        statedCounters.count == series.count ? statedCounters.first.map(kind(of:)) ?? kind : kind
+    }
 
     /// The rows that have a value or a problem.
     package var rowCount: Int { series.rows + problemRows }
@@ -216,6 +229,7 @@ package struct ReadFile: Sendable {
         var series = FileSeries()
         var (blank, skipped, problems) = (0, 0, 0)
         var meters: Set<String> = []
+        var counters: Set<ExternalID> = []
         var firstProblem: RowProblem?
         let isChecked = options.deviceExternalID != nil && !columns.isOwn
         let reader = reader
@@ -234,6 +248,7 @@ package struct ReadFile: Sendable {
                         }
                         if !columns.isOwn { repeats.add(value, record) }
                         if let time = value.start ?? value.end {
+                            if value.kind == .aggregate { counters.insert(value.device) }
                             series.add(
                                 value.device, time, value.energy,
                                 until: value.start == nil ? nil : value.end)
@@ -247,6 +262,7 @@ package struct ReadFile: Sendable {
             return true
         }
         series.finish()
+        statedCounters = counters
         self.firstProblem = firstProblem
         (self.series, blankRows, skippedRows, problemRows) = (series, blank, skipped, problems)
         guard meters.count < 2 else {

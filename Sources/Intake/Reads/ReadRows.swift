@@ -21,6 +21,8 @@ package struct ReadRows {
     private var latest: [ExternalID: Timestamp] = [:]
     /// The last value of counters that start again each day.
     private var counters: [ExternalID: (time: Timestamp, value: NanoWattHours)] = [:]
+    /// The end of each device's last delta, if that had no usable value.
+    private var passedOver: [ExternalID: Timestamp] = [:]
     /// The finest written digit so far, as a power of ten of 10⁻⁹ Wh; at most 1 kWh.
     private var lastDigit = 12
     /// Consumption only: the zone of each site's times without an offset. An assumed one prevails.
@@ -81,8 +83,9 @@ package struct ReadRows {
         case .success(let record):
             guard record.line > file.columns.headerLine, !record.isEmpty else { return }
             do throws(RowProblem) {
-                for case (let slot, .value(let value)) in try file.reader.read(record).enumerated()
-                {
+                let outcomes = try file.reader.read(record)
+                if case .blank? = outcomes.first { passOver(record) }
+                for case (let slot, .value(let value)) in outcomes.enumerated() {
                     lastDigit = min(lastDigit, value.lastDigit)
                     if file.columns.isConsumption { noteZone(of: value) }
                     guard var read = try read(value, record) else { continue }
@@ -91,9 +94,16 @@ package struct ReadRows {
                     if value.zone != .utc { latest[value.device] = read.start ?? read.end }
                 }
             } catch {
+                passOver(record)
                 waiting.append(.failure(error))
             }
         }
+    }
+
+    /// The next delta starts at this row's end, or it would take the row's time too.
+    private mutating func passOver(_ record: TableRecord) {
+        guard let (device, time, zone) = file.reader.deltaEnd(of: record) else { return }
+        passedOver[device] = try? time.moment(in: zone, after: latest[device])
     }
 
     private mutating func noteZone(of value: RowReader.Value) {
@@ -187,7 +197,7 @@ package struct ReadRows {
     }
 
     /// A window between two times. A delta may lack its start; a counter needs one time.
-    private func windowed(
+    private mutating func windowed(
         _ value: RowReader.Value, _ record: TableRecord
     ) throws(RowProblem) -> ReadRecord? {
         let columns = file.columns
@@ -199,9 +209,10 @@ package struct ReadRows {
                 line: record.line, externalID: value.device, start: nil, end: end,
                 nanoWattHours: value.energy, kind: .aggregate)
         }
+        let skipped = passedOver.isEmpty ? nil : passedOver.removeValue(forKey: value.device)
         guard value.kind != .delta || value.start != nil else {
             let end = try moment(value.end, columns.end, value, record)
-            return record.read(value, nil, end, value.energy)
+            return record.read(value, skipped.flatMap { $0 < end ? $0 : nil }, end, value.energy)
         }
         let start = try moment(value.start, columns.start, value, record)
         let end = try moment(value.end, columns.end, value, record, after: start)

@@ -99,9 +99,7 @@ struct RowReader: Sendable {
     ) throws(RowProblem) -> Outcome {
         let device = try device(of: record, column)
         let kind = try told(columns.kind, record, RowReader.kind)
-        let zone = try told(columns.zone, record) { name throws(ValueProblem) -> Zone? in
-            if let known = zones[name] { known } else { try Zone.named(name) }
-        }
+        let zone = try zone(of: record)
         var start = try time(columns.start, record)
         var end = try time(columns.end, record)
         if let slot = column.slot {
@@ -141,7 +139,26 @@ struct RowReader: Sendable {
                 kind: kind ?? options.kind, zone: zone ?? options.timeZone, lastDigit: lastDigit))
     }
 
+    /// The device and the end of a delta, even if its value is missing or unreadable.
+    func deltaEnd(of record: TableRecord) -> (device: ExternalID, time: WrittenTime, zone: Zone)? {
+        do throws(RowProblem) {
+            guard isChosen(record),
+                try told(columns.kind, record, RowReader.kind) ?? options.kind == .delta,
+                let end = try time(columns.end, record)
+            else { return nil }
+            return (try device(of: record), end, try zone(of: record) ?? options.timeZone)
+        } catch {
+            return nil
+        }
+    }
+
     // MARK: Cells
+
+    private func zone(of record: TableRecord) throws(RowProblem) -> Zone? {
+        try told(columns.zone, record) { name throws(ValueProblem) -> Zone? in
+            if let known = zones[name] { known } else { try Zone.named(name) }
+        }
+    }
 
     func unit(
         of record: TableRecord, _ column: ReadColumns.Energy

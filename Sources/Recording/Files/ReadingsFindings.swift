@@ -39,6 +39,9 @@ package struct ReadingsFindings: Codable, Sendable {
 
     private static let shownDevices = 20
     private static let shownCorrections = 50
+    private static let ceilings: Set<RefusalCode?> = [
+        .aboveWindowLimit, .aboveDayLimit, .aboveMonthLimit,
+    ]
 
     package var outline: ColumnOutline
     package var isDerived = false
@@ -70,8 +73,12 @@ extension ReadingsFindings {
         let (file, recorded) = try await upload.readings(client)
         self.init(outline: try ColumnOutline(file))
         var reasons: [Int: String] = [:]
-        let forecast = try await ReadForecast(file, recorded, replaces: upload.replaces) { row in
+        var excessive: [String?: Int] = [:]
+        let forecast = try await ReadForecast(
+            file, recorded, replaces: upload.replaces, carries: upload.carryPath
+        ) { row in
             refusals.add(row)
+            if Self.ceilings.contains(row.code) { excessive[row.device, default: 0] += 1 }
             if export?.list == .refused { reasons[row.line] = row.reasonCell }
         }
         describe(file)
@@ -79,7 +86,7 @@ extension ReadingsFindings {
         evidence = GenerationEvidence(forecast, outline)
         let changes = forecast.corrections.map(\.change)
         summarise(changes)
-        let all = try await findDevices(forecast)
+        let all = try await findDevices(forecast, excessive: excessive)
         try await findOwners(of: all, forecast, client)
         switch export?.list {
         case .refused: try export?.write(file.text(of: reasons))
@@ -102,7 +109,10 @@ extension ReadingsFindings {
             changes.sorted { size($0) > size($1) }.prefix(Self.shownCorrections))
     }
 
-    private mutating func findDevices(_ forecast: ReadForecast) async throws -> [Device] {
+    /// - Parameter excessive: the number of rows that are refused as too high, by device.
+    private mutating func findDevices(_ forecast: ReadForecast, excessive: [String?: Int])
+        async throws -> [Device]
+    {
         var all: [Device] = []
         var recorded = forecast.recorded
         try await recorded.clients?.prepare(for: forecast.file.series.keys)
@@ -118,11 +128,15 @@ extension ReadingsFindings {
                         plural: "{count} hours have no readings, starting on {day}.", count: hours,
                         ["day": CivilDay(first)]))
             }
+            // A few refused rows explain a high day. Many suggest another unit.
+            let isExplained =
+                preview.isTooHigh && (1...max(1, survey.rows / 2)).contains(excessive[id.text] ?? 0)
+            let doubt = isExplained ? nil : preview.doubt
             all.append(
                 Device(
                     name: id.text, owner: owner, rows: survey.rows, wattHours: preview.wattHours,
                     period: survey.covered,
-                    doubt: checked == nil ? nil : preview.doubt ?? (isDerived ? nil : gap)))
+                    doubt: checked == nil ? nil : doubt ?? (isDerived ? nil : gap)))
         }
         let doubted = all.filter { $0.doubt != nil }
         deviceCount = all.count
@@ -152,7 +166,7 @@ extension ReadingsFindings {
 
     private mutating func describe(_ file: ReadFile) {
         isDerived = file.isDerived
-        isCounter = file.kind != .energy
+        isCounter = file.commonKind != .energy
         isWide = file.hasSeveralReadingsPerRow
         if let length = file.windowLength, !isCounter {
             timeNotes.append(Phrase("Each row covers {length}.", ["length": length]))

@@ -1,4 +1,5 @@
 package import Client
+import Foundation
 import Intake
 import Ledger
 package import Primitives
@@ -15,6 +16,11 @@ package struct UploadedFile: Codable, Sendable {
         self.account = account
         self.choices = choices
         self.replaces = replaces
+    }
+
+    /// The carry file of an account's imports, which is in the folder of the uploads.
+    func carryPath(of owner: AccountID) -> String {
+        URL(fileURLWithPath: path).deletingLastPathComponent().path + "/\(owner).carry"
     }
 
     /// Nil unless the file may serve the account's clients.

@@ -66,7 +66,7 @@ private struct JobRecorder {
             replaces: job.replaces, isQuiet: true, corrects: job.evidence,
             groupsEvidence: job.choices.groupsEvidence == true)
         let importer = try await ReadImport(signer, recorded: recorded, plan: plan) { [context] in
-            context.signer($0).path + ".carry"
+            context.signer($0).carryPath
         }
         var refused = JobRefusals()
         var batches = FileImport(file, importer)

@@ -195,9 +195,12 @@ class PlatformImport(PortalNetwork):
                 code=REFUSED,
                 says=f"refusal {CLAIMED_ELSEWHERE}",
             )
+        # It counts from the refused delta, and so has energy from before the boundary.
+        crossing = self.api.send("audited", "Delta", ("", day(30.5), 5), status=409, organizationId=30)
+        self.assertEqual(crossing["refusal"], CLAIMED_ELSEWHERE)
         self.api.send("audited", "Delta", ("", day(31), 5), organizationId=30)
         self.assertIn("Drec-Held", self.api.headers)
-        self.assertEqual(self.api.windows(32), [(day(30), day(31), 5000)])
+        self.assertEqual(self.api.windows(32), [(day(30.5), day(31), 5000)])
 
         again = {**self.api.get("device/30"), "externalId": "again"}
         self.drec("device", "close", moved, *self.developer)

@@ -14,15 +14,11 @@ enum Action: CaseIterable, Sendable {
     case paySale, deliverSale, cancelSale, arbitrate, settleDishonestly, misuseEscrow
     case sellForward, invoiceForward, suspendDevice, reinstateDevice
     case upload, replaceByUpload, submitByToken, replaceByToken, transferByToken
-    case submitToPlatform, sendDelta
-    case connectVendor, connectLogger, disconnect, payIntoInbox
+    case submitToPlatform, sendDelta, sendCounter, runThroughSuspension, catchUp
+    case connectVendor, connectLogger, moveCounter, disconnect, payIntoInbox
     case orderRedemption, orderTransfer, endOrder
     case passDays, passMonth, passDeadline, cancelLateSale
-    case sendDeltaUnaware, moveCounter
     case switchRules
-
-    /// The actions that show a fault which is not mended yet. No random story has them.
-    static let faulty: [Action] = [.sendDeltaUnaware, .moveCounter]
 
     /// The actions that should be refused, and that a tour tries only once.
     static let forbidden: [Action] = [
@@ -30,12 +26,13 @@ enum Action: CaseIterable, Sendable {
     ]
 
     /// The actions that some sequence must get accepted, or the tests would prove nothing of them.
-    static let legitimate = allCases.filter { !(forbidden + faulty).contains($0) }
+    static let legitimate = allCases.filter { !forbidden.contains($0) }
 
     /// How often it is chosen when it is possible. Actions that complete others weigh more.
     var weight: Int {
         switch self {
-        case .switchRules, .sendDeltaUnaware, .moveCounter: 0
+        case .switchRules: 0
+        case .sendDelta, .sendCounter, .moveCounter: 7
         case .connectVendor, .connectLogger: 10
         case .passDays: 7
         case .passMonth, .passDeadline, .cancelLateSale, .orderRedemption, .orderTransfer: 3
@@ -135,8 +132,10 @@ enum Action: CaseIterable, Sendable {
         case .replaceByToken: try world.replace(by: .token)
         case .transferByToken: try world.transferByToken()
         case .submitToPlatform: try world.submit(by: .platform)
-        case .sendDelta: try world.sendDelta()
-        case .sendDeltaUnaware: try world.sendDelta(isUnaware: true)
+        case .sendDelta: try world.runScript(.delta)
+        case .sendCounter: try world.runScript(.counter)
+        case .runThroughSuspension: try world.runScriptThroughSuspension()
+        case .catchUp: try world.catchUp()
         case .connectVendor: try world.connect(.vendor)
         case .connectLogger: try world.connect(.counters)
         case .moveCounter: try world.moveCounter()

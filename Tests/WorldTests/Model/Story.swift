@@ -37,7 +37,7 @@ struct Story: Sendable {
         .invoiceForward,
     ]
 
-    /// Three stories that have every action between them.
+    /// Four stories that have every action between them.
     static let tours = [
         Story(
             seed: 100,
@@ -62,11 +62,18 @@ struct Story: Sendable {
         Story(
             seed: 111, isLive: true,
             actions: [
-                .upload, .sendDelta, .replaceByUpload, .submitByToken, .replaceByToken,
+                .upload, .replaceByUpload, .submitByToken, .replaceByToken,
                 .submitToPlatform, .transferByToken, .connectVendor, .connectLogger, .openSale,
                 .sellForward, .orderTransfer, .orderRedemption, .passDays, .invoiceForward,
                 .payIntoInbox, .passDeadline, .cancelLateSale, .endOrder, .disconnect, .disconnect,
                 .passMonth, .passDeadline, .submitByToken,
+            ], isTour: true),
+        Story(
+            seed: 116, isLive: true,
+            actions: [
+                .passMonth, .passMonth, .sendDelta, .sendCounter, .runThroughSuspension, .sendDelta,
+                .sendCounter, .sendCounter, .catchUp, .connectLogger, .passDays, .moveCounter,
+                .sendDelta, .sendCounter,
             ], isTour: true),
     ]
 

@@ -5,6 +5,10 @@ enum Invariant: CaseIterable, Sendable {
     case time
     /// Each Wh of a usable D-REC has one current reading, which backs no more than it measured.
     case backing
+    /// True reports credit no plant with more than it generated, by any mix of ways in.
+    case credit
+    /// After any refusal, gap or suspension all true energy can still be recorded.
+    case completeness
     /// Serials and redemptions take no more than a reading has, and rest on energy that is either
     /// valid or shown as frozen.
     case outside
@@ -23,8 +27,8 @@ enum Invariant: CaseIterable, Sendable {
     case sales
     /// Proofs hold and give the node's verdict, and totals equal the sum of their parts.
     case truth
-    /// Routines record each settled day of a source with its true energy, and move each order's
-    /// share once a month. They change nothing else.
+    /// Routines record each settled day of a source, and move each order's share once a month.
+    /// They change nothing else.
     case unattended
     /// Sessions and tokens work until they expire, and no longer.
     case access

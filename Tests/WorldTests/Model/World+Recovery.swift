@@ -8,6 +8,7 @@ extension World {
         while try endDelegation() {}
         for id in suspendedDevices { try reinstate(id) }
         try finishSales()
+        try catchUp()
         try leavePortal()
         try finishEvidence()
         require(

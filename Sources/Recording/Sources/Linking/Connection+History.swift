@@ -7,8 +7,8 @@ extension Connection {
     /// The keys under which the devices that a site has fed are stored.
     ///
     /// - Returns: `lasting` is the same in every connection to a vendor, and in all inboxes of an
-    ///   account. `local` differs for a counter, whose code is specific to its inbox. Version 0.10.0
-    ///   stored that one.
+    ///   account. `local` differs for a counter, whose code is specific to its inbox. Version
+    ///   0.10.0 stored that one.
     func fingerprints(of site: Site, _ portalKey: [UInt8]) -> (lasting: Data, local: Data) {
         func hash(_ text: String) -> Data {
             Data(Digest.keyed(portalKey, over: Array(text.utf8)).bytes)

@@ -20,6 +20,9 @@ final class MemberPortal {
     /// By account.
     var tokens: [String: Token] = [:]
     var sources: [Source] = []
+    /// The devices to which a plant's counter was linked by mistake.
+    var strayLinks: [(plant: Plant, device: Device)] = []
+    var scripts: [Script] = []
     var orders: [Order] = []
 
     init(_ portal: RunningMember.Portal, _ vendor: StandInVendor) {

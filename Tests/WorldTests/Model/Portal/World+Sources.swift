@@ -15,12 +15,24 @@ extension World {
         return try connect(kind, to: device, daysAgo: 6 + below(20))
     }
 
-    /// An owner replaces an inbox, and links its counter to another device by mistake.
+    /// An owner replaces an inbox, links its counter to another device by mistake, and sends the
+    /// backlog. The owner deletes that inbox too before another day settles, since nobody else
+    /// could tell whose that day is.
     func moveCounter() throws -> Bool {
-        guard let old = portal?.sources.first(where: { $0.kind == .counters }),
-            let other = devices.first(where: { $0.plant != old.device.plant }), try delete(old)
+        guard let portal, let old = portal.sources.first(where: { $0.kind == .counters }),
+            readings(of: old.device).contains(where: { $0.end + 4 * .day > now })
         else { return false }
-        return try connect(.counters, to: other, daysAgo: 30, measuring: old.device.plant)
+        let others = devices.filter { device in
+            device.plant != old.plant && device.plant.reportsEnergy && device.closed == nil
+                && device.owner == old.device.owner
+                && !portal.sources.contains { $0.device.plant == device.plant }
+        }
+        guard let other = pick(others), try delete(old),
+            try connect(.counters, to: other, daysAgo: 30, measuring: old.plant),
+            let new = portal.sources.last
+        else { return false }
+        portal.strayLinks.append((old.plant, other))
+        return try delete(new)
     }
 
     func disconnect() throws -> Bool { try pick(portal?.sources ?? []).map(delete) ?? false }
@@ -101,11 +113,13 @@ extension World {
         return isDeleted
     }
 
-    /// The first local midnight after the time that belongs to the plant's other devices.
+    /// The first local midnight after the time that belongs to the plant's other devices, or to
+    /// one that its counter has fed.
     private func firstUnclaimedDay(of device: Device, from start: Date) -> Date {
         let others = devices.filter { $0 !== device && $0.plant == device.plant }
+        let stray = (portal?.strayLinks ?? []).filter { $0.plant == device.plant }.map(\.device)
         let ends =
-            others.compactMap(\.closed) + others.flatMap(readings).map(\.end)
+            others.compactMap(\.closed) + (others + stray).flatMap(readings).map(\.end)
             + [device.certifiedElsewhereUntil]
         var day = start
         while ends.contains(where: { $0 > day }) { day += .day }
@@ -163,7 +177,7 @@ extension World {
             let source = portal?.sources.first { $0.device.id == reading.device }
             require(
                 reading.wattHours == source?.device.plant.energy(in: reading.window, seed: seed),
-                .unattended, "a source recorded other energy than its plant generated",
+                .credit, "a source recorded other energy than its plant generated",
                 "\(reading.stated)")
         }
     }

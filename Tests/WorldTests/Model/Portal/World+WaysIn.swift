@@ -3,8 +3,6 @@ import Foundation
 /// The ways, besides the command line, in which an owner sends a sheet of energy readings.
 enum WayIn {
     case upload, token, platform
-    /// The platform's API, without the rows' starts.
-    case delta
 }
 
 extension World {
@@ -26,21 +24,9 @@ extension World {
         return try deliver(sheet, by: way, replacing: true)
     }
 
-    /// A script sends the energy since the device's latest reading.
-    ///
-    /// - Parameter isUnaware: whether it missed that reading, and counts from the one before.
-    func sendDelta(isUnaware: Bool = false) throws -> Bool {
-        guard let device = pick(devices.filter(\.plant.reportsEnergy)),
-            let latest = readings(of: device).last,
-            let end = pastReadingTimes(of: device).first(where: { $0 > latest.end })
-        else { return false }
-        let window = (isUnaware ? latest.start : latest.end)..<end
-        let row = Row(device: device.id, window: window, wattHours: truth(device, window))
-        return try deliver(Sheet(device: device, rows: [row]), by: .delta)
-    }
-
     /// Sends a sheet, sometimes twice, and checks that exactly its rows were recorded, once.
-    private func deliver(_ sheet: Sheet, by way: WayIn, replacing: Bool = false) throws -> Bool {
+    @discardableResult
+    func deliver(_ sheet: Sheet, by way: WayIn, replacing: Bool = false) throws -> Bool {
         let before = seen
         guard let outcome = try send(sheet, by: way, replacing: replacing) else { return false }
         try check(after: outcome)
@@ -63,7 +49,6 @@ extension World {
         case .upload: try browser(of: owner).map { try upload(sheet, in: $0, replacing: replacing) }
         case .token: try token(of: owner).map { try post(sheet, with: $0, replacing: replacing) }
         case .platform: try token(of: owner).map { try post(sheet, as: "History", with: $0) }
-        case .delta: try token(of: owner).map { try post(sheet, as: "Delta", with: $0) }
         }
     }
 
@@ -99,11 +84,11 @@ extension World {
         return outcome
     }
 
-    private func post(_ sheet: Sheet, as type: String, with token: String) throws -> Outcome {
+    func post(_ sheet: Sheet, as type: String, with token: String) throws -> Outcome {
         let reads = sheet.rows.map { row in
             let start = #""starttimestamp": "\#(row.window.lowerBound.ISO8601Format())", "#
             let end = #""endtimestamp": "\#(row.window.upperBound.ISO8601Format())", "#
-            return #"{\#(type == "Delta" ? "" : start)\#(end)"value": \#(row.wattHours)}"#
+            return #"{\#(type == "History" ? start : "")\#(end)"value": \#(row.wattHours)}"#
         }
         let body =
             #"{"type": "\#(type)", "unit": "Wh", "reads": [\#(reads.joined(separator: ","))]}"#

@@ -74,10 +74,12 @@ extension TestMember {
     }
 
     /// - Parameter kind: `counters` or `payments`.
-    func addInbox(_ kind: String, as account: TestAccount = .owner) async throws -> TestSource {
+    func addInbox(_ kind: String, named name: String = "Inbox", as account: TestAccount = .owner)
+        async throws -> TestSource
+    {
         try await addSource(
             [
-                "vendor": "inbox:\(kind)", "name": "Inbox", "days": "7", "unclaimed": "yes",
+                "vendor": "inbox:\(kind)", "name": name, "days": "7", "unclaimed": "yes",
                 "from": "\(ago(100))",
             ], as: account)
     }

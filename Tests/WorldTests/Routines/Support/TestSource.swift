@@ -99,13 +99,18 @@ final class TestSource {
 
     /// Sends the hourly values of a lifetime counter up to now. The sun shines from 7:00 to 17:00.
     ///
-    /// - Parameter hours: the number of values after which the logger goes silent.
-    func write(_ name: String, _ energy: [LocalDay: Int], in zone: String, hours: Int = .max)
+    /// - Parameters:
+    ///   - hours: the number of values after which the logger goes silent.
+    ///   - first: the counter's first value, in Wh.
+    func write(
+        _ name: String, _ energy: [LocalDay: Int], in zone: String, hours: Int = .max,
+        from first: Int = 5_000_000
+    )
         async throws
     {
         let zone = try #require(Zone(zone))
         var lines: [String] = []
-        var total = 5_000_000
+        var total = first
         for (day, wattHours) in energy.sorted(by: { $0.key < $1.key }) {
             for hour in 0..<24 {
                 let time = day.start(in: zone).rawValue + UInt64(hour) * 3_600
