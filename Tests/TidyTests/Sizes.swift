@@ -10,6 +10,7 @@ enum Sizes {
         "Sources/Catalogue/Chain/RefusalCode+Cause.swift",
         "Sources/Client/Failures/RefusalCode+Remedy.swift",
         "Sources/Client/Resources/Responses/V1+Action.swift",
+        "Sources/Ledger/Transactions/ActionName.swift",
     ]
 
     static func violations(in files: [SourceFile]) -> [Violation] {

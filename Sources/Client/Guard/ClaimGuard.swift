@@ -14,8 +14,8 @@ package struct Unconfirmed: Error, CustomStringConvertible {
 ///
 /// Under rules below 7 it refuses what L31, L32, L34 and L36 would prevent. After the switch it
 /// still covers the meters, spellings and holes that the old state forgot. Under any rules it
-/// refuses to anchor or deliver doubted D-RECs, whose standing the ledger does not know. It sends no
-/// request for an action that none of this concerns.
+/// refuses to anchor or deliver doubted D-RECs, whose standing the ledger does not know. It sends
+/// no request for an action that none of this concerns.
 struct ClaimGuard {
     let signer: Signer
     let genesis: GenesisDocument

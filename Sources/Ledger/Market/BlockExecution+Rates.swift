@@ -18,7 +18,7 @@ extension StateReader {
 
 /// The rates at which prices in EDM are shown in other currencies (L46).
 extension BlockExecution {
-    /// A rate moves no money, so it applies immediately, without the notice period of other changes.
+    /// A rate moves no money, so it needs no notice period.
     mutating func setRate(_ action: ProtoSetRate, by id: AccountID) throws {
         try requireInitiative(id)
         guard let key = StateKey.rate(action.currency) else {

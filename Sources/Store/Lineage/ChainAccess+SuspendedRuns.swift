@@ -7,8 +7,8 @@ import Wire
 /// The D-RECs that a suspension puts in doubt.
 ///
 /// Placements are stored by series and not by device, so finding a device's D-RECs is too slow for
-/// every list. They are found once, when the suspension starts. A suspended device or producer gains
-/// no energy, so its runs change only if some of that energy is withdrawn or frozen.
+/// every list. They are found once, when the suspension starts. A suspended device or producer
+/// gains no energy, so its runs change only if some of that energy is withdrawn or frozen.
 extension ChainAccess {
     /// `subject` is a device's number, or an account's number negated.
     static let suspendedRunTable: String = """
@@ -54,8 +54,8 @@ extension ChainAccess {
         }
     }
 
-    /// The kWh that a suspension puts in doubt, by the accounts that hold or redeemed them, buy them
-    /// through an escrow, or answer for them at a registry.
+    /// The kWh that a suspension puts in doubt, by the accounts that hold or redeemed them, buy
+    /// them through an escrow, or answer for them at a registry.
     package func accountsAffected(by subject: OversightSubject, at time: Timestamp) throws
         -> [AccountID: UInt64]
     {

@@ -48,7 +48,7 @@ extension ChainAccess {
             in: range, where: "device IN (SELECT value FROM json_each(?5))", ["\(devices)"])
     }
 
-    /// The D-RECs of a range that have any placement that meets a condition with arguments from `?5`.
+    /// The D-RECs of a range whose placements meet a condition. Its arguments start at `?5`.
     func drecs(in range: DRECRange, where condition: String, _ arguments: StatementArguments) throws
         -> [DRECRange]
     {

@@ -12,13 +12,14 @@ struct RecordedFileTests {
     private let directory: Directory
     private let sample = SampleNetwork(name: "recorded") { $0.heartbeatMilliseconds = 0 }
     private let store: ChainStore
+    private var history: RecordedHistory
     private var copy: String { directory.path + "/copy.sqlite" }
 
     init() throws {
         directory = try Directory()
         store = try ChainStore(
             path: directory.chain, genesis: sample.genesis, creating: true, durable: false)
-        _ = try RecordedHistory(sample, in: store)
+        history = try RecordedHistory(sample, in: store)
     }
 
     /// But for actions, which a snapshot does not have.
@@ -111,7 +112,9 @@ struct RecordedFileTests {
     }
 
     @Test("Energy of devices that were suspended before an upgrade is doubted after it")
-    func suspensionsIndexedLater() throws {
+    mutating func suspensionsIndexedLater() throws {
+        try history.apply(
+            SampleNetwork.suspend(device: 2), as: RecordedHistory.initiative, by: "initiative")
         try store.copy(to: copy)
         try change("DELETE FROM suspended_run")
         #expect(try store.differences(from: copy) == ["suspended_run"])

@@ -20,6 +20,5 @@ extension RecordedHistory {
         try apply(
             .setRate(.with { ($0.currency, $0.micro) = ("USD", 850_000) }), as: Self.initiative,
             by: "initiative")
-        try apply(SampleNetwork.suspend(device: 2), as: Self.initiative, by: "initiative")
     }
 }
