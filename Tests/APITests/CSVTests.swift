@@ -80,7 +80,7 @@ struct CSVTests {
             // JSON leaves these out where they are empty; a table has every column.
             let later = [
                 "countsFrom", "predecessor", "buyer", "successor", "correctedRows", "localDays",
-                "review", "suspension", "recovery", "boundClaim", "restatements",
+                "review", "suspension", "recovery", "boundClaim", "restatements", "rate",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }

@@ -108,6 +108,8 @@ actor LedgerFollower: Chore {
             delegations[id] = try await client.all(.delegations(of: id))
                 .filter { $0.validUntilEntry == nil && local.contains($0.delegate) }
         }
+        let delegates: [AccountID: V1.Account] = try await client.accounts(
+            Set(delegations.values.joined().map(\.delegate)))
         return notices.flatMap { notice -> [Notice] in
             var notice: Notice = notice
             if let party = notice.party {
@@ -116,6 +118,7 @@ actor LedgerFollower: Chore {
             let copies: [Notice] = delegations[notice.account, default: []]
                 .filter { !$0.roles.isDisjoint(with: notice.kind.rule.roles) }
                 .filter { $0.delegate != notice.party }
+                .filter { delegates[$0.delegate]?.mayActForClients == true }
                 .map { notice.copy(for: $0.delegate, name: accounts[notice.account]?.name ?? "") }
             return (local.contains(notice.account) ? [notice] : []) + copies
         }

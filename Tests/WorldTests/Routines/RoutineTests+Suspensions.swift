@@ -91,6 +91,20 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a suspended delegate gets no notices of its client`() async throws {
+        try await TestMember.run { member in
+            try await member.generate(30)
+            try await member.drec("account delegation set A5 --roles trading", as: .buyer)
+            try await member.drec("transfer 1kWh --yes --to A4", as: .owner)
+            try await member.runUntilIdle()
+            try await member.drec("account suspend A5", as: .initiative)
+            try await member.drec("transfer 2kWh --yes --to A4", as: .owner)
+            try await member.runUntilIdle()
+            #expect(try await member.notices(.certificatesReceived, of: .aggregator) == [1])
+            #expect(try await member.notices(.certificatesReceived, of: .buyer).reduce(0, +) == 3)
+        }
+    }
+
     @Test func `a form reserves named devices, and refuses criteria beside them`() async throws {
         try await TestMember.run { member in
             let user = try member.user(.buyer)
