@@ -30,8 +30,11 @@ struct SaleProofTests {
         // A D-REC between two sold ranges stays within reach of older verifiers.
         #expect(try chain.prove(chain.range(3, 3)).file.version == .first)
         try chain.act(Sample.redeem([Sample.range(1, 1)]), as: 6)
-        try chain.act(Sample.suspend(device: 1), as: 1)
+        try chain.act(Sample.suspend(device: 1, .keyCompromised), as: 1)
         try chain.prove(chain.range(1, 50), keepingIn: "sales")
+        // The node doubts this energy now, which its proof cannot show.
+        try chain.act(Sample.suspend(device: 1, .falseData), as: 1)
+        #expect(chain.report(try chain.proof(2, 3).bytes).statement?.worst?.verdict == .available)
         try chain.remove()
     }
 

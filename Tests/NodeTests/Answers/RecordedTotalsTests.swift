@@ -97,7 +97,11 @@ struct RecordedTotalsTests {
 
     @Test("A node that starts from a snapshot reports the same")
     func snapshot() throws {
-        _ = try RecordedHistory(sample, in: store)
+        var history = try RecordedHistory(sample, in: store)
+        // A snapshot has no placements, so it cannot tell which D-RECs a suspended device made.
+        try history.apply(
+            SampleNetwork.suspend(device: 3, .keyCompromised), as: RecordedHistory.initiative,
+            by: "initiative")
         let snapshot = directory.path + "/snapshot"
         _ = try store.readNow {
             try $0.writeSnapshot(of: sample.network, to: SnapshotFileWriter(path: snapshot))
