@@ -87,7 +87,14 @@ extension NodeClient {
     package func lots(in ranges: [DRECRange]) async throws -> [(part: DRECRange, lot: V1.HeldLot)] {
         var found: [(part: DRECRange, lot: V1.HeldLot)] = []
         try await forEachHolding(of: ranges) { holding, wanted in
-            for lot in holding.lots { found += wanted.intersecting([lot.part]).map { ($0, lot) } }
+            for lot in holding.lots {
+                var parts: [DRECRange] = wanted.intersecting([lot.part])
+                // A span that was halved can cut a lot, and so a registry's certificate.
+                if let last = found.last, last.lot.range == lot.range {
+                    parts = ([found.removeLast().part] + parts).merged
+                }
+                found += parts.map { ($0, lot) }
+            }
         }
         return found
     }

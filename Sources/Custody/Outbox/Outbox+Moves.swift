@@ -1,4 +1,4 @@
-import Catalogue
+package import Catalogue
 package import Client
 package import Localization
 package import Primitives
@@ -16,18 +16,21 @@ package struct MoveInterrupted: Error {
 extension Outbox {
     /// Sends the transactions of a move that follow its first one, each of them once.
     ///
-    /// - Parameter operation: the operation that signed the first transaction.
+    /// - Parameters:
+    ///   - actions: all of the move's actions; empty if an earlier request sent the first one.
+    ///   - operation: the operation that signed the first transaction.
     /// - Returns: the entries of all its transactions, including the first.
     /// - Throws: ``MoveInterrupted``.
     package func finishMove(
-        _ request: some MoveRequest, after first: LogIndex, of operation: Operation,
-        by signer: Signer, channel: ProtoChannel
+        _ request: some MoveRequest, planned actions: [AnyAction], after first: LogIndex,
+        of operation: Operation, by signer: Signer, channel: ProtoChannel
     ) async throws -> [LogIndex] {
+        guard actions.count != 1 else { return [first] }
         let total: UInt64 = request.certificates.kilowattHours
         let trading: Trading = Trading(signer.account, signer.client)
         var entries: [LogIndex] = [first]
         var moved: UInt64 = try await signer.client.kilowattHours(movedBy: first)
-        var planned: ArraySlice<AnyAction> = []
+        var planned: ArraySlice<AnyAction> = actions.dropFirst()
         while moved < total {
             var step: Operation = operation
             step.number = Digest.sha256(operation.number + Array("\(entries.count)".utf8)).bytes
@@ -57,6 +60,18 @@ extension Outbox {
 }
 
 extension MoveInterrupted {
+    /// For a move whose first transaction is not final yet. Nil if it has no other, so that waiting
+    /// for that one is enough.
+    package init?(pending failure: ClientFailure, of request: some MoveRequest, _ trading: Trading)
+        async
+    {
+        guard case .unsettled = failure, let actions = try? await request.actions(trading),
+            actions.count > 1
+        else { return nil }
+        self.init(
+            0, of: request.certificates.kilowattHours, failure.reason.phrase, isTemporary: true)
+    }
+
     fileprivate init(_ moved: UInt64, of total: UInt64, _ cause: Phrase, isTemporary: Bool) {
         let progress: Phrase = Phrase(
             "Only {moved} of {total} kWh were moved so far.", ["moved": moved, "total": total])

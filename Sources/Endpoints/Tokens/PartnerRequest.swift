@@ -61,30 +61,43 @@ struct PartnerRequest {
         let body = try TradingBody(kind, parsing: bytes)
         let scope = Outbox.Scope(key: caller.key.publicKey, account: account, action: kind.action)
         let signer: Signer = context.signer(account, caller.key)
-        let created: CreatedResource
+        let trading: Trading = Trading(account, context.client)
+        let keyed: Outbox.Operation? = operation(bytes, scope: scope)
+        var actions: [AnyAction] = []
         do {
-            created = try await once(bytes, scope: scope) {
-                let action = try await body.action(Trading(account, context.client))
-                let receipt = try await signer.submit(action, channel: .api)
+            let created: CreatedResource = try await once(bytes, scope: scope) {
+                actions = try await body.actions(trading)
+                let receipt = try await signer.submit(actions[0], channel: .api)
                 return CreatedResource(path: Resource.entry(receipt.index).path)
             }
-        } catch ClientFailure.unsettled(let transaction, _) {
-            return TransactionResponse(url: "\(TransactionRecord.list.path)/\(transaction)")
-        }
-        guard let move = try body.move(), let first = created.number else {
-            return TransactionResponse(url: created.path)
-        }
-        do {
+            guard let move = try body.move(), let first = created.number else {
+                return TransactionResponse(url: created.path)
+            }
             let entries: [LogIndex] = try await context.outbox.finishMove(
-                move, after: LogIndex(UInt64(first)),
-                of: operation(bytes, scope: scope) ?? Outbox.Operation(number: Seal.random()),
-                by: signer, channel: .api)
+                move, planned: actions, after: LogIndex(UInt64(first)),
+                of: keyed ?? Outbox.Operation(number: Seal.random()), by: signer, channel: .api)
             return TransactionResponse(url: created.path, entries: entries)
         } catch let interruption as MoveInterrupted {
-            throw PartnerProblem(
-                interruption.isTemporary ? .serviceUnavailable : .conflict,
-                "\(interruption.phrase) The same Idempotency-Key moves only the rest.")
+            throw Self.problem(interruption, hasKey: keyed != nil)
+        } catch let failure as ClientFailure {
+            guard case .unsettled(let transaction, _) = failure else { throw failure }
+            if let move = try body.move(),
+                let interruption = await MoveInterrupted(pending: failure, of: move, trading)
+            {
+                throw Self.problem(interruption, hasKey: keyed != nil)
+            }
+            return TransactionResponse(url: "\(TransactionRecord.list.path)/\(transaction)")
         }
+    }
+
+    private static func problem(_ interruption: MoveInterrupted, hasKey: Bool) -> PartnerProblem {
+        let advice: String =
+            hasKey
+            ? "The same Idempotency-Key moves only the rest."
+            : "Check the account's transactions, and request only the rest."
+        return PartnerProblem(
+            interruption.isTemporary && hasKey ? .serviceUnavailable : .conflict,
+            "\(interruption.phrase) \(advice)")
     }
 
     /// Nil for a request without an Idempotency-Key.

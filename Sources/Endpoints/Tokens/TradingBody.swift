@@ -99,11 +99,11 @@ struct TradingBody {
 
     /// Checks the request with the workflow that forms and commands use.
     ///
-    /// - Returns: the action of its first transaction.
-    func action(_ trading: Trading) async throws -> ProtoTransactionBody.OneOf_Action {
+    /// - Returns: one action for each transaction.
+    func actions(_ trading: Trading) async throws -> [AnyAction] {
         do {
-            if let move = try move() { return try await move.actions(trading)[0] }
-            return try await trading.preview(ReservationRequest(parsing: text)).action
+            if let move = try move() { return try await move.actions(trading) }
+            return [try await trading.preview(ReservationRequest(parsing: text)).action]
         } catch let invalid as InvalidRequest {
             var reasons: [String: String] = [:]
             // A field with two names is reported under the name that the client used.

@@ -14,6 +14,8 @@ extension Search {
     func serial(_ text: String, statement: LogIndex?) async throws -> Answer? {
         let digits: String = String(text.reversed().prefix(while: \.isNumber).reversed())
         guard let number = UInt64(decimal: digits) else { return nil }
+        // `#12` and `D12` name other things.
+        guard digits == text || gateway.network.identifier(text) == nil else { return nil }
         let name: String = RegistryName.normalized(String(text.dropLast(digits.count)))
         let programmes: [ProgrammeRecord] = try await gateway.programmes()
         var rows: [(path: String, html: HTML)] = []

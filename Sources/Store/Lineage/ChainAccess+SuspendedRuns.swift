@@ -24,10 +24,6 @@ extension ChainAccess {
 
     // MARK: Queries
 
-    func isInDoubt(_ subject: OversightSubject) throws -> Bool {
-        try suspension(of: subject)?.reason.doubtsEnergy == true
-    }
-
     func hasSuspendedRuns(in series: SeriesID) throws -> Bool {
         let statement: Statement = try db.cachedStatement(
             sql: "SELECT 1 FROM suspended_run WHERE project = ? AND vintage = ? LIMIT 1")
@@ -119,7 +115,7 @@ extension ChainAccess {
 
     private func indexSuspendedRuns(of subject: OversightSubject) throws {
         try run("DELETE FROM suspended_run WHERE subject = ?", [subject.sql])
-        guard try isInDoubt(subject) else { return }
+        guard try suspension(of: subject)?.reason.doubtsEnergy == true else { return }
         let found: [DRECRange] =
             switch subject {
             case .device(let id): try drecs(of: id)

@@ -52,12 +52,21 @@ extension ChainAccess {
     func drecs(in range: DRECRange, where condition: String, _ arguments: StatementArguments) throws
         -> [DRECRange]
     {
-        try Row.fetchAll(
-            db, sql: "SELECT offset, offset + length \(placementsBehind(range)) AND \(condition)",
-            arguments: Self.arguments(range) + arguments
-        ).compactMap {
-            DRECRange(series: range.series, touching: unsigned($0[0])..<unsigned($0[1]))?
-                .intersection(range)
+        let rows: RowCursor = try Row.fetchCursor(
+            db,
+            sql: """
+                SELECT offset, offset + length \(placementsBehind(range)) AND \(condition)
+                ORDER BY offset
+                """, arguments: Self.arguments(range) + arguments)
+        // Joined while they are read, since a fleet has millions of them in a few runs.
+        var energy: [Range<UInt64>] = []
+        while let row = try rows.next() {
+            var start: UInt64 = unsigned(row[0])
+            if energy.last?.upperBound == start { start = energy.removeLast().lowerBound }
+            energy.append(start..<unsigned(row[1]))
+        }
+        return energy.compactMap {
+            DRECRange(series: range.series, touching: $0)?.intersection(range)
         }.merged
     }
 }

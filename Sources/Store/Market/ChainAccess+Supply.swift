@@ -138,14 +138,11 @@ extension ChainAccess {
 
     /// The watt-hours that one owner's devices gave to a reservation, by the local month in which
     /// each reading starts. Withdrawn readings have a negative device, and so are left out. So is
-    /// energy that a suspension puts in doubt, which must not be invoiced.
+    /// the energy of D-RECs that a suspension puts in doubt, which must not be invoiced.
     package func deliveries(to reservation: LogIndex, by owner: AccountID) throws
         -> [CivilMonth: UInt64]
     {
-        guard try !isInDoubt(.account(owner)) else { return [:] }
-        let doubted: Set<UInt64> = try Set(suspendedDevices()).filter {
-            try isInDoubt(.device(DeviceID($0)))
-        }
+        let doubted: [DRECRange] = try suspendedRuns().merged
         var months: [CivilMonth: UInt64] = [:]
         let value = try message(ProtoReservationValue.self, for: .reservation(reservation))
         var local: LocalMonths = LocalMonths(self)
@@ -153,14 +150,25 @@ extension ChainAccess {
             let rows: RowCursor = try Row.fetchCursor(
                 db,
                 sql: """
-                    SELECT device, start, length FROM placement CROSS JOIN device_summary
-                    USING (device) WHERE project = ? AND owner = ?
+                    SELECT device, start, length, vintage, offset FROM placement
+                    CROSS JOIN device_summary USING (device) WHERE project = ? AND owner = ?
+                    ORDER BY vintage, offset
                     """, arguments: [project, owner.sql])
+            var ahead: ArraySlice<DRECRange> =
+                doubted.filter { $0.series.project.rawValue == project }[...]
             while let row = try rows.next() {
-                guard !doubted.contains(unsigned(row[0])) else { continue }
+                let vintage: UInt32 = row[3]
+                let energy: Range<UInt64> = unsigned(row[4])..<unsigned(row[4]) + unsigned(row[2])
+                ahead = ahead.drop {
+                    ($0.series.vintage, $0.energy.upperBound) <= (vintage, energy.lowerBound)
+                }
+                let inDoubt: Int = ahead.prefix {
+                    $0.series.vintage == vintage && $0.energy.lowerBound < energy.upperBound
+                }.reduce(0) { $0 + $1.energy.clamped(to: energy).count }
+                guard inDoubt < energy.count else { continue }
                 let month: CivilMonth = try local.month(
                     of: DeviceID(unsigned(row[0])), at: Timestamp(unsigned(row[1])))
-                months[month, default: 0] += unsigned(row[2])
+                months[month, default: 0] += UInt64(energy.count - inDoubt)
             }
         }
         return months

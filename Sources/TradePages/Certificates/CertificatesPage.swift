@@ -40,11 +40,13 @@ struct CertificatesPage: VisitorPage {
             return try await page()
         }
         // A user who goes back to the review sees other certificates under the same form number.
-        let input: String = values.filled("drecs") ?? values["amount"]
+        let fields: [String] = (["deed"] + CertificateForm.names.all.sorted()).map { values[$0] }
+        let input: String = values.filled("drecs") ?? fields.joined(separator: "\n")
         let operation: Outbox.Operation = Outbox.Operation(
             number: number, request: String(Digest.sha256(Array(input.utf8)).hex.prefix(16)))
+        var actions: [AnyAction] = []
         func submit() async throws -> ReceiptResult {
-            let actions: [AnyAction] = try await CertificateForm.request(values).actions(trading)
+            actions = try await CertificateForm.request(values).actions(trading)
             return ReceiptResult(entry: try await signed(actions[0]).index)
         }
         do {
@@ -53,8 +55,8 @@ struct CertificatesPage: VisitorPage {
             {
             case .done(let receipt), .doneBefore(let receipt, isSameInput: true):
                 let entries: [LogIndex] = try await context.outbox.finishMove(
-                    CertificateForm.request(values), after: receipt.entry, of: operation,
-                    by: signer, channel: .web)
+                    CertificateForm.request(values), planned: actions, after: receipt.entry,
+                    of: operation, by: signer, channel: .web)
                 let first: PortalURL = .receipt(receipt.entry)
                 return .redirect(entries.count > 1 ? first.with("of", "\(entries.count)") : first)
             case .doneBefore(let receipt, isSameInput: false):
@@ -64,6 +66,11 @@ struct CertificatesPage: VisitorPage {
         } catch let invalid as InvalidRequest {
             return try await page(CertificateForm.names.state(values, invalid))
         } catch let interruption as MoveInterrupted {
+            return .page(ReceiptView.interrupted(interruption).page)
+        } catch let failure as ClientFailure {
+            let request: any MoveRequest = try CertificateForm.request(values)
+            guard let interruption = await MoveInterrupted(pending: failure, of: request, trading)
+            else { throw failure }
             return .page(ReceiptView.interrupted(interruption).page)
         }
     }

@@ -75,7 +75,7 @@ class AttestedCommandTests(AttestedNetwork):
         self.drec("show", granule["registryId"], says=f"EAC{project}-2025-2")
         for text in "86502", "nj7-86502", "PJM-GATS+86502", granule["registryId"], granule["id"]:
             self.assertIn(f"DREC{project}-2025-1001..2000", self.page(f"/search?q={text}"), text)
-        for text in "86503", "MA-7+86502":
+        for text in "86503", "MA-7+86502", "%2386502":
             self.assertNotIn(f"DREC{project}", self.page(f"/search?q={text}"), text)
 
     def test_a_suspension_stops_offers_and_registries_until_it_is_lifted(self):

@@ -71,9 +71,11 @@ extension World {
             "a forward sale exceeds its order", "\(usable) Wh")
         // A month is invoiced once it is over.
         let month = today.dayText.prefix(7)
-        let sound = seen.readings.filter { !suspendedDevices.contains($0.device) }
-        let past = Set(sound.filter { ($0.end - 1).dayText.prefix(7) < month }.map(\.id))
-        let due = places.filter { past.contains($0.reading) }.reduce(0) { $0 + $1.wattHours.count }
+        let past = Set(seen.readings.filter { ($0.end - 1).dayText.prefix(7) < month }.map(\.id))
+        let suspect = suspectEnergy(in: seen)
+        let due = places.filter { past.contains($0.reading) }.reduce(0) { sum, place in
+            sum + place.wattHours.count - suspect.map(place.overlap).reduce(0, +)
+        }
         require(
             invoiced >= due, .sales, "delivered energy cannot be invoiced",
             "\(invoiced) of \(due) Wh")

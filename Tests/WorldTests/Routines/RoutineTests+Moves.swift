@@ -71,6 +71,9 @@ extension RoutineTests {
                 #expect(try await user.text(receipt).contains("moved, in 2 transactions"))
                 #expect(try await member.balance(of: .buyer) == 400)
             }
+            let changed = form.merging(["to": "A3"]) { $1 }
+            let receipt = try await user.post("/my/certificates/sign", changed).location
+            #expect(try await user.text(receipt).contains("It was not signed again"))
         }
     }
 
