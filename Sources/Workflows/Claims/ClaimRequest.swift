@@ -122,14 +122,19 @@ package struct ClaimRequest: Codable, Sendable {
     }
 }
 
+extension ConsumptionSite {
+    /// Companies use one name, such as "Head office", in several countries.
+    var identity: String { "\(country) \(name.lowercased())" }
+}
+
 extension [ConsumptionSite] {
-    /// Each name once, in the order of its first site, so that adding a file again changes nothing.
+    /// Each site once, in the order of its first site, so that adding a file again changes nothing.
     fileprivate func updated(by new: [ConsumptionSite]) -> [ConsumptionSite] {
         guard !isEmpty else { return new }
         var latest: [String: ConsumptionSite] = Dictionary(
-            (new + self).map { ($0.name.lowercased(), $0) }, uniquingKeysWith: { first, _ in first }
+            (new + self).map { ($0.identity, $0) }, uniquingKeysWith: { first, _ in first }
         )
-        return (self + new).compactMap { latest.removeValue(forKey: $0.name.lowercased()) }
+        return (self + new).compactMap { latest.removeValue(forKey: $0.identity) }
     }
 }
 

@@ -84,9 +84,9 @@ extension ClaimSteps {
     func droppedSites(of file: ClaimFile) throws -> [String]? {
         guard try folder.kept(file.id) == nil else { return nil }
         let replaced: [ClaimFile] = try file.claim.restates.compactMap(folder.kept).unreplaced
-        let present: Set<String> = Set(file.claim.sites.map { $0.name.lowercased() })
-        let dropped: Set<String> = Set(replaced.flatMap(\.claim.sites).map(\.name))
-            .filter { !present.contains($0.lowercased()) }
+        let present: Set<String> = Set(file.claim.sites.map(\.identity))
+        let dropped: Set<String> = Set(
+            replaced.flatMap(\.claim.sites).filter { !present.contains($0.identity) }.map(\.name))
         return dropped.isEmpty ? nil : dropped.sorted()
     }
 }

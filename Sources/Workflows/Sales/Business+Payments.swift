@@ -68,6 +68,7 @@ extension Business {
         var fields: [String: String] = ["number": try await unusedNumber(&input)]
         var amount: Money = invoice.creditable
         if input.text(.amount) != nil {
+            try await requireNoExcess(in: deal)
             amount = try input.amount(
                 .amount, upTo: amount,
                 else: Phrase("Only {amount} of this invoice can be credited.", ["amount": amount]))
@@ -77,6 +78,19 @@ extension Business {
             number: try await submit(
                 upload(.credit, fields, about: invoice.document, in: deal, &input, files: files)),
             message: Phrase("The credit note for {amount} is sent.", ["amount": amount]))
+    }
+
+    /// A forward sale deducts withdrawn energy by itself, so a credit would return it twice.
+    private func requireNoExcess(in deal: Deal) async throws {
+        guard deal.isForward else { return }
+        let delivered: UInt64 = try await deliveries(of: deal).reduce(0) { $0 + $1.wattHours }
+        guard deal.invoicedWattHours > delivered else { return }
+        throw ClientFailure.refused(
+            Phrase(
+                """
+                More energy is invoiced than delivered, and the next invoice deducts it. To settle \
+                it now, credit the whole invoice and send a new one.
+                """))
     }
 
     /// Repeating it after an interruption only binds the seller, which is its second step.

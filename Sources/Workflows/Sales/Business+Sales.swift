@@ -60,6 +60,7 @@ extension Business {
         fields["note"] = input.words(.note, isRequired: type == .note)
         try input.invalid.check()
         if type.isDated { fields["utcOffset"] = "\(try await utcOffset())" }
+        if deal.stage == .paid { fields["marked"] = "yes" }
         if deal.sale?.closed != nil { fields["closed"] = "yes" }
         return try await upload(
             .message, fields, files: files, to: [deal.buyer, deal.seller], in: deal.thread.number)

@@ -24,6 +24,8 @@ package struct SaleAccount: Sendable {
     private var recordsPayments: Bool = false
     /// A delivery before the first invoice pays that invoice.
     private var paysNextInvoice: Bool = false
+    /// The balance that the buyer reported as paid, if the seller has sent anything since.
+    private var reportedPayment: Int128?
 
     init(_ fromSeller: [OpenedDocument], sale: V1.Sale?, currency: Currency) {
         self.currency = currency
@@ -70,6 +72,9 @@ package struct SaleAccount: Sendable {
 
     private mutating func apply(_ document: OpenedDocument) {
         utcOffset = document.utcOffset ?? utcOffset
+        if reportedPayment == nil, document.fields["marked"] == "yes", balance.minor > 0 {
+            reportedPayment = balance.minor
+        }
         let index: Int? = invoices.firstIndex { $0.document.header.number == document.refers }
         switch document.type {
         case .invoice, .deposit: if let invoice = Invoice(document) { add(invoice) }
@@ -184,7 +189,8 @@ package struct SaleAccount: Sendable {
             return
         }
         // The buyer has paid an invoice even if that is being replaced.
-        let amount: Int128 = last.isCancelled ? last.total.minor - held.minor : balance.minor
+        let open: Int128 = last.isCancelled ? last.total.minor - held.minor : balance.minor
+        let amount: Int128 = reportedPayment ?? open
         if amount > 0 { book(.payment, amount, on: day, about: last) }
     }
 

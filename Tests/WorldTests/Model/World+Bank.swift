@@ -79,6 +79,7 @@ extension World {
         let cents = 1 + below(latest - 1)
         let note = "--invoice-number C-\(seen.logSize) --amount \(Self.euros(cents))"
         let isAccepted = try run("sale credit \(sale.request) \(note)", as: sale.seller)
+        if !isAccepted, lastOutcome.text.contains("credit the whole invoice") { return false }
         require(isAccepted, .books, "a discount cannot be given")
         sale.discount = cents
         try checkBalance(of: sale)

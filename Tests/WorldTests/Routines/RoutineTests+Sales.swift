@@ -125,6 +125,18 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a delivery books what the buyer reported, not a later invoice`() async throws {
+        try await TestMember.run { member in
+            let sale = try await TestSale(member)
+            try await sale.accept()
+            try await sale.step("paid", as: .buyer)
+            try await sale.step("credit", "--invoice-number C")
+            try await sale.step("invoice", "--invoice-number N-2 --tax-rate 16 \(TestSale.bank)")
+            try await sale.step("deliver")
+            try await sale.refuses("receipt", "--amount 1", saying: "Only EUR 0.80 is left")
+        }
+    }
+
     @Test func `a seller who holds money cancels only after a refund`() async throws {
         try await TestMember.run { member in
             let sale = try await TestSale(member)
