@@ -148,7 +148,10 @@ struct SalesPage: VisitorPage {
         var model: SaleModel = common
         let business: Business = business
         let deal: Deal = model.deal
-        model.isDoubted = try await business.doubt(about: deal) != nil
+        // Doubt always causes a warning, so a sale without one needs no further request.
+        if !model.warnings.isEmpty {
+            model.isDoubted = try await business.doubt(about: deal) != nil
+        }
         if !model.isDoubted { model.draft = business.draft(for: deal, model.deliveries) }
         if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
             model.allocation = try await business.allocate(terms, of: deal.seller)

@@ -226,13 +226,14 @@ extension Business {
     {
         guard let terms = deal.terms else { return [] }
         var warnings: [Phrase] = []
-        if let doubt = try await doubt(about: deal) {
-            let advice: Phrase = Phrase(
-                "The sale cannot be delivered now. The buyer should not pay, and may cancel it.")
-            warnings.append(Phrase(sentences: [doubt, advice]))
-        } else if let sale = deal.sale, sale.status.isOpen {
+        if let sale = deal.sale, sale.status.isOpen {
             let found: Allocation = try await allocate(terms, of: deal.seller, in: sale.entry)
-            if found.shortage != nil {
+            if found.shortage != nil, let doubt = try await doubt(about: deal) {
+                let advice: Phrase = Phrase(
+                    "The sale cannot be delivered now. The buyer should not pay, and may cancel it."
+                )
+                warnings.append(Phrase(sentences: [doubt, advice]))
+            } else if found.shortage != nil {
                 warnings.append(
                     Phrase(
                         """

@@ -14,6 +14,8 @@ SOON = str(datetime.date.today() + datetime.timedelta(days=30))
 
 
 class AttestedCommandTests(AttestedNetwork):
+    rules = 9
+
     def test_a_sale_shows_its_unit_and_total(self):
         project, _ = self.project("SALE")
         self.issued(self.readings("SALE", june=12_000_000))
@@ -72,7 +74,7 @@ class AttestedCommandTests(AttestedNetwork):
         self.anchor(eacs, 86_501, "--block", "NJ-7")
         granule = self.get(f"/v1/eacs/{eacs}")["records"][1]
         self.assertEqual(granule["registryId"], granule["id"].replace("-20250002-", "-86502-"))
-        self.drec("show", granule["registryId"], says=f"EAC{project}-2025-2")
+        self.drec("show", granule["registryId"], says=f"range: DREC{project}-2025-1001..2000")
         for text in "86502", "nj7-86502", "PJM-GATS+86502", granule["registryId"], granule["id"]:
             self.assertIn(f"DREC{project}-2025-1001..2000", self.page(f"/search?q={text}"), text)
         for text in "86503", "MA-7+86502", "%2386502":

@@ -103,7 +103,7 @@ class SalesGuardTests(PortalNetwork, SalesNetwork):
         self.twice(decide, "device-suspend", {"device": device, "reason": "duplicate"})
         for path in "/my/devices", f"/my/devices/{device}":
             self.assertIn("Suspended", words(owner.ask("GET", path)[2]))
-        self.assertIn("Only 0 of the 100 kWh", words(judge.ask("GET", f"/my/cases/{case}")[2]))
+        self.assertIn("-1..100 are doubted", words(judge.ask("GET", f"/my/cases/{case}")[2]))
         decision = {"sale": sale, "note": "The roof is counted twice"}
         decide("sale-cancel", decision, status=422)
         self.twice(decide, "sale-cancel", {**decision, "thread": case})
