@@ -76,11 +76,15 @@ struct SalesPage: VisitorPage {
     }
 
     func page(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
-        .page(
-            SaleView(
-                model: try await model(number), mayDispute: visitor.roles.contains(.admin),
-                form: form
-            ).page)
+        var model: SaleModel = try await model(number)
+        model.offTakers = try await business.offTakers(in: model.deal)
+        if !model.isSeller, model.deal.stage == .delivered {
+            let held: V1.Supply = try await client.get(
+                .supply(SupplyQuery(of: model.deal.buyer, page: nil, OriginFilter())))
+            model.redeemable = model.ranges.intersecting(held.ranges.sorted())
+        }
+        return .page(
+            SaleView(model: model, mayDispute: visitor.roles.contains(.admin), form: form).page)
     }
 
     func change(_ number: LogIndex, _ form: FileForm) async throws -> PortalAnswer {
@@ -91,7 +95,8 @@ struct SalesPage: VisitorPage {
     }
 
     func invoice(_ number: LogIndex, _ form: FormState) async throws -> PortalAnswer {
-        let model: SaleModel = try await model(number)
+        var model: SaleModel = try await model(number)
+        model.countries = try await client.countries(of: model.ranges.map(\.series.project))
         for invoice in model.deal.invoices + model.deal.account.deposits {
             let credit: Invoice.CreditNote? = invoice.creditNotes.first {
                 $0.document.header.number == number
@@ -132,16 +137,7 @@ struct SalesPage: VisitorPage {
         model.warnings = try await business.warnings(
             about: deal, seller: model.parties[deal.seller], model.deliveries)
         model.ranges = try await ranges(of: deal)
-        model.countries = try await client.projects(Set(model.ranges.map(\.series.project)))
-            .mapValues(\.country)
-        model.offTakers = try await business.offTakers(in: deal)
-        if model.isSeller { return try await addingSellersFacts(to: model) }
-        if deal.stage == .delivered {
-            let held: V1.Supply = try await client.get(
-                .supply(SupplyQuery(of: deal.buyer, page: nil, OriginFilter())))
-            model.redeemable = model.ranges.intersecting(held.ranges.sorted())
-        }
-        return model
+        return model.isSeller ? try await addingSellersFacts(to: model) : model
     }
 
     private func addingSellersFacts(to common: SaleModel) async throws -> SaleModel {
