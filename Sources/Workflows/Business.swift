@@ -1,7 +1,7 @@
 package import Catalogue
 package import Client
 import Foundation
-import Ledger
+package import Ledger
 package import Localization
 package import Primitives
 import SwiftProtobuf
@@ -21,6 +21,8 @@ package struct Business: Sendable {
 
     package let signer: Signer
     package let documents: DocumentClient
+    /// Returns the devices of a project page. A portal replaces it, to save a request.
+    package var devicesOfPage: @Sendable (LogIndex) async throws -> DeviceRanges?
     let channel: ProtoChannel
     let preparePhoto: @Sendable (DocumentFile) async throws -> DocumentFile
 
@@ -30,6 +32,9 @@ package struct Business: Sendable {
     ) {
         (self.signer, self.channel, self.preparePhoto) = (signer, channel, preparePhoto)
         documents = DocumentClient(signer.client, key: signer.keys[0])
+        devicesOfPage = { [client = signer.client] number in
+            try await client.find(.page(number)).map { DeviceRanges(kept: $0.devices) }
+        }
     }
 
     package var account: AccountID { signer.account }

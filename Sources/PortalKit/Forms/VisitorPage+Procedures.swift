@@ -17,7 +17,11 @@ extension FieldNames {
 
 extension VisitorPage {
     package var business: Business {
-        Business(signer, channel: .web, preparePhoto: PhotoEncoder.prepare)
+        var business: Business = Business(signer, channel: .web, preparePhoto: PhotoEncoder.prepare)
+        business.devicesOfPage = { [ledger = pages.node.ledger] number in
+            try await ledger.page(number)?.devices.all
+        }
+        return business
     }
 
     package func require(_ roles: KeyRoles) throws {

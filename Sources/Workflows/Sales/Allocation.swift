@@ -105,9 +105,9 @@ extension Business {
         -> [DRECRange]
     {
         var ranges: [DRECRange] = try await client.find(.supply(query))?.ranges.sorted() ?? []
-        guard let devices, let number = query.page, let page = try await client.find(.page(number))
+        guard let devices, let number = query.page, let listed = try await devicesOfPage(number)
         else { return ranges }
-        let added: DeviceRanges = DeviceRanges(kept: page.devices).removing(devices)
+        let added: DeviceRanges = listed.removing(devices)
         // Batches keep the URL short.
         for batch in added.messages.batched(upTo: V1.pageLimit) {
             var narrower: SupplyQuery = query
