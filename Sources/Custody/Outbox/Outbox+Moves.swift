@@ -34,13 +34,14 @@ extension Outbox {
         while moved < total {
             var step: Operation = operation
             step.number = Digest.sha256(operation.number + Array("\(entries.count)".utf8)).bytes
-            do {
-                let outcome: Outcome<LogIndex> = try await once(step, recovered: { $0 }) {
-                    if planned.isEmpty {
-                        planned = try await request.remainder(after: moved).actions(trading)[...]
-                    }
-                    return try await signer.submit(planned.removeFirst(), channel: channel).index
+            func send() async throws -> LogIndex {
+                if planned.isEmpty {
+                    planned = try await request.remainder(after: moved).actions(trading)[...]
                 }
+                return try await signer.submit(planned.removeFirst(), channel: channel).index
+            }
+            do {
+                let outcome: Outcome<LogIndex> = try await once(step, recovered: { $0 }, work: send)
                 guard let entry = outcome.result else {
                     throw ClientFailure.failed(Phrase("Another request is moving the rest."))
                 }
