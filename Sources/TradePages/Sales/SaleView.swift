@@ -76,7 +76,9 @@ struct SaleView {
                     "The seller can accept, decline or make a counter-offer. You will be notified.")
             return Step(
                 title: tr("Awaiting the seller"), body: .paragraph(news) + withdrawal, isOwn: false)
-        case .unpaid, .paid: return escrowStep(cancel)
+        case .unpaid, .paid:
+            guard model.isDoubted else { return escrowStep(cancel) }
+            return Step(title: tr("Awaiting the end of a suspension"), body: cancel, isOwn: false)
         case .delivered:
             if let payment { return Step(title: tr("Pay the invoice"), body: payment + redemption) }
             guard !model.redeemable.isEmpty else { return nil }

@@ -34,7 +34,7 @@ struct SaleModel: Sendable {
     var countries: [ProjectID: CountryCode] = [:]
     var offTakers: [(name: Phrase, kilowattHours: UInt64)] = []
     var isAfterOutage: Bool = false
-    /// Whether the seller's D-RECs in escrow are doubted.
+    /// Whether the D-RECs in escrow are doubted.
     var isDoubted: Bool = false
 
     var isSeller: Bool { deal.seller == account }
@@ -136,6 +136,10 @@ struct SalesPage: VisitorPage {
         model.deliveries = try await business.deliveries(of: deal)
         model.warnings = try await business.warnings(
             about: deal, seller: model.parties[deal.seller], model.deliveries)
+        // Doubt always causes a warning, so a sale without one needs no further request.
+        if !model.warnings.isEmpty {
+            model.isDoubted = try await business.doubt(about: deal) != nil
+        }
         model.ranges = try await ranges(of: deal)
         return model.isSeller ? try await addingSellersFacts(to: model) : model
     }
@@ -144,10 +148,6 @@ struct SalesPage: VisitorPage {
         var model: SaleModel = common
         let business: Business = business
         let deal: Deal = model.deal
-        // Doubt always causes a warning, so a sale without one needs no further request.
-        if !model.warnings.isEmpty {
-            model.isDoubted = try await business.doubt(about: deal) != nil
-        }
         if !model.isDoubted { model.draft = business.draft(for: deal, model.deliveries) }
         if deal.isNegotiating, !deal.isForward, let terms = deal.terms {
             model.allocation = try await business.allocate(terms, of: deal.seller)

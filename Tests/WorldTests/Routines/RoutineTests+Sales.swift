@@ -113,7 +113,8 @@ extension RoutineTests {
             try await member.drec("device suspend D1 --reason false-data", as: .initiative)
             try await member.runUntilIdle()
             #expect(try await member.notices(.certificatesDoubted, of: .buyer) == [50])
-            #expect(try await sale.text(for: .buyer).contains("should not pay"))
+            let page = try await sale.text(for: .buyer)
+            #expect(page.contains("should not pay") && page.contains("the end of a suspension"))
             #expect(try await !sale.text(for: .owner).contains("Deliver the certificates"))
             let invoice = "--invoice-number N-2 \(TestSale.bank)"
             try await sale.refuses("invoice", invoice, saying: "doubted")
