@@ -40,6 +40,7 @@ enum NodeRunner {
             audience: try audience(configuration, store),
             version: ProgramVersion.number, environment: SystemClock.environment, logger: logger)
         let documents = node.addDocuments(try DocumentSettings(configuration), logger: logger)
+        await documents.eraseWithdrawn()
         var limits = configuration.limits
         limits.connections = DescriptorLimit.connections(
             wanted: limits.connections, of: DescriptorLimit.raise())

@@ -18,6 +18,14 @@ package struct DocumentService: Service, CustomStringConvertible {
 
     package var description: String { "documents" }
 
+    /// Erases what a kill or a restored backup left behind. A node calls this before it reports
+    /// that it is ready. After a failure the market's first refresh tries again.
+    package func eraseWithdrawn() async {
+        do { try await vault.reconcile(nil) } catch {
+            logger.warning("documents not followed", metadata: ["reason": "\(error)"])
+        }
+    }
+
     package func run() async throws {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { group in

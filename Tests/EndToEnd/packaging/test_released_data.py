@@ -66,7 +66,7 @@ def test_a_stored_chain_gives_the_recorded_responses_and_replays(version, folder
     poll(node.said, node.status)
     for path, recorded in json.loads((RELEASED / version / "responses.json").read_text()).items():
         # A result that was wrong must have changed, and every other one must not.
-        is_corrected = version == "0.6.0" and f"GET {path} :: " in (RELEASED / "corrected.txt").read_text()
+        is_corrected = f"GET {path} :: {version} " in (RELEASED / "corrected.txt").read_text()
         assert (without_additions(node.ask(path), recorded) == recorded) != is_corrected, path
     if version != "0.1.0":
         for port, operations in json.loads((RELEASED / version / "operations.json").read_text()).items():
