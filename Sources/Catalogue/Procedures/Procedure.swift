@@ -83,7 +83,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .accept: Self.invoiceFields + [.afterDeposit, .note]
         case .invoice: Self.invoiceFields + [.deposit, .note]
         case .credit: [.invoice, .invoiceNumber, .amount, .note]
-        case .receipt: [.invoice, .amount, .day]
+        case .receipt: [.invoice, .amount, .day, .overpaid]
         case .refund: [.amount, .day, .note]
         case .message, .dispute: [.note]
         case .deliver, .cancel: [.note, .thread]

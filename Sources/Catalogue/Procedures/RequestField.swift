@@ -11,7 +11,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case share, schedule, programme, serialNumber, retirementID, day, document
     case sale, seller, page, region, kilowattHours, currency, billing, note, reservation
     case invoice, invoiceNumber, taxRate, address, bank, paymentDays, afterDeposit
-    case taxNote, deposit, orderNumber
+    case taxNote, deposit, orderNumber, overpaid
     case name, story, place, peopleServed, goals, devices, spot, forward, minimumOrder
     case removePhotos, consent, files
     case to, subject, thread, replaces, commitment, revoke
@@ -32,7 +32,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         switch self {
         case .billing, .note, .address, .bank, .story: .paragraphs
         case .firstDay, .lastDay, .day: .day
-        case .afterDeposit, .spot, .forward, .consent, .revoke, .allowRecovery: .flag
+        case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery: .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         default: .line
         }
@@ -54,6 +54,7 @@ package enum RequestField: String, CaseIterable, Sendable {
         case .orderNumber: (Phrase("Your order number"), Phrase("It appears on the invoice."))
         case .taxNote: (Phrase("Tax note"), Phrase("Such as a reverse charge or an exemption."))
         case .amount: (Phrase("Amount, with tax"), nil)
+        case .overpaid: (Phrase("The buyer has paid more than is open"), nil)
         case .deposit: (Phrase("Deposit, with tax"), nil)
         case .day: (Phrase("Day on the bank statement"), nil)
         case .taxRate: (Phrase("Tax rate, %"), nil)

@@ -20,6 +20,8 @@ struct CaseView {
     let now: Timestamp
     var devices: (approved: Int, total: Int)?
     var warnings: [Phrase] = []
+    /// Whether the D-RECs of the enclosed sale are doubted.
+    var isDoubted: Bool = false
 
     private var header: V1.DocumentHeader { thread.first.header }
     private var path: PortalURL { .document(header.kind, thread.number) }
@@ -98,10 +100,11 @@ struct CaseView {
         var decisions: HTML = .linkButton(
             .sale(deal.thread.number), tr("Back to the sale"))
         if visitor.isInitiative, let sale = deal.sale {
+            let deliver: HTML =
+                isDoubted ? .empty : decision(.deliver, sale.entry, tr("Deliver the certificates"))
             decisions =
                 sale.status.isOpen
-                ? decision(.deliver, sale.entry, tr("Deliver the certificates"))
-                    + decision(.cancel, sale.entry, tr("Cancel the sale")) : .empty
+                ? deliver + decision(.cancel, sale.entry, tr("Cancel the sale")) : .empty
         } else if visitor.isInitiative {
             decisions =
                 deal.terms?.reservation.map {

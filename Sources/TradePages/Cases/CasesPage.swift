@@ -72,6 +72,7 @@ package struct CasesPage: VisitorPage {
                 thread.parties + (deal?.thread.parties ?? [])),
             visitor: visitor, form: form, now: context.clock.now)
         if let deal, visitor.isInitiative {
+            view.isDoubted = try await business.doubt(about: deal) != nil
             view.warnings = try await business.warnings(
                 about: deal, seller: nil, business.deliveries(of: deal))
         }

@@ -15,7 +15,7 @@ extension SaleView {
         let books: SaleAccount = deal.account
         let hasStep: Bool = moneyStep != nil
         var parts: [HTML] = []
-        if books.receivable.minor > 0, !hasStep || books.payable.isEmpty {
+        if books.latestRequest != nil, !hasStep || books.payable.isEmpty {
             parts.append(receiptForm(isMain: false))
         }
         if books.held.minor > 0, !hasStep || !books.payable.isEmpty {
@@ -24,7 +24,9 @@ extension SaleView {
         if let invoice = deal.invoices.last(where: { !$0.isCredited }) {
             parts.append(InvoiceView.creditForm(for: invoice, at: model.path, form))
         }
-        if deal.stage == .agreed, books.payable.isEmpty, model.draft == nil {
+        if deal.stage == .agreed, books.payable.isEmpty, model.draft == nil,
+            model.forward?.isSuspended != true
+        {
             let deposit: ProcedureForm = prefilled(form(.invoice))
             parts.append(
                 deposit.folded(
@@ -60,7 +62,10 @@ extension SaleView {
             entry.field(.amount, isRequired: true, hint: HTML(deal.account.currency.code)),
             entry.field(.day, isRequired: true),
         ])
-        let pair: HTML = "<div class=\"pair\">\(fields)</div>" + entry.state.alert("invoice")
+        var pair: HTML = "<div class=\"pair\">\(fields)</div>" + entry.state.alert("invoice")
+        if procedure == .receipt, amount == nil || entry.wasSent {
+            pair += entry.optional(.overpaid)
+        }
         return isMain
             ? entry.html(button, isPrimary: true, pair) : entry.folded(summary, button, pair)
     }

@@ -34,7 +34,7 @@ struct SaleModel: Sendable {
     var countries: [ProjectID: CountryCode] = [:]
     var offTakers: [(name: Phrase, kilowattHours: UInt64)] = []
     var isAfterOutage: Bool = false
-    /// Whether the D-RECs in escrow are doubted.
+    /// Whether the D-RECs of a sale that is not settled are doubted.
     var isDoubted: Bool = false
 
     var isSeller: Bool { deal.seller == account }
@@ -140,7 +140,7 @@ struct SalesPage: VisitorPage {
         if !model.warnings.isEmpty {
             model.isDoubted = try await business.doubt(about: deal) != nil
         }
-        model.ranges = try await ranges(of: deal)
+        model.ranges = try await business.ranges(of: deal)
         return model.isSeller ? try await addingSellersFacts(to: model) : model
     }
 
@@ -170,12 +170,5 @@ struct SalesPage: VisitorPage {
                 since: model.now.rawValue - Timestamp.secondsPerDay)
         }
         return model
-    }
-
-    private func ranges(of deal: Deal) async throws -> [DRECRange] {
-        guard let sale = deal.sale,
-            case .openSale(let opening) = try await client.find(.entry(sale.entry))?.action
-        else { return [] }
-        return opening.ranges.sorted()
     }
 }

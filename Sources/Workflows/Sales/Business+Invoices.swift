@@ -11,6 +11,8 @@ package struct ForwardState: Sendable {
     package let committed: Int
     /// The seller's devices that can still be committed.
     package let open: DeviceRanges
+    /// Whether suspensions leave the sale no device that can deliver.
+    package let isSuspended: Bool
 
     package var isDelivering: Bool { committed > 0 }
 }
@@ -42,8 +44,11 @@ extension Business {
         if let requested = terms.lines.first?.devices {
             free = DeviceRanges(free.devices.filter(requested.contains))
         }
+        let canDeliver: Bool =
+            free.count > 0 || devices.contains { $0.given && $0.suspended != true }
         return ForwardState(
-            reservation: reservation, committed: devices.count(where: \.given), open: free)
+            reservation: reservation, committed: devices.count(where: \.given), open: free,
+            isSuspended: !canDeliver && devices.contains { $0.suspended == true })
     }
 
     /// The account's forward sale that a reservation belongs to.
@@ -195,8 +200,11 @@ extension Business {
         guard !deal.invoices.contains(where: \.isOpen) else {
             throw InvalidRequest([.deposit: Phrase("An invoice is still open.")])
         }
+        guard try await forwardState(of: deal)?.isSuspended != true else {
+            throw InvalidRequest([.deposit: Phrase("The devices of this sale are suspended.")])
+        }
         let rate: UInt64 = input.decimal(.taxRate, places: 2, in: Invoice.taxRates) ?? 0
-        let whole: Int128 = cost.minor + cost.minor.scaled(by: Int128(rate), over: 10_000)
+        let whole: Int128 = Invoice.total(of: cost, taxRate: rate).minor
         let limit: Money = Money(max(0, whole - deal.account.held.minor), terms.currency)
         let amount: Money = try input.amount(
             .deposit, upTo: limit,
@@ -209,11 +217,20 @@ extension Business {
             message: Phrase("The request for a deposit of {amount} is sent.", ["amount": amount]))
     }
 
-    /// Why the D-RECs in escrow can be neither invoiced nor delivered now; nil if they can.
+    /// The D-RECs that are or were in escrow. Only the entry has those of a closed sale.
+    package func ranges(of deal: Deal) async throws -> [DRECRange] {
+        guard let sale = deal.sale else { return [] }
+        if sale.status.isOpen { return sale.ranges.sorted() }
+        guard case .openSale(let opening) = try await client.find(.entry(sale.entry))?.action
+        else { return [] }
+        return opening.ranges.sorted()
+    }
+
+    /// Why the D-RECs of the sale can be neither invoiced nor delivered now; nil if they can.
     package func doubt(about deal: Deal) async throws -> Phrase? {
-        guard let sale = deal.sale, sale.status.isOpen else { return nil }
+        guard deal.stage != .cancelled else { return nil }
         do {
-            try await client.requireUsable(sale.ranges, refusing: [.doubted])
+            try await client.requireUsable(ranges(of: deal), refusing: [.doubted])
             return nil
         } catch ClientFailure.refused(let reason) {
             return reason.phrase
@@ -242,6 +259,10 @@ extension Business {
                         """,
                         ["matching": found.ranges.kilowattHours, "wanted": terms.kilowattHours]))
             }
+        }
+        let isUnsettled: Bool = deal.validInvoices.isEmpty || !deal.account.payable.isEmpty
+        if deal.stage == .delivered, isUnsettled, let doubt = try await doubt(about: deal) {
+            warnings.append(doubt)
         }
         let owed: UInt64 =
             deal.sale.map { $0.kilowattHours * WattHours.perDREC }

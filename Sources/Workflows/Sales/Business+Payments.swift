@@ -132,13 +132,17 @@ extension Business {
         let open: [Invoice] = deal.account.payable
         guard let amount else { return try named(among: open, or: open.last, &input) }
         let limit: Money = deal.account.receivable
-        guard amount.minor <= limit.minor else {
+        let isOverpaid: Bool = input.flag(.overpaid) ?? false
+        try input.invalid.check()
+        guard amount.minor <= limit.minor || isOverpaid else {
             throw InvalidRequest([
-                .amount: Phrase("Only {amount} is left to pay.", ["amount": limit])
+                .amount: Phrase("Only {amount} is left to pay.", ["amount": limit]),
+                .overpaid: Phrase("Confirm this if the amount is right."),
             ])
         }
-        // Money for a cancelled sale has no open invoice.
-        let candidates: [Invoice] = open.isEmpty ? deal.invoices.suffix(1) : open
+        // A transfer can cross a credit note or a cancellation, and then has no open invoice.
+        let latest: [Invoice] = [deal.account.latestRequest].compactMap(\.self)
+        let candidates: [Invoice] = open.isEmpty ? latest : open
         let likely: Invoice? = candidates.first { $0.balance == amount } ?? candidates.first
         return try named(among: candidates, or: likely, &input)
     }

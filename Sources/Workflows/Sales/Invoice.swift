@@ -44,14 +44,17 @@ package struct Invoice: Sendable {
             net = Money(amount.scaled(by: 10_000, over: 10_000 + Int128(rate)), cost.currency)
         } else {
             net = cost
-            total = Money(
-                cost.minor + cost.minor.scaled(by: Int128(rate), over: 10_000), cost.currency)
+            total = Self.total(of: cost, taxRate: rate)
         }
         self.document = document
         self.terms = terms
         self.due = due
         taxRate = rate
         prepaid = Money(0, cost.currency)
+    }
+
+    static func total(of net: Money, taxRate: UInt64) -> Money {
+        Money(net.minor + net.minor.scaled(by: Int128(taxRate), over: 10_000), net.currency)
     }
 
     package var number: String { document.fields["number"] ?? "" }

@@ -18,8 +18,6 @@ package struct SaleAccount: Sendable {
     /// The buyer's money that no invoice has taken.
     private var unassigned: Int128 = 0
     private var netReceived: Int128 = 0
-    /// Less the money that has arrived since.
-    private var unpaidAtCancellation: Int128 = 0
     /// Once the seller records payments itself, a delivery no longer stands for one.
     private var recordsPayments: Bool = false
     /// A delivery before the first invoice pays that invoice.
@@ -63,10 +61,11 @@ package struct SaleAccount: Sendable {
     /// The open invoices and the open request for a deposit, oldest first.
     package var payable: [Invoice] { (invoices + deposits).filter(\.isOpen) }
 
-    /// The most that can be recorded as received. A transfer can cross a cancellation.
-    package var receivable: Money {
-        Money(payable.reduce(unpaidAtCancellation) { $0 + $1.balance.minor }, currency)
-    }
+    /// The money that the seller still asks for.
+    package var receivable: Money { Money(payable.reduce(0) { $0 + $1.balance.minor }, currency) }
+
+    /// The subject of money that arrives while nothing is open.
+    package var latestRequest: Invoice? { invoices.last ?? deposits.last }
 
     // MARK: Steps
 
@@ -159,7 +158,6 @@ package struct SaleAccount: Sendable {
         }
         let amount: Int128 = document.amount ?? subject.balance.minor
         if let deposit { deposits[deposit].paid += min(amount, subject.balance.minor) }
-        unpaidAtCancellation = max(0, unpaidAtCancellation - amount)
         if document.utcOffset != nil { recordsPayments = true }
         book(
             deposit == nil ? .payment : .deposit, amount, on: document.bookingDay, about: subject,
@@ -167,9 +165,7 @@ package struct SaleAccount: Sendable {
     }
 
     private mutating func refund(_ document: OpenedDocument) {
-        guard let subject = invoices.last ?? deposits.last, let amount = document.amount else {
-            return
-        }
+        guard let subject = latestRequest, let amount = document.amount else { return }
         book(.refund, -min(amount, held.minor), on: document.bookingDay, about: subject, document)
     }
 
@@ -177,7 +173,6 @@ package struct SaleAccount: Sendable {
         guard let time = sale.closed else { return }
         let day: CivilDay = CivilDay(time, utcOffset: utcOffset)
         if sale.status == .cancelled {
-            unpaidAtCancellation = max(0, balance.minor)
             for (index, invoice) in invoices.enumerated() where !invoice.isCancelled {
                 reduce(index, by: invoice.total.minor - invoice.credited, on: day, nil)
             }

@@ -17,7 +17,8 @@ extension World {
     /// The seller records the money that has arrived, and the accountant checks the result.
     func reconcile(_ sale: Sale) throws {
         if sale.unnoticed > 0 {
-            let line = "sale receipt \(sale.request) --amount \(Self.euros(sale.unnoticed))"
+            var line = "sale receipt \(sale.request) --amount \(Self.euros(sale.unnoticed))"
+            if sale.owedCents < 0 { line += " --overpaid yes" }
             let isAccepted = try run(line, as: sale.seller) {
                 sale.unnoticed = 0
                 sale.hasReceipts = true
@@ -30,7 +31,7 @@ extension World {
         try checkBalance(of: sale)
     }
 
-    /// A buyer pays all or a part. The seller sometimes types too much first.
+    /// A buyer pays all, a part or too much. The seller sometimes types too much first.
     func transferMoney() throws -> Bool {
         guard let sale = pick(invoicedSales.filter { $0.owedCents > 0 }) else { return false }
         if oneIn(4) {
@@ -39,7 +40,7 @@ extension World {
                 "sale receipt \(sale.request) --amount \(typed)", as: sale.seller)
             require(!isAccepted, .books, "more was recorded than the buyer owed")
         }
-        wire(oneIn(2) ? sale.owedCents : 1 + below(sale.owedCents), for: sale)
+        wire(oneIn(2) ? sale.owedCents : 1 + below(sale.owedCents * 5 / 4), for: sale)
         try reconcile(sale)
         return true
     }
@@ -47,7 +48,7 @@ extension World {
     /// The seller replaces an invoice by one with another tax rate.
     func correctInvoice() throws -> Bool {
         let candidates = invoicedSales.filter {
-            $0.isInEscrow && !hasSuspectEnergy($0) || $0.stage == .delivered
+            ($0.isInEscrow || $0.stage == .delivered) && !hasSuspectEnergy($0)
         }
         guard let sale = pick(candidates),
             let rate = pick([0, 750, 1_600].filter { $0 != sale.taxRate })
@@ -111,7 +112,15 @@ extension World {
         guard rest > 0 else { return false }
         let cents = 1 + below(rest)
         let line = "sale invoice \(sale.request) \(invoiceOptions) --deposit \(Self.euros(cents))"
-        require(try run(line, as: sale.seller), .books, "a deposit cannot be asked for")
+        let isStopped = sale.devices.allSatisfy(suspendedDevices.contains)
+        let isAccepted = try run(line, as: sale.seller)
+        require(!isAccepted || !isStopped, .sanctions, "suspended plants were sold for a deposit")
+        guard isAccepted else {
+            require(
+                sale.devices.contains(where: suspendedDevices.contains), .books,
+                "a deposit cannot be asked for")
+            return false
+        }
         wire(cents, for: sale)
         try reconcile(sale)
         return true

@@ -126,6 +126,68 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a delivered sale gets no new invoice while its energy is doubted`() async throws {
+        try await TestMember.run { member in
+            let sale = try await TestSale(member)
+            try await sale.accept()
+            try await sale.step("deliver")
+            try await sale.step("credit", "--invoice-number C")
+            try await member.drec("device suspend D1 --reason duplicate", as: .initiative)
+            let invoice = "--invoice-number N-2 --tax-rate 16 \(TestSale.bank)"
+            try await sale.refuses("invoice", invoice, saying: "doubted")
+            let page = try await sale.text(for: .owner)
+            #expect(page.contains("are doubted") && !page.contains("Send the invoice"))
+            try await member.drec("device reinstate D1", as: .initiative)
+            try await sale.step("invoice", invoice)
+        }
+    }
+
+    @Test func `money that crosses a credit note is recorded once it is confirmed`() async throws {
+        try await TestMember.run { member in
+            let sale = try await TestSale(member)
+            try await sale.accept()
+            try await sale.step("credit", "--invoice-number C")
+            try await sale.refuses("receipt", "--amount 5", saying: "--overpaid")
+            #expect(try await sale.text(for: .owner).contains("has paid more than is open"))
+            let form = [
+                "do": "sale-receipt", "sale": "\(sale.number)", "amount": "5", "overpaid": "yes",
+            ]
+            try await member.user(.owner).post(sale.path, form)
+            try await sale.step("invoice", "--invoice-number N-2 --tax-rate 16 \(TestSale.bank)")
+            try await sale.step("receipt", "--amount 1 --overpaid yes")
+            try await sale.step("deliver")
+            #expect(try await sale.text(for: .buyer).contains("Balance, owed to you 0.20"))
+            try await sale.step("refund")
+            #expect(
+                try await member.entries().map { $0.dropFirst(11) } == [
+                    "invoice 5.00", "credit -5.00", "payment 5.00", "invoice 5.80", "payment 1.00",
+                    "refund -0.20",
+                ])
+        }
+    }
+
+    @Test func `a forward sale takes no deposit in a suspension, and no credit for lost energy`()
+        async throws
+    {
+        try await TestMember.run { member in
+            let period = "--first-day \(member.today) --last-day \(member.ago(-90))"
+            let sale = try await TestSale(member, "--kilowatt-hours 500 \(period)")
+            try await sale.step("accept")
+            member.clock.advance(seconds: 2 * Timestamp.secondsPerDay)
+            try await member.generate(70)
+            member.clock.advance(seconds: 33 * Timestamp.secondsPerDay)
+            try await sale.step("invoice", "--invoice-number N-1 \(TestSale.bank)")
+            try await sale.step("receipt")
+            #expect(try await sale.text(for: .owner).contains("Ask for a deposit"))
+            try await member.drec("device suspend D1 --reason false-data", as: .initiative)
+            #expect(try await !sale.text(for: .owner).contains("Ask for a deposit"))
+            try await sale.refuses(
+                "invoice", "--invoice-number D --deposit 1 \(TestSale.bank)", saying: "suspended")
+            try await sale.refuses(
+                "credit", "--invoice-number C --amount 1", saying: "credit the whole invoice")
+        }
+    }
+
     @Test func `a delivery books what the buyer reported, not a later invoice`() async throws {
         try await TestMember.run { member in
             let sale = try await TestSale(member)
