@@ -52,6 +52,8 @@ package struct SentReadings: Sendable {
 
     private let path: String
 
+    package init(path: String) { self.path = path }
+
     package init(carryPath: String, network: Digest) {
         path = carryPath + Self.marker + network.hex.prefix(8)
     }
@@ -62,11 +64,18 @@ package struct SentReadings: Sendable {
     ///
     /// - Returns: the positions of all but those in the future.
     package func announce(
-        _ deltas: [Delta], from sender: Sender, at now: Timestamp, isDryRun: Bool = false
-    ) throws -> [Delta: Position] {
-        let past: [Delta] = deltas.filter { $0.end.rawValue <= now.rawValue + Self.skewSeconds }
+        _ deltas: [Delta], from sender: Sender, to client: NodeClient, isDryRun: Bool = false
+    ) async throws -> [Delta: Position] {
+        let latest: UInt64 = client.clock.now.rawValue + Self.skewSeconds
+        let past: [Delta] = deltas.filter { $0.end.rawValue <= latest }
         guard !past.isEmpty else { return [:] }
+        let byDevice: [DeviceID: [Delta]] = Dictionary(grouping: past, by: \.device)
+        let restored: [DeviceID: Bool] = try await outdatedCopies(of: Array(byDevice.keys), client)
         return try access(commits: !isDryRun) { db in
+            try Self.replaceCopies(restored, db)
+            for (device, own) in byDevice where own.count > 1 {
+                try Self.forgetRevised(own.map(\.end).sorted(), of: device, from: sender, db)
+            }
             var positions: [Delta: Position] = [:]
             for delta in past.sorted(by: { $0.end < $1.end }) {
                 let position: Position = try Self.position(of: delta, from: sender, db)
@@ -75,9 +84,27 @@ package struct SentReadings: Sendable {
                 try db.cachedStatement(sql: "INSERT OR IGNORE INTO delta VALUES (?, ?, ?, ?, 1)")
                     .execute(arguments: Self.arguments(delta, sender))
             }
-            for device in Set(past.map(\.device)) { try Self.trim("delta", of: device, db) }
+            for device in byDevice.keys { try Self.trim("delta", of: device, db) }
             return positions
         }
+    }
+
+    /// A corrected file can have other times than the refused one, such as those of another zone.
+    /// The refused ends then lie between its rows, and would cut their periods.
+    private static func forgetRevised(
+        _ ends: [Timestamp], of device: DeviceID, from sender: Sender, _ db: Database
+    ) throws {
+        let step: UInt64 = ends[1].rawValue - ends[0].rawValue
+        let from: UInt64 = ends[0].rawValue - min(ends[0].rawValue, step / 2)
+        let later: String = "FROM delta WHERE device = ? AND route = ? AND time >= ?"
+        let arguments: StatementArguments = [device.rawValue, sender.route, from]
+        let rows: [Row] = try Row.fetchAll(
+            db.cachedStatement(sql: "SELECT time, isOpen \(later)"), arguments: arguments)
+        let refused: [Timestamp] = rows.filter { $0[1] }.map { Timestamp($0[0] as UInt64) }
+        guard refused.count == rows.count, Set(refused).isDisjoint(with: ends),
+            refused.contains(where: (ends[0]...ends[ends.count - 1]).contains)
+        else { return }
+        try db.cachedStatement(sql: "DELETE \(later)").execute(arguments: arguments)
     }
 
     /// Marks deltas as recorded, and forgets those from which no other one can count any more.
@@ -197,7 +224,7 @@ package struct SentReadings: Sendable {
     }
 
     /// Runs one transaction. The file is created by the first one that is committed.
-    private func access<Value>(commits: Bool, _ body: (Database) throws -> Value) throws -> Value {
+    func access<Value>(commits: Bool, _ body: (Database) throws -> Value) throws -> Value {
         var configuration: Configuration = Configuration()
         configuration.busyMode = .timeout(Self.lockSeconds)
         do {
@@ -234,6 +261,8 @@ package struct SentReadings: Sendable {
             isOpen INTEGER NOT NULL, PRIMARY KEY (device, time, route, key)) STRICT, WITHOUT ROWID;
         CREATE TABLE IF NOT EXISTS counter (
             device INTEGER NOT NULL, time INTEGER NOT NULL, value INTEGER NOT NULL,
-            PRIMARY KEY (device, time)) STRICT, WITHOUT ROWID
+            PRIMARY KEY (device, time)) STRICT, WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS backup (
+            device INTEGER PRIMARY KEY, logSize INTEGER NOT NULL) STRICT
         """
 }

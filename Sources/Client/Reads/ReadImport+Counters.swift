@@ -84,8 +84,13 @@ extension ReadImport {
         trusted: inout [ExternalID: [Timestamp: UInt64]]
     ) async throws {
         var windows: [Intake.ReadRecord] = []
+        var impossible: Set<Intake.ReadRecord.Place> = []
         for (record, from) in steps {
-            let registered = try await recorded.device(record.externalID)?.registered ?? .maximum
+            let device = try await recorded.device(record.externalID)
+            let registered = device?.registered ?? .maximum
+            if device?.canGenerate(from: from, to: record.counter) == false {
+                impossible.insert(record.place)
+            }
             let energy = NanoWattHours(WattHours(record.counter.wattHours - from.wattHours))
             let kind: ProtoReadKind = from.time < registered ? .history : .delta
             windows.append(record.counting(from: from.time, energy, as: kind))
@@ -98,7 +103,8 @@ extension ReadImport {
         for (record, _) in steps {
             if let number = report.refusalNumbers[record.place] {
                 guard ReadImport.deadEnds.contains(RefusalCode(number: number)),
-                    trusted[record.externalID]?[record.end] == nil
+                    trusted[record.externalID]?[record.end] == nil,
+                    !impossible.contains(record.place)
                 else { continue }
                 passed.append(record)
             } else {
@@ -187,5 +193,18 @@ extension ReadImport {
         }
         guard !counters.isEmpty else { return }
         try await sentReadings()?.remember(counters, onConflict: .replace)
+    }
+}
+
+extension ResolvedDevice {
+    /// False for a spike, from which no later counter could rise. The ledger does not look at the
+    /// energy of a step that overlaps other readings.
+    fileprivate func canGenerate(from first: SentReadings.Counter, to last: SentReadings.Counter)
+        -> Bool
+    {
+        // An earlier revision may have had a higher capacity.
+        guard first.time >= effective else { return true }
+        let seconds = UInt128(last.time.rawValue - first.time.rawValue)
+        return UInt128(last.wattHours - first.wattHours) * 3_600 <= UInt128(capacityWatts) * seconds
     }
 }

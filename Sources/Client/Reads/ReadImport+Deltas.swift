@@ -41,10 +41,15 @@ extension ReadImport {
         -> [Intake.ReadRecord]
     {
         guard !ends.isEmpty, let sent = try await sentReadings() else { return records }
-        let positions = try sent.announce(
-            ends.map(\.delta), from: sender, at: signer.client.clock.now, isDryRun: plan.isDryRun)
+        let positions = try await sent.announce(
+            ends.map(\.delta), from: sender, to: signer.client, isDryRun: plan.isDryRun)
+        let foreign = try await firstsAfterOtherSenders(ends, positions)
         var result: [Intake.ReadRecord] = []
         for record in records {
+            if let time = foreign[record.place] {
+                report.refuse(record, .unknownStart(after: time))
+                continue
+            }
             guard record.kind == .delta, record.start == nil,
                 let device = try await recorded.device(record.externalID),
                 let position = positions[.init(device: device.id, end: record.end)],
@@ -61,6 +66,28 @@ extension ReadImport {
             }
         }
         return result
+    }
+
+    /// The first deltas that would count from another key's reading, with the end of that reading.
+    private func firstsAfterOtherSenders(
+        _ ends: DeltaEnds, _ positions: [SentReadings.Delta: SentReadings.Position]
+    ) async throws -> [Intake.ReadRecord.Place: Timestamp] {
+        let firsts = ends.filter { delta, record in
+            guard let record, let position = positions[delta] else { return false }
+            return record.start == nil && position.isAwaited && position.previous == nil
+        }
+        guard !firsts.isEmpty, let key = signer.keys.first?.publicKey else { return [:] }
+        let latest = try await signer.client.latestReads(
+            of: firsts.map(\.delta.device), usesMemberPort: recorded.usesMemberPort
+        ).filter { $0.value.row.kind == .delta }
+        let foreign = try await signer.client.entries(
+            among: Set(latest.values.map(\.entry)), notSignedBy: key)
+        var found: [Intake.ReadRecord.Place: Timestamp] = [:]
+        for case (let delta, let record?) in firsts {
+            guard let read = latest[delta.device], read.row.end < delta.end else { continue }
+            if foreign.contains(read.entry) { found[record.place] = read.row.end }
+        }
+        return found
     }
 
     func settle(_ ends: DeltaEnds) async throws {

@@ -1,6 +1,7 @@
 import Client
 import Foundation
 import Ledger
+import Merkle
 import Primitives
 import Store
 
@@ -29,6 +30,10 @@ struct NodeBackup {
         try copySettings()
         try copyLooseFiles()
         if exists("portal/portal.sqlite") { try copyDatabase("portal/portal.sqlite") }
+        let sent = names(in: "portal").filter {
+            $0.contains(SentReadings.marker) && !$0.hasSuffix("-journal")
+        }.map { "portal/\($0)" }
+        for path in sent { try copyDatabase(path) }
         try copyDatabase("chain.sqlite")
         // Uploads and profiles that have come since the first pass.
         try copyLooseFiles()
@@ -36,15 +41,19 @@ struct NodeBackup {
         if exists("documents.sqlite") { try copyDatabase("documents.sqlite") }
         let genesis = try GenesisFile.load(configuration.genesis)
         let chain = try ChainStore(path: NodeFiles.chain(target), genesis: genesis, creating: false)
-        let (height, authorities) = (try chain.load().head.height, try chain.authorities())
+        let head = try chain.load().head
+        let authorities = try chain.authorities()
         try chain.close()
+        for path in sent {
+            try SentReadings(path: "\(target)/\(path)").markAsBackup(logSize: head.frontier.size)
+        }
         if replaying { try await replay() }
-        for path in files.keys where path.hasSuffix(".sqlite") {
+        for path in files.keys where path.hasSuffix(".sqlite") || sent.contains(path) {
             files[path] = .init(path: path, sha256: try BackupFile.read("\(target)/\(path)"))
         }
         let manifest = BackupManifest(
             version: ProgramVersion.number, time: SystemClock.now.description,
-            network: genesis.hash.hex, height: height.rawValue,
+            network: genesis.hash.hex, height: head.height.rawValue,
             authorities: authorities.members.count,
             files: files.values.sorted { $0.path < $1.path }, keys: try copyKeys(to: keys))
         try manifest.write(to: target)
@@ -94,8 +103,7 @@ struct NodeBackup {
         }
     }
 
-    /// The node replaces these files whole, or deletes them. ``SentReadings`` are left out: with an
-    /// old copy, senders would seem to have missed all readings since then.
+    /// The node replaces these files whole, or deletes them.
     private mutating func copyLooseFiles() throws {
         let portal = names(in: "portal").filter { name in
             !NodeBackup.skippedPrefixes.contains(where: name.hasPrefix) && !name.hasSuffix(".lock")

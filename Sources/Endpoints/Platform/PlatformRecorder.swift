@@ -34,8 +34,8 @@ struct PlatformRecorder {
     func close() throws { try session.close() }
 
     /// Keeps the periods of deltas free whose values could not be read.
-    func passOver(_ deltas: [SentReadings.Delta], by signer: Signer) throws {
-        _ = try sent.announce(deltas, from: signer.platformSender, at: context.clock.now)
+    func passOver(_ deltas: [SentReadings.Delta], by signer: Signer) async throws {
+        _ = try await sent.announce(deltas, from: signer.platformSender, to: signer.client)
     }
 
     /// - Returns: the outcome of each reading, of at most ``batchSize``.
@@ -97,7 +97,7 @@ struct PlatformRecorder {
                 outcomes[index] = .recorded(heldIn: nil, .accepted)
                 firsts[reading.device.id] = reading.end
             case .afterReading(let time) where foreign.contains(index):
-                outcomes[index] = .refused(Self.unknownStart(after: time))
+                outcomes[index] = .refused(.unknownStart(after: time))
             case .at(let time), .afterReading(let time): start = time
             case nil: break
             }
@@ -113,18 +113,6 @@ struct PlatformRecorder {
         return records
     }
 
-    private static func unknownStart(after time: Timestamp) -> ImportProblem {
-        var problem: ImportProblem = ImportProblem(
-            Phrase(
-                """
-                This delta follows no earlier one, and another sender has recorded readings until \
-                {time}. Send the energy since then with a start and an end.
-                """,
-                ["time": time]), Phrase("The next reading counts from this one."))
-        problem.number = Int(RefusalCode.startMissing.rawValue)
-        return problem
-    }
-
     /// The starts of the deltas, by their indices.
     private func starts(of readings: [PlatformReading], by signer: Signer) async throws -> [Int:
         DeltaChain.Start]
@@ -136,8 +124,8 @@ struct PlatformRecorder {
         let possible: [PlatformReading] = deltas.filter {
             $0.end >= chains[$0.device.id]?.commissioned ?? $0.end
         }
-        let positions: [SentReadings.Delta: SentReadings.Position] = try sent.announce(
-            possible.map(\.delta), from: signer.platformSender, at: now)
+        let positions: [SentReadings.Delta: SentReadings.Position] = try await sent.announce(
+            possible.map(\.delta), from: signer.platformSender, to: signer.client)
         var starts: [Int: DeltaChain.Start] = [:]
         for (index, reading) in readings.enumerated().sorted(by: { $0.1.end < $1.1.end }) {
             let id: DeviceID = reading.device.id
@@ -160,20 +148,13 @@ struct PlatformRecorder {
             doubted.append((index, DevicePeriod(readings[index].device.id, from: time, to: time)))
         }
         let client: NodeClient = context.client
-        var isOwn: [LogIndex: Bool] = [:]
-        var foreign: Set<Int> = []
+        var entries: [Int: LogIndex] = [:]
         for (one, reads) in zip(doubted, try await client.resolve(doubted.map(\.time)) ?? []) {
-            guard let entry = reads.first(where: { $0.row.end == one.time.start })?.entry else {
-                continue
-            }
-            if isOwn[entry] == nil {
-                isOwn[entry] = try await client.find(.entry(entry))?.signers.contains {
-                    $0.publicKey == signer.keys[0].publicKey
-                }
-            }
-            if isOwn[entry] != true { foreign.insert(one.index) }
+            entries[one.index] = reads.first { $0.row.end == one.time.start }?.entry
         }
-        return foreign
+        let foreign: Set<LogIndex> = try await client.entries(
+            among: Set(entries.values), notSignedBy: signer.keys[0].publicKey)
+        return Set(entries.filter { foreign.contains($0.value) }.keys)
     }
 
     /// - Returns: also the reasons why devices without readings cannot begin a chain.

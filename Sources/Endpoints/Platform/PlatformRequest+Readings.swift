@@ -68,8 +68,9 @@ extension PlatformRequest {
             let deltas: [SentReadings.Delta] = items.compactMap {
                 $0.adding(shared).fields.delta(of: device, endingAt: "endtimestamp")
             }
-            _ = try sentReadings(of: device.owner).announce(
-                deltas, from: .init(.platform, key: caller.key.publicKey), at: client.clock.now)
+            let signer: Signer = service.context.signer(device.owner, caller.key)
+            _ = try await sentReadings(of: device.owner).announce(
+                deltas, from: signer.platformSender, to: client)
             throw error
         }
     }

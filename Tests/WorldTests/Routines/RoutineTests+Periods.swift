@@ -1,3 +1,5 @@
+import Client
+import Custody
 import Foundation
 import Intake
 import Primitives
@@ -141,6 +143,82 @@ extension RoutineTests {
             #expect(try await member.submit(typed: [delta(8, "58")]).isAccepted)
             let days = [0, 1, 2, 3, 4, 5, 7].map { ($0..<$0 + 1, 51 + $0) }
             #expect(try await member.roof == readings(.init(uniqueKeysWithValues: days), from: day))
+        }
+    }
+
+    @Test func `a file's first delta does not follow another sender's reading`() async throws {
+        try await TestMember.run { member in
+            let first = member.ago(-1)
+            func day(_ number: Int) -> Timestamp { first.advanced(by: number).date.start }
+            try await member.run(at: day(20))
+            let read = ["starttimestamp": "\(day(0))", "endtimestamp": "\(day(2))", "value": "100"]
+            _ = try await member.token(.owner).post(
+                "/api/meter-reads/new/roof",
+                json: ["type": "History", "unit": "kWh", "reads": [read]])
+            for options in ["--dry-run", "", ""] {
+                let whole = try await member.submit(
+                    typed: ["roof,UTC,Delta,kWh,200,,\(day(4))"], options)
+                #expect(whole.text.contains("another sender has recorded readings until \(day(2))"))
+            }
+            try await member.submit(typed: ["roof,UTC,Delta,kWh,50,,\(day(5))"])
+            #expect(try await member.roof == readings([0..<2: 100, 4..<5: 50], from: day))
+        }
+    }
+
+    @Test(arguments: [-3, 3])
+    func `the times of a refused file do not cut the periods of its correction`(hours: Int)
+        async throws
+    {
+        try await TestMember.run { member in
+            let first = member.ago(-1)
+            func day(_ number: Int) -> Timestamp { first.advanced(by: number).date.start }
+            try await member.run(at: day(20))
+            try await member.submit(typed: ["roof,UTC,Delta,kWh,50,\(day(0)),\(day(1))"])
+            let wrong = (2...4).map { Timestamp(UInt64(Int(day($0).rawValue) + hours * 3_600)) }
+            try await member.submit(typed: wrong.map { "roof,UTC,Delta,MWh,5,,\($0)" })
+            try await member.submit(typed: (2...4).map { "roof,UTC,Delta,kWh,5,,\(day($0))" })
+            try await member.submit(typed: ["roof,UTC,Delta,kWh,6,,\(day(5))"])
+            let expected = [0..<1: 50, 1..<2: 5, 2..<3: 5, 3..<4: 5, 4..<5: 6]
+            #expect(try await member.roof == readings(expected, from: day))
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `a backup's deltas count only if the device has had no reading since`(hasReadings: Bool)
+        async throws
+    {
+        try await TestMember.run { member in
+            let first = member.ago(-1)
+            func day(_ number: Int) -> Timestamp { first.advanced(by: number).date.start }
+            func send(_ end: Int, _ value: Int) async throws {
+                try await member.submit(typed: ["roof,UTC,Delta,kWh,\(value),,\(day(end))"])
+            }
+            try await member.run(at: day(20))
+            try await member.submit(typed: ["roof,UTC,Delta,kWh,50,\(day(0)),\(day(1))"])
+            try await send(2, 52_000)
+            let name = try FileManager.default.contentsOfDirectory(atPath: member.folder)
+                .first { $0.contains(SentReadings.marker) }
+            let file = URL(filePath: "\(member.folder)/\(try #require(name))")
+            let copy = try Data(contentsOf: file)
+            let logSize = try await member.context.client.get(.status).logSize
+            if hasReadings { try await send(3, 53) }
+            try copy.write(to: file)
+            try SentReadings(path: file.path).markAsBackup(logSize: logSize)
+            if !hasReadings { try await send(3, 53) }
+            try await send(4, 54)
+            #expect(
+                try await member.roof == readings([0..<1: 50, 2..<3: 53, 3..<4: 54], from: day))
+        }
+    }
+
+    @Test func `a spike over another reading does not block later counters`() async throws {
+        try await TestMember.run { member in
+            let script = try await member.token(.owner)
+            #expect(try await script.statuses("Aggregate", [1: 5_000, 2: 5_050]) == [201, 201])
+            try await member.submit(days: 2..<3, kilowattHours: 50)
+            let statuses = try await script.statuses("Aggregate", [4: 51_500, 5: 5_200, 6: 5_250])
+            #expect(statuses == [409, 409, 201])
+            #expect(try await member.roof == readings([1..<2: 50, 2..<3: 50, 5..<6: 50]))
         }
     }
 
