@@ -23,7 +23,7 @@ final class Browser {
         }
     }
 
-    private let port: Int
+    var port: Int
     private var cookies: [String: String] = [:]
 
     init(port: Int) { self.port = port }

@@ -25,6 +25,8 @@ struct RunningMember {
         let port: Int
         /// Runs all background work that is due. None starts by the mere passing of time.
         let runRoutines: () throws -> Void
+        /// Stops the whole member, and starts it on other ports.
+        let restart: (_ whileStopped: () throws -> Void) throws -> RunningMember
     }
 
     /// Serves reads and submissions.

@@ -43,27 +43,56 @@ struct InProcessDriver: Driver {
     func withMember<Value>(in folder: String, _ body: (RunningMember) throws -> Value) throws
         -> Value
     {
-        let listening = Promise<InProcessMember>()
-        let (running, stop) = AsyncStream.makeStream(of: Never.self)
-        let ended = start {
-            do {
-                try await InProcessMember.run(in: folder, clock: clock.wall) { member in
-                    listening.resolve(.success(member))
-                    for await _ in running {}
-                }
-            } catch {
-                listening.resolve(.failure(error))
-                throw error
-            }
-        }
-        let member = try listening.wait()
-        let portal = RunningMember.Portal(port: member.portalPort) {
-            try start { try await member.services.scheduler.runUntilIdle() }.wait()
-        }
-        let result = Result { try body(RunningMember(port: member.port, portal: portal)) }
-        stop.finish()
-        try ended.wait()
+        let session = Session(folder: folder, driver: self)
+        let member = try session.start()
+        let result = Result { try body(member) }
+        try session.stop()
         return try result.get()
+    }
+
+    /// A member that can be stopped and started again.
+    private final class Session {
+        private let folder: String
+        private let driver: InProcessDriver
+        private var running: (stop: AsyncStream<Never>.Continuation, ended: Promise<Void>)?
+
+        init(folder: String, driver: InProcessDriver) {
+            self.folder = folder
+            self.driver = driver
+        }
+
+        func start() throws -> RunningMember {
+            let listening = Promise<InProcessMember>()
+            let (untilStopped, stop) = AsyncStream.makeStream(of: Never.self)
+            let ended = driver.start { [folder, clock = driver.clock] in
+                do {
+                    try await InProcessMember.run(in: folder, clock: clock.wall) { member in
+                        listening.resolve(.success(member))
+                        for await _ in untilStopped {}
+                    }
+                } catch {
+                    listening.resolve(.failure(error))
+                    throw error
+                }
+            }
+            let member = try listening.wait()
+            running = (stop, ended)
+            let portal = RunningMember.Portal(port: member.portalPort) { [driver] in
+                try driver.start { try await member.services.scheduler.runUntilIdle() }.wait()
+            } restart: { whileStopped in
+                try self.stop()
+                try whileStopped()
+                return try self.start()
+            }
+            return RunningMember(port: member.port, portal: portal)
+        }
+
+        func stop() throws {
+            guard let (stop, ended) = running else { return }
+            running = nil
+            stop.finish()
+            try ended.wait()
+        }
     }
 
     private func start<Value: Sendable>(

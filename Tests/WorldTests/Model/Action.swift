@@ -19,7 +19,7 @@ enum Action: CaseIterable, Sendable {
     case connectVendor, connectLogger, moveCounter, disconnect, payIntoInbox
     case orderRedemption, orderTransfer, endOrder
     case passDays, passMonth, passDeadline, cancelLateSale
-    case switchRules
+    case switchRules, restore
 
     /// The actions that should be refused, and that a tour tries only once.
     static let forbidden: [Action] = [
@@ -151,6 +151,7 @@ enum Action: CaseIterable, Sendable {
         case .orderRedemption: try world.placeOrder(redeeming: true)
         case .orderTransfer: try world.placeOrder(redeeming: false)
         case .endOrder: try world.endOrder()
+        case .restore: try world.restore()
         case .passDays: try world.pass(days: 2 + world.below(10))
         case .passMonth: try world.pass(days: 31)
         case .passDeadline: try world.passDeadline()

@@ -64,14 +64,16 @@ struct Story: Sendable {
             actions: [
                 .upload, .replaceByUpload, .submitByToken, .replaceByToken,
                 .submitToPlatform, .transferByToken, .connectVendor, .connectLogger, .openSale,
-                .sellForward, .orderTransfer, .orderRedemption, .passDays, .invoiceForward,
+                .sellForward, .orderTransfer, .orderRedemption, .restore, .passDays,
+                .invoiceForward,
                 .payIntoInbox, .passDeadline, .cancelLateSale, .endOrder, .disconnect, .disconnect,
                 .passMonth, .passDeadline, .submitByToken, .transferMoney,
             ], isTour: true),
         Story(
             seed: 116, isLive: true,
             actions: [
-                .passMonth, .passMonth, .sendDelta, .sendCounter, .runThroughSuspension, .sendDelta,
+                .passMonth, .passMonth, .sendDelta, .sendCounter, .runThroughSuspension, .restore,
+                .sendDelta,
                 .sendCounter, .sendCounter, .catchUp, .connectLogger, .passDays, .moveCounter,
                 .sendDelta, .sendCounter,
             ], isTour: true),

@@ -56,7 +56,7 @@ extension World {
 
     /// Lets the portal do all its work that is due, and checks the result.
     func runRoutines(orders: [Order] = []) throws {
-        try portal?.runRoutines()
+        try portal?.running.runRoutines()
         let before = try check(after: Outcome())
         try checkUnattendedReadings(since: before)
         checkOrders(orders, since: before)

@@ -39,8 +39,8 @@ struct Claim {
 final class World {
     let driver: any Driver
     let folder: String
-    let port: Int
-    let connection: Connection
+    var port: Int
+    var connection: Connection
     let decoder = JSONDecoder()
     /// Decides the weather.
     let seed: UInt64

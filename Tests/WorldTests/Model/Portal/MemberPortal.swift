@@ -12,8 +12,9 @@ final class MemberPortal {
         let created: Date
     }
 
-    let port: Int
-    let runRoutines: () throws -> Void
+    var running: RunningMember.Portal {
+        didSet { for session in sessions.values { session.browser.port = port } }
+    }
     let vendor: StandInVendor
     /// By account.
     var sessions: [String: Session] = [:]
@@ -26,10 +27,11 @@ final class MemberPortal {
     var orders: [Order] = []
 
     init(_ portal: RunningMember.Portal, _ vendor: StandInVendor) {
-        port = portal.port
-        runRoutines = portal.runRoutines
+        running = portal
         self.vendor = vendor
     }
+
+    var port: Int { running.port }
 }
 
 /// A vendor's site or an inbox that feeds one device.

@@ -22,12 +22,17 @@ extension World {
         return session.browser
     }
 
-    private func join(_ account: String, _ portal: MemberPortal) throws -> Browser? {
+    /// The member's settings, for the commands of its operator.
+    func writeSettings(_ portal: MemberPortal) throws {
         let settings = """
             {"node":{"data":"node","genesis":"genesis.json","voteKey":"net/keys/node-0/vote.key",\
             "public":{"port":\(port)},"member":{"port":0},"portal":{"port":\(portal.port)}}}
             """
         try write("portal.json", [settings])
+    }
+
+    private func join(_ account: String, _ portal: MemberPortal) throws -> Browser? {
+        try writeSettings(portal)
         guard try run("portal invite Ann --config @portal.json", as: account),
             let code = lastOutcome.text.firstMatch(of: /code=(\w+)/)?.1
         else { return nil }
