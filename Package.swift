@@ -592,3 +592,8 @@ let package = Package(
     ],
     swiftLanguageModes: [.v6]
 )
+
+// `Tests/run --stories` optimises only the tests that it runs.
+if let only = Context.environment["DREC_TEST_TARGET"] {
+    package.targets.removeAll { $0.isTest && $0.name != only }
+}

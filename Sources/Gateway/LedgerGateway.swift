@@ -94,8 +94,10 @@ package protocol LedgerGateway: Sendable {
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.
     func lots(holding range: DRECRange) async throws -> [LotRecord]?
-    /// The kWh that a suspension puts in doubt now, by holder, buyer in escrow and registrar.
-    func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64]
+    /// The kWh that a suspension puts in doubt now, or no longer once it is lifted, by holder,
+    /// buyer in escrow and registrar.
+    func accountsAffected(by subject: OversightSubject, isLifted: Bool) async throws -> [AccountID:
+        UInt64]
     /// Nil where a part of the range was never minted.
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.

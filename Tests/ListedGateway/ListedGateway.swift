@@ -28,7 +28,9 @@ package protocol ListedGateway: LedgerGateway {
 extension ListedGateway {
     package var toldCount: ListCount? { nil }
 
-    package func accountsAffected(by subject: OversightSubject) -> [AccountID: UInt64] { [:] }
+    package func accountsAffected(by subject: OversightSubject, isLifted: Bool) -> [AccountID:
+        UInt64]
+    { [:] }
 
     package func openAssignments(of devices: [DeviceID]) async throws -> [OpenAssignment?] {
         devices.map { _ in nil }

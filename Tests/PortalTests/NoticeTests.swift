@@ -17,7 +17,9 @@ private final class SwitchedLedger: HostLedger {
 
     func entries(from index: UInt64) -> [TransactionRecord] { [] }
     func holdings(of range: DRECRange) -> [AccountID: UInt64] { [:] }
-    func accountsAffected(by subject: OversightSubject) -> [AccountID: UInt64] { [:] }
+    func accountsAffected(by subject: OversightSubject, isLifted: Bool) -> [AccountID: UInt64] {
+        [:]
+    }
     func members() -> Set<AccountID> { [AccountID(2)] }
     func search(_ query: MarketQuery) -> MarketResults { MarketResults() }
     func page(_ number: LogIndex) -> MarketListing? { nil }

@@ -21,6 +21,16 @@ package struct OfferRecord: Sendable {
     }
 }
 
+extension OfferRecord {
+    /// Nil if there was no rate when the offer was made.
+    package var convertedPrice: ConvertedPrice? {
+        guard value.hasRate else { return nil }
+        return ConvertedPrice(
+            value.terms.price, isByMegawattHour: value.whole, currency: value.rate.currency,
+            rate: value.rate.micro)
+    }
+}
+
 extension OfferRecord: NumberedItem {
     package static let fields = Fields<OfferRecord>("OpenOffer") {
         Field("entry", "Offer", .offer) { $0.entry.rawValue }

@@ -32,9 +32,11 @@ package struct Money: Hashable, Sendable, CustomStringConvertible, PhraseArgumen
     package var description: String { "\(currency.code) \(decimal)" }
 
     package var phraseValue: PhraseValue {
-        .phrase(
+        // Six places of zeros would make EDM look a million times larger.
+        let shown: String = currency == .edm ? decimal.replacing(/\.?0{1,6}$/, with: "") : decimal
+        return .phrase(
             Phrase(
                 "{currency} {amount}",
-                ["currency": currency.code, "amount": PhraseValue.number(decimal)]))
+                ["currency": currency.code, "amount": PhraseValue.number(shown)]))
     }
 }

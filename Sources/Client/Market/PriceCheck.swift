@@ -1,3 +1,4 @@
+package import Catalogue
 import Ledger
 package import Localization
 import Primitives
@@ -23,7 +24,7 @@ struct PriceCheck {
 
     /// Nil if there is neither a rate nor a band.
     var phrase: Phrase? {
-        let sentences: [Phrase] = [conversion, band, warning].compactMap(\.self)
+        let sentences: [Phrase] = [converted?.sentence, band, warning].compactMap(\.self)
         return sentences.isEmpty ? nil : Phrase(sentences: sentences)
     }
 
@@ -33,23 +34,8 @@ struct PriceCheck {
         UInt128(isByMegawattHour ? 1 : WattHours.drecsPerEAC)
     }
 
-    /// Millionths of the rate's currency for a MWh, rounded half up to hundredths.
-    private var converted: UInt64? {
-        guard let rate else { return nil }
-        let hundredth: UInt128 = 10_000
-        let divisor: UInt128 = hundredth * UInt128(LedgerLimits.microPerUnit) / unitsPerMegawattHour
-        let product: UInt128 = UInt128(price) * UInt128(rate.micro)
-        return UInt64(clamping: (product + divisor / 2) / divisor * hundredth)
-    }
-
-    private var conversion: Phrase? {
-        guard let rate, let converted else { return nil }
-        return Phrase(
-            "At {rate} {currency} for 1 EDM, the price is {price} {currency} per MWh.",
-            [
-                "rate": PhraseValue.number(rate.micro.millionth), "currency": rate.currency,
-                "price": PhraseValue.number(converted.millionth),
-            ])
+    private var converted: ConvertedPrice? {
+        rate?.convert(price, isByMegawattHour: isByMegawattHour)
     }
 
     private var band: Phrase? {
@@ -68,7 +54,9 @@ struct PriceCheck {
 
     private var warning: Phrase? {
         guard high > 0 else { return nil }
-        guard let converted, rate?.currency == programme.currency else { return warningWithoutRate }
+        guard let converted = converted?.micro, rate?.currency == programme.currency else {
+            return warningWithoutRate
+        }
         if converted > high { return Phrase("Check the price: it is above that.") }
         return converted < low ? Phrase("Check the price: it is below that.") : nil
     }
@@ -102,5 +90,18 @@ extension NodeClient {
     func programme(of project: V1.Project?) async throws -> V1.Programme? {
         guard let number = project?.programme else { return nil }
         return try await programme(number)
+    }
+}
+
+extension V1.Quote {
+    fileprivate func convert(_ price: UInt64, isByMegawattHour: Bool) -> ConvertedPrice {
+        ConvertedPrice(price, isByMegawattHour: isByMegawattHour, currency: currency, rate: micro)
+    }
+}
+
+extension V1.Offer {
+    /// Nil if there was no rate when the offer was made.
+    package var convertedPrice: ConvertedPrice? {
+        rate?.convert(price.micro, isByMegawattHour: unit == .eac)
     }
 }

@@ -39,8 +39,10 @@ struct GatewayLedger: HostLedger {
         return sums
     }
 
-    func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64] {
-        try await gateway.accountsAffected(by: subject)
+    func accountsAffected(by subject: OversightSubject, isLifted: Bool) async throws -> [AccountID:
+        UInt64]
+    {
+        try await gateway.accountsAffected(by: subject, isLifted: isLifted)
     }
 
     func members() async throws -> Set<AccountID> {

@@ -30,9 +30,11 @@ struct SaleCommand: AsyncParsableCommand {
             let amounts: String? = terms.map {
                 "\($0.kilowattHours) kWh  \($0.total?.description ?? "price on request")"
             }
+            let balance: Money = deal.account.balance
             return
                 "\(deal.thread.number.rawValue)  \(deal.stage)  \(deal.seller) to \(deal.buyer)  "
                 + "\(amounts ?? "unavailable")  terms in document \(latest.header.number.rawValue)"
+                + (balance.minor == 0 ? "" : "  balance \(balance)")
         }
     }
 

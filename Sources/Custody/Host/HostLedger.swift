@@ -10,8 +10,10 @@ package protocol HostLedger: Sendable {
     /// The number of a range's D-RECs that each account holds or has redeemed.
     func holdings(of range: DRECRange) async throws -> [AccountID: UInt64]
 
-    /// The kWh that a suspension puts in doubt now, by holder, buyer in escrow and registrar.
-    func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64]
+    /// The kWh that a suspension puts in doubt now, or no longer once it is lifted, by holder,
+    /// buyer in escrow and registrar.
+    func accountsAffected(by subject: OversightSubject, isLifted: Bool) async throws -> [AccountID:
+        UInt64]
 
     /// The accounts with a seat among the authorities.
     func members() async throws -> Set<AccountID>

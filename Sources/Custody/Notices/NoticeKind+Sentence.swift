@@ -26,6 +26,10 @@ extension NoticeKind {
             Phrase(
                 "A suspension puts {amount} kWh in doubt: do not sell, pay for or claim them",
                 ["amount": amount])
+        case .certificatesCleared:
+            Phrase(
+                "A suspension is lifted, and no longer puts {amount} kWh in doubt",
+                ["amount": amount])
         case .certificatesWithdrawn:
             Phrase(
                 "{name} withdrew {amount} kWh of your certificates",

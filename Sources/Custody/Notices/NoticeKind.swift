@@ -5,7 +5,8 @@ package import Localization
 package enum NoticeKind: String, CaseIterable, Sendable {
     case accessGranted, accessEnded, accountRecovered, accountSuspended, accountApproved
     case passwordChanged, codesTurnedOn, codesTurnedOff, webhookAdded
-    case certificatesFrozen, certificatesDoubted, certificatesWithdrawn, registryCancelled
+    case certificatesFrozen, certificatesDoubted, certificatesCleared
+    case certificatesWithdrawn, registryCancelled
 
     case certificatesReceived, certificatesSold, unitsReceived, orderDone, orderFailed
     case reservationRequested, reservationAccepted, reservationDeclined, reservationChanged
@@ -73,7 +74,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
         case .webhookAdded: Rule(.security, .admin, .single, .webhooks)
         case .certificatesFrozen, .certificatesWithdrawn, .registryCancelled:
             Rule(.security, .trading, .summed, .certificates)
-        case .certificatesDoubted: Rule(.security, [.trading, .attesting], .summed, .certificates)
+        case .certificatesDoubted, .certificatesCleared:
+            Rule(.security, [.trading, .attesting], .summed, .certificates)
         case .certificatesReceived, .registryIssued, .registryRefused:
             Rule(.trading, .trading, .summed, .certificates)
         case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)

@@ -39,6 +39,15 @@ extension PortalStore {
     static let noticePauseSeconds: UInt64 = 600
     package static let noticeSeconds: UInt64 = 90 * Timestamp.secondsPerDay
 
+    /// The accounts that still have a notice of a kind, or whose delegates have.
+    package func accounts(notifiedOf kind: NoticeKind) async throws -> Set<AccountID> {
+        let sql: SQL = """
+            SELECT DISTINCT iif(client > 0, client, account) AS owner FROM notice
+            WHERE kind = \(kind.rawValue)
+            """
+        return Set(try await read(sql) { AccountID($0["owner"] as UInt64) })
+    }
+
     package func nextNoticeEntry() async throws -> UInt64? {
         try await read("SELECT entry FROM notice_position") { $0.unsigned("entry") }.first
     }

@@ -11,7 +11,7 @@ extension Attention {
             case .requestsToAnswer: (Phrase("A buyer asks for your certificates"), "requested")
             case .salesToInvoice: (Phrase("A sale has no invoice yet"), "unpaid")
             case .salesToPay: (Phrase("Certificates are held for you until you pay"), "unpaid")
-            case .salesToDeliver: (Phrase("A buyer reports a payment"), "paid")
+            case .salesToDeliver: (Phrase("A sale has a payment, and is not delivered yet"), "paid")
             default: (nil, "")
             }
         return title.map {

@@ -211,9 +211,10 @@ extension NodeGateway {
         try await readNow { try $0.lots(holding: range, at: $1) }
     }
 
-    package func accountsAffected(by subject: OversightSubject) async throws -> [AccountID: UInt64]
+    package func accountsAffected(by subject: OversightSubject, isLifted: Bool) async throws
+        -> [AccountID: UInt64]
     {
-        try await readNow { try $0.accountsAffected(by: subject, at: $1) }
+        try await readNow { try $0.accountsAffected(by: subject, isLifted: isLifted, at: $1) }
     }
 
     package func provenance(of range: DRECRange) async throws -> ProvenanceRecord? {

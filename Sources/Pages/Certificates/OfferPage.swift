@@ -38,6 +38,7 @@ struct OfferPage: Sendable {
         let claims = ClaimTable(
             readings: known?.sources.map(\.read) ?? [], network: gateway.network.hash)
         let all = try await HTML.facts(of: offer, names: &names)
+        let converted = offer.convertedPrice.map { HTML($0.sentence) } ?? .empty
         return Page(
             title: Phrase("Offer {number}", ["number": String(number)]),
             heading: isOpen
@@ -48,7 +49,7 @@ struct OfferPage: Sendable {
                     "{amount} kWh, not for sale now ({country})",
                     ["amount": offer.kilowattHours, "country": country]),
             body: """
-                \(HTML.lead(sentence(offer, by: seller, isOpen: isOpen)))\
+                \(HTML.lead(sentence(offer, by: seller, isOpen: isOpen), converted))\
                 \(HTML.warning(parts))\(obstacles)\
                 \(buy)\
                 \(HTML.section(heading, HTML.facts(what)))

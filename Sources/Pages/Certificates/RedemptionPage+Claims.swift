@@ -10,8 +10,10 @@ import Wire
 /// The claim that a statement belongs to, and the claim ids of its readings.
 extension RedemptionPage {
     /// Tells the reader of an earlier report that it is no longer current.
-    func restatements(_ record: RedemptionRecord) -> HTML {
-        let sentences: [HTML] = record.restatements.map {
+    static func restatements(_ records: [RedemptionRecord]) -> HTML {
+        var seen: Set<Data> = []
+        let replaced = records.flatMap(\.restatements).filter { seen.insert($0.claim).inserted }
+        let sentences: [HTML] = replaced.map {
             tr(
                 "The report of claim {claim} was replaced on {day} ({entry}).",
                 [

@@ -66,7 +66,7 @@ struct StatementSheet: Sendable {
             body: """
                 <article class="statement\(records.count > 12 ? " densest" : " dense")">
                 \(HTML.suspensions(zip(records, generations).flatMap { $0.parts(with: $1) }))\
-                \(HTML.warning(records.flatMap(\.parts)))\
+                \(HTML.warning(records.flatMap(\.parts)))\(RedemptionPage.restatements(records))\
                 \(RedemptionPage.permalink(address, words))\(try await table(records, generations))
                 \(note)</article>
                 <p class="screen downloads">\(RedemptionPage.printButton)</p>

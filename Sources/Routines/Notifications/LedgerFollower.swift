@@ -86,7 +86,13 @@ actor LedgerFollower: Chore {
         let accounts: [AccountID]
         switch news.audience {
         case .holders(let range): return try await node.ledger.holdings(of: range)
-        case .affected(let subject): return try await node.ledger.accountsAffected(by: subject)
+        case .affected(let subject):
+            return try await node.ledger.accountsAffected(by: subject, isLifted: false)
+        case .relieved(let subject):
+            let warned: Set<AccountID> = try await store.accounts(notifiedOf: .certificatesDoubted)
+            guard !warned.isEmpty else { return [:] }
+            return try await node.ledger.accountsAffected(by: subject, isLifted: true)
+                .filter { warned.contains($0.key) }
         case .account(let account): accounts = [account]
         case .members: accounts = Array(try await node.ledger.members())
         case .sellers(let reservation):

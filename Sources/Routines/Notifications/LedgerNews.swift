@@ -13,6 +13,8 @@ struct LedgerNews: Equatable, Sendable {
         case holders(DRECRange)
         /// The accounts whose certificates a suspension puts in doubt, each with its amount.
         case affected(by: OversightSubject)
+        /// Those of them that were warned, once the suspension is lifted.
+        case relieved(of: OversightSubject)
         case deviceOwners([ProtoDeviceRange])
         /// The owners of a reservation's devices.
         case sellers(reservation: LogIndex)
@@ -98,10 +100,14 @@ struct LedgerNews: Equatable, Sendable {
                     .certificatesFrozen, part.project, part.vintage, part.offset / unit + 1,
                     (part.offset + part.length - 1) / unit + 1)
             }
-        case .suspensionChanged(let change) where change.reason.doubtsEnergy:
+        case .suspensionChanged(let change):
             let subject: OversightSubject =
                 change.device > 0
                 ? .device(DeviceID(change.device)) : .account(AccountID(change.account))
+            if change.reason == .unspecified {
+                return [LedgerNews(kind: .certificatesCleared, audience: .relieved(of: subject))]
+            }
+            guard change.reason.doubtsEnergy else { return [] }
             return [LedgerNews(kind: .certificatesDoubted, audience: .affected(by: subject))]
         case .certificatesMoved(let moved):
             let kinds: [ProtoCertificateStatus: NoticeKind] = [

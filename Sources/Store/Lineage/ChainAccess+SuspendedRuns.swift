@@ -52,11 +52,16 @@ extension ChainAccess {
 
     /// The kWh that a suspension puts in doubt, by the accounts that hold or redeemed them, buy
     /// them through an escrow, or answer for them at a registry.
-    package func accountsAffected(by subject: OversightSubject, at time: Timestamp) throws
-        -> [AccountID: UInt64]
+    ///
+    /// - Parameter isLifted: counts the subject's kWh that no suspension puts in doubt instead.
+    package func accountsAffected(by subject: OversightSubject, isLifted: Bool, at time: Timestamp)
+        throws -> [AccountID: UInt64]
     {
+        let runs: [DRECRange] =
+            try isLifted
+            ? drecs(with: subject).subtracting(suspendedRuns().merged) : suspendedRuns(of: subject)
         var amounts: [AccountID: UInt64] = [:]
-        for run in try suspendedRuns(of: subject) {
+        for run in runs {
             for lot in try lots(meeting: run) where lot.status != .retired {
                 let count: UInt64 = lot.range.intersection(run)?.count ?? 0
                 amounts[lot.owner, default: 0] += count
@@ -116,12 +121,7 @@ extension ChainAccess {
     private func indexSuspendedRuns(of subject: OversightSubject) throws {
         try run("DELETE FROM suspended_run WHERE subject = ?", [subject.sql])
         guard try suspension(of: subject)?.reason.doubtsEnergy == true else { return }
-        let found: [DRECRange] =
-            switch subject {
-            case .device(let id): try drecs(of: id)
-            case .account(let id): try drecs(producedBy: id)
-            }
-        for range in found.merged {
+        for range in try drecs(with: subject) {
             try run(
                 "INSERT INTO suspended_run VALUES (?, ?, ?, ?, ?, ?)",
                 [
@@ -129,6 +129,14 @@ extension ChainAccess {
                     range.serials.lowerBound, range.serials.upperBound,
                     IntervalIndex.scale(of: range.serials),
                 ])
+        }
+    }
+
+    /// The D-RECs with energy of a device or a producer.
+    private func drecs(with subject: OversightSubject) throws -> [DRECRange] {
+        switch subject {
+        case .device(let id): try drecs(of: id).merged
+        case .account(let id): try drecs(producedBy: id).merged
         }
     }
 

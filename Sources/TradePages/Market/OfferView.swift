@@ -27,6 +27,7 @@ struct OfferView {
     var page: PortalPage {
         let suspension =
             offer.isSellerSuspended ? HTML.notice(tr("The seller is suspended."), .bad) : .empty
+        let converted = offer.convertedPrice.map { HTML.paragraph(HTML($0.sentence)) } ?? .empty
         let forms = !mayTrade ? .empty : model.isOwn ? sellersForms : purchase
         return PortalPage(
             Phrase("Offer {number}", ["number": String(offer.entry.rawValue)]),
@@ -35,7 +36,7 @@ struct OfferView {
             actions: .linkButton(
                 "/offers/\(offer.entry.rawValue)", tr("Facility and attestations")),
             hasProblems: form.hasProblems,
-            body: "\(HTML.warning(offer.parts))\(suspension)\(figures)"
+            body: "\(HTML.warning(offer.parts))\(suspension)\(figures)\(converted)"
                 + (forms.isEmpty ? details : .split(details, aside: forms)))
     }
 

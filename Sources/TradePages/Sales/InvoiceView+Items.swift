@@ -43,7 +43,7 @@ extension InvoiceView {
         let lines: [SaleTerms.Line] = rows.map(\.line)
         // A deposit and a partial credit are about the whole order, and buy no part of it.
         let isWhole: Bool = !invoice.isDeposit && (credit?.total ?? invoice.total) == invoice.total
-        let cells: [[HTML]] = rows.enumerated().map { index, item in
+        var cells: [[HTML]] = rows.enumerated().map { index, item in
             // Differences of rounded running totals add up to the invoice exactly.
             let net: Int128 =
                 invoice.terms.cost(of: lines[...index]).minor
@@ -53,6 +53,15 @@ extension InvoiceView {
                 "\(decimal: Money(item.line.price ?? 0, currency).decimal)",
                 isWhole ? "\(decimal: Money(net, currency).decimal)" : .empty,
             ]
+        }
+        if !isWhole {
+            let subject: HTML =
+                credit == nil
+                ? tr("Deposit for this order")
+                : tr("Reduction of invoice {number}", ["number": HTML(user: invoice.number)])
+            cells.append([
+                subject, .empty, .empty, "\(decimal: (credit?.net ?? invoice.net).decimal)",
+            ])
         }
         return .table(
             tr("Certificates"),

@@ -83,7 +83,7 @@ struct InvoiceView {
     }
 
     private var deliveryDate: HTML {
-        if invoice.isDeposit || deal.stage == .cancelled { return .empty }
+        if invoice.isDeposit || invoice.isCancelled || credit != nil { return .empty }
         if deal.isForward {
             let month: CivilMonth = CivilMonth(
                 ordinal: CivilMonth(invoice.document.day.start).ordinal - 1)
@@ -144,8 +144,9 @@ struct InvoiceView {
             account += .amounts([(tr("To refund"), .money(deal.account.surplus))])
         }
         let heading: HTML = tr("Account on {day}", ["day": deal.day(at: model.now)])
+        let bank: HTML = invoice.isCancelled ? tr("Bank details") : tr("Pay by bank transfer")
         return """
-            <div class="cols box"><div><h2>\(tr("Pay by bank transfer"))</h2>\(transfer)</div>
+            <div class="cols box"><div><h2>\(bank)</h2>\(transfer)</div>
             <div><h2>\(heading)</h2>\(account)</div></div>
 
             """
@@ -153,7 +154,9 @@ struct InvoiceView {
 
     /// Leads to the public record of the escrow or the reservation.
     private var delivery: HTML {
-        guard let entry = deal.sale?.entry ?? deal.terms?.reservation else { return .empty }
+        guard credit == nil, let entry = deal.sale?.entry ?? deal.terms?.reservation else {
+            return .empty
+        }
         let url: String = "\(address)/entries/\(entry.rawValue)"
         let words: HTML = .note(
             tr(

@@ -37,15 +37,14 @@ struct SaleView {
     var page: PortalPage {
         let next: Step? = model.isSeller ? sellerStep : buyerStep
         let main: [HTML] = [next?.html ?? .empty, timeline, invoices, otherActions]
+        let outlook: Phrase? = model.isDoubted ? nil : deal.outlook
         let invoice: HTML? = deal.validInvoices.last.map {
             .linkButton(
                 InvoiceView.path($0.document.header.number), tr("View invoice"), icon: .document)
         }
         return PortalPage(
             deal.title(for: model.account, model.names), menu: .sales,
-            subtitle: .sentences([
-                deal.badges(at: model.now), deal.outlook.map { HTML($0) } ?? .empty,
-            ]),
+            subtitle: .sentences([deal.badges(at: model.now), outlook.map { HTML($0) } ?? .empty]),
             actions: invoice ?? .empty,
             body: form.notice + model.alerts + .split("\(main)", aside: facts))
     }
@@ -79,6 +78,8 @@ struct SaleView {
         case .unpaid, .paid:
             guard model.isDoubted else { return escrowStep(cancel) }
             return Step(title: tr("Awaiting the end of a suspension"), body: cancel, isOwn: false)
+        case .delivered where model.isDoubted:
+            return Step(title: tr("Awaiting the end of a suspension"), body: .empty, isOwn: false)
         case .delivered:
             if let payment { return Step(title: tr("Pay the invoice"), body: payment + redemption) }
             guard !model.redeemable.isEmpty else { return nil }

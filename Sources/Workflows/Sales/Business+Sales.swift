@@ -136,9 +136,13 @@ extension Business {
         (sale.ranges, sale.payBy) = (found.ranges.map { ProtoRange($0) }, due.rawValue)
         let entry: LogIndex = try await submit(.openSale(sale))
         try await submit(invoice)
-        return Outcome(
-            number: entry,
-            message: Phrase("The certificates are in escrow, and the invoice is sent."))
+        var news: [Phrase] = [Phrase("The certificates are in escrow, and the invoice is sent.")]
+        if deal.stage == .countered {
+            news += [
+                Phrase("The buyer’s terms apply, and not your counter-offer."), terms.sentence,
+            ]
+        }
+        return Outcome(number: entry, message: Phrase(sentences: news))
     }
 
     /// Repeating it commits the devices that are still missing.

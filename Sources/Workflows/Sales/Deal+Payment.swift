@@ -61,7 +61,7 @@ extension Deal {
         guard let sale, sale.status.isOpen else { return nil }
         if account.held.minor > 0 {
             return Phrase(
-                "You have received {amount}. Deliver, or record a refund before you cancel.",
+                "You have received {amount}. You can cancel only after a refund.",
                 ["amount": account.held])
         }
         // A corrected invoice can give the buyer more time than the escrow does.

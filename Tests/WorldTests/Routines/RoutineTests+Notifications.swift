@@ -12,7 +12,9 @@ import Testing
 private struct StalledLedger: HostLedger {
     func entries(from index: UInt64) -> [TransactionRecord] { [] }
     func holdings(of range: DRECRange) -> [AccountID: UInt64] { [:] }
-    func accountsAffected(by subject: OversightSubject) -> [AccountID: UInt64] { [:] }
+    func accountsAffected(by subject: OversightSubject, isLifted: Bool) -> [AccountID: UInt64] {
+        [:]
+    }
     func members() -> Set<AccountID> { [TestAccount.owner.id, TestAccount.neighbour.id] }
     func search(_ query: MarketQuery) -> MarketResults { MarketResults() }
     func page(_ number: LogIndex) -> MarketListing? { nil }

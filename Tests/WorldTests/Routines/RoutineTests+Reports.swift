@@ -77,6 +77,9 @@ extension RoutineTests {
             #expect(second["eligible"] as? Int == 50_000)
             #expect(try await member.redemptions() == [20, 30])
 
+            let both = try await member.numbers("entry", in: "/v1/redemptions").map { "\($0)" }
+            let sheet = try await user.text("/redemptions/" + both.joined(separator: ","))
+            #expect(sheet.ranges(of: "was replaced on").count == 1)
             let byHand = try #require(try await member.items("/v1/redemptions").last)
             let restated = try #require(byHand["restatements"] as? [[String: Any]])
             #expect(byHand["boundClaim"] as? String == first["claim"] as? String)

@@ -110,7 +110,9 @@ extension RoutineTests {
             let sale = try await TestSale(member)
             try await sale.accept()
             try await sale.step("credit", "--invoice-number C")
+            #expect(try await member.user(.buyer).text("/my").contains("until you pay"))
             try await member.drec("device suspend D1 --reason false-data", as: .initiative)
+            #expect(try await !member.user(.buyer).text("/my").contains("until you pay"))
             try await member.runUntilIdle()
             #expect(try await member.notices(.certificatesDoubted, of: .buyer) == [50])
             let page = try await sale.text(for: .buyer)
@@ -185,6 +187,23 @@ extension RoutineTests {
                 "invoice", "--invoice-number D --deposit 1 \(TestSale.bank)", saying: "suspended")
             try await sale.refuses(
                 "credit", "--invoice-number C --amount 1", saying: "credit the whole invoice")
+        }
+    }
+
+    @Test func `a seller is told whose terms it accepts, and a partial credit has its own line`()
+        async throws
+    {
+        try await TestMember.run { member in
+            let sale = try await TestSale(member)
+            try await sale.step("counter", "--price 120")
+            let said = try await sale.step(
+                "accept", "--invoice-number N-1 --tax-rate 16 \(TestSale.bank)")
+            #expect(said.contains("not your counter-offer") && said.contains("EUR 100.00 per MWh"))
+            try await sale.step("credit", "--invoice-number C --amount 1.16")
+            #expect(try await member.drec("sale list", as: .buyer).contains("balance EUR 4.64"))
+            let latest = try await member.context.client.get(.status).logSize - 1
+            let note = try await member.user(.buyer).text("/my/invoices/\(latest)")
+            #expect(note.contains("Reduction of invoice N-1") && !note.contains("Delivery date"))
         }
     }
 

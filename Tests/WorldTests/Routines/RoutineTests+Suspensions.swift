@@ -51,6 +51,8 @@ extension RoutineTests {
             try await member.drec("transfer 10kWh --yes --to A3", as: .buyer)
             #expect(try await member.doubted(of: .neighbour) == 0)
             try await member.drec("device reinstate D1", as: .initiative)
+            try await member.runUntilIdle()
+            #expect(try await member.notices(.certificatesCleared, of: .buyer) == [30])
             #expect(try await member.doubted(of: .buyer) == 0)
             try await member.drec("transfer 25kWh --yes --to A3", as: .buyer)
         }
