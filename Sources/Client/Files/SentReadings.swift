@@ -52,8 +52,6 @@ package struct SentReadings: Sendable {
 
     private let path: String
 
-    package init(path: String) { self.path = path }
-
     package init(carryPath: String, network: Digest) {
         path = carryPath + Self.marker + network.hex.prefix(8)
     }
@@ -64,15 +62,12 @@ package struct SentReadings: Sendable {
     ///
     /// - Returns: the positions of all but those in the future.
     package func announce(
-        _ deltas: [Delta], from sender: Sender, to client: NodeClient, isDryRun: Bool = false
-    ) async throws -> [Delta: Position] {
-        let latest: UInt64 = client.clock.now.rawValue + Self.skewSeconds
-        let past: [Delta] = deltas.filter { $0.end.rawValue <= latest }
+        _ deltas: [Delta], from sender: Sender, at now: Timestamp, isDryRun: Bool = false
+    ) throws -> [Delta: Position] {
+        let past: [Delta] = deltas.filter { $0.end.rawValue <= now.rawValue + Self.skewSeconds }
         guard !past.isEmpty else { return [:] }
         let byDevice: [DeviceID: [Delta]] = Dictionary(grouping: past, by: \.device)
-        let restored: [DeviceID: Bool] = try await outdatedCopies(of: Array(byDevice.keys), client)
         return try access(commits: !isDryRun) { db in
-            try Self.replaceCopies(restored, db)
             for (device, own) in byDevice where own.count > 1 {
                 try Self.forgetRevised(own.map(\.end).sorted(), of: device, from: sender, db)
             }
@@ -81,13 +76,22 @@ package struct SentReadings: Sendable {
                 let position: Position = try Self.position(of: delta, from: sender, db)
                 positions[delta] = position
                 guard position.isAwaited else { continue }
-                try db.cachedStatement(sql: "INSERT OR IGNORE INTO delta VALUES (?, ?, ?, ?, 1)")
+                try db.cachedStatement(sql: Self.insertion)
                     .execute(arguments: Self.arguments(delta, sender))
             }
             for device in byDevice.keys { try Self.trim("delta", of: device, db) }
             return positions
         }
     }
+
+    /// A new key that repeats its predecessor's refused delta begins no sequence of its own with
+    /// it, or its next delta would skip the predecessor's later ones.
+    private static let insertion: String = """
+        INSERT OR IGNORE INTO delta SELECT ?1, ?2, ?3, ?4, 1
+        WHERE EXISTS (SELECT 1 FROM delta WHERE device = ?1 AND route = ?2 AND time < ?3
+                AND key = ?4)
+            OR NOT EXISTS (SELECT 1 FROM delta WHERE device = ?1 AND route = ?2 AND time = ?3)
+        """
 
     /// A corrected file can have other times than the refused one, such as those of another zone.
     /// The refused ends then lie between its rows, and would cut their periods.
@@ -224,7 +228,7 @@ package struct SentReadings: Sendable {
     }
 
     /// Runs one transaction. The file is created by the first one that is committed.
-    func access<Value>(commits: Bool, _ body: (Database) throws -> Value) throws -> Value {
+    private func access<Value>(commits: Bool, _ body: (Database) throws -> Value) throws -> Value {
         var configuration: Configuration = Configuration()
         configuration.busyMode = .timeout(Self.lockSeconds)
         do {
@@ -261,8 +265,6 @@ package struct SentReadings: Sendable {
             isOpen INTEGER NOT NULL, PRIMARY KEY (device, time, route, key)) STRICT, WITHOUT ROWID;
         CREATE TABLE IF NOT EXISTS counter (
             device INTEGER NOT NULL, time INTEGER NOT NULL, value INTEGER NOT NULL,
-            PRIMARY KEY (device, time)) STRICT, WITHOUT ROWID;
-        CREATE TABLE IF NOT EXISTS backup (
-            device INTEGER PRIMARY KEY, logSize INTEGER NOT NULL) STRICT
+            PRIMARY KEY (device, time)) STRICT, WITHOUT ROWID
         """
 }

@@ -8,7 +8,7 @@ package import Primitives
 /// another sender recorded that one.
 extension NodeClient {
     /// The latest reading of each device that has one, with its entry.
-    func latestReads(of devices: [DeviceID], usesMemberPort: Bool = true) async throws
+    func latestReads(of devices: [DeviceID], usesMemberPort: Bool) async throws
         -> [DeviceID: RecordedReads.Read]
     {
         guard !devices.isEmpty else { return [:] }

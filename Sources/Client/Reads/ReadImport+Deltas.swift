@@ -41,8 +41,8 @@ extension ReadImport {
         -> [Intake.ReadRecord]
     {
         guard !ends.isEmpty, let sent = try await sentReadings() else { return records }
-        let positions = try await sent.announce(
-            ends.map(\.delta), from: sender, to: signer.client, isDryRun: plan.isDryRun)
+        let positions = try sent.announce(
+            ends.map(\.delta), from: sender, at: signer.client.clock.now, isDryRun: plan.isDryRun)
         let foreign = try await firstsAfterOtherSenders(ends, positions)
         var result: [Intake.ReadRecord] = []
         for record in records {

@@ -1,7 +1,6 @@
 import Client
 import Foundation
 import Ledger
-import Merkle
 import Primitives
 import Store
 
@@ -30,6 +29,7 @@ struct NodeBackup {
         try copySettings()
         try copyLooseFiles()
         if exists("portal/portal.sqlite") { try copyDatabase("portal/portal.sqlite") }
+        // An old copy has a sender's next delta refused. Without one it could be squeezed.
         let sent = names(in: "portal").filter {
             $0.contains(SentReadings.marker) && !$0.hasSuffix("-journal")
         }.map { "portal/\($0)" }
@@ -44,9 +44,6 @@ struct NodeBackup {
         let head = try chain.load().head
         let authorities = try chain.authorities()
         try chain.close()
-        for path in sent {
-            try SentReadings(path: "\(target)/\(path)").markAsBackup(logSize: head.frontier.size)
-        }
         if replaying { try await replay() }
         for path in files.keys where path.hasSuffix(".sqlite") || sent.contains(path) {
             files[path] = .init(path: path, sha256: try BackupFile.read("\(target)/\(path)"))

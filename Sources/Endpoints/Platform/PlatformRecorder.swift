@@ -34,8 +34,8 @@ struct PlatformRecorder {
     func close() throws { try session.close() }
 
     /// Keeps the periods of deltas free whose values could not be read.
-    func passOver(_ deltas: [SentReadings.Delta], by signer: Signer) async throws {
-        _ = try await sent.announce(deltas, from: signer.platformSender, to: signer.client)
+    func passOver(_ deltas: [SentReadings.Delta], by signer: Signer) throws {
+        _ = try sent.announce(deltas, from: signer.platformSender, at: context.clock.now)
     }
 
     /// - Returns: the outcome of each reading, of at most ``batchSize``.
@@ -124,8 +124,8 @@ struct PlatformRecorder {
         let possible: [PlatformReading] = deltas.filter {
             $0.end >= chains[$0.device.id]?.commissioned ?? $0.end
         }
-        let positions: [SentReadings.Delta: SentReadings.Position] = try await sent.announce(
-            possible.map(\.delta), from: signer.platformSender, to: signer.client)
+        let positions: [SentReadings.Delta: SentReadings.Position] = try sent.announce(
+            possible.map(\.delta), from: signer.platformSender, at: now)
         var starts: [Int: DeltaChain.Start] = [:]
         for (index, reading) in readings.enumerated().sorted(by: { $0.1.end < $1.1.end }) {
             let id: DeviceID = reading.device.id

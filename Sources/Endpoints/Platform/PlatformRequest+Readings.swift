@@ -69,8 +69,8 @@ extension PlatformRequest {
                 $0.adding(shared).fields.delta(of: device, endingAt: "endtimestamp")
             }
             let signer: Signer = service.context.signer(device.owner, caller.key)
-            _ = try await sentReadings(of: device.owner).announce(
-                deltas, from: signer.platformSender, to: client)
+            _ = try sentReadings(of: device.owner).announce(
+                deltas, from: signer.platformSender, at: client.clock.now)
             throw error
         }
     }

@@ -135,7 +135,7 @@ struct PlatformUpload {
                 unreadable.append(row.delta(of: device, endingAt: "endDate"))
             }
         }
-        try await recorder.passOver(unreadable.compactMap(\.self), by: signer)
+        try recorder.passOver(unreadable.compactMap(\.self), by: signer)
         var recorder: PlatformRecorder = recorder
         let outcomes: [PlatformReading.Outcome] = try await recorder.record(
             readable.map(\.reading), by: signer)

@@ -1,5 +1,4 @@
 import Client
-import Custody
 import Foundation
 import Intake
 import Primitives
@@ -118,6 +117,18 @@ extension RoutineTests {
         }
     }
 
+    @Test func `a new token repeats the refused deltas of the old one`() async throws {
+        try await TestMember.run { member in
+            let old = try await member.token(.owner)
+            let first = try await old.statuses("Delta", [1: 0, 2: 52_000, 3: 53, 4: 54_000, 5: 55])
+            #expect(first == [201, 409, 201, 409, 201])
+            let new = try await member.token(.owner)
+            #expect(try await new.statuses("Delta", [2: 52, 4: 54, 6: 56]) == [201, 201, 201])
+            let days = (1...5).map { ($0..<$0 + 1, 51 + $0) }
+            #expect(try await member.roof == readings(.init(uniqueKeysWithValues: days)))
+        }
+    }
+
     @Test func `a file's deltas keep their periods beside other files and refused rows`()
         async throws
     {
@@ -183,10 +194,7 @@ extension RoutineTests {
         }
     }
 
-    @Test(arguments: [false, true])
-    func `a backup's deltas count only if the device has had no reading since`(hasReadings: Bool)
-        async throws
-    {
+    @Test func `after a restore a delta is refused rather than stretched`() async throws {
         try await TestMember.run { member in
             let first = member.ago(-1)
             func day(_ number: Int) -> Timestamp { first.advanced(by: number).date.start }
@@ -195,19 +203,17 @@ extension RoutineTests {
             }
             try await member.run(at: day(20))
             try await member.submit(typed: ["roof,UTC,Delta,kWh,50,\(day(0)),\(day(1))"])
-            try await send(2, 52_000)
             let name = try FileManager.default.contentsOfDirectory(atPath: member.folder)
                 .first { $0.contains(SentReadings.marker) }
             let file = URL(filePath: "\(member.folder)/\(try #require(name))")
             let copy = try Data(contentsOf: file)
-            let logSize = try await member.context.client.get(.status).logSize
-            if hasReadings { try await send(3, 53) }
+            try await send(2, 52)
             try copy.write(to: file)
-            try SentReadings(path: file.path).markAsBackup(logSize: logSize)
-            if !hasReadings { try await send(3, 53) }
+            let next = try await member.submit(typed: ["roof,UTC,Delta,kWh,53,,\(day(3))"])
+            #expect(next.text.contains("first from \(day(2)) to \(day(3))"))
             try await send(4, 54)
             #expect(
-                try await member.roof == readings([0..<1: 50, 2..<3: 53, 3..<4: 54], from: day))
+                try await member.roof == readings([0..<1: 50, 1..<2: 52, 3..<4: 54], from: day))
         }
     }
 

@@ -120,10 +120,18 @@ extension World {
         let stray = (portal?.strayLinks ?? []).filter { $0.plant == device.plant }.map(\.device)
         let ends =
             others.compactMap(\.closed) + (others + stray).flatMap(readings).map(\.end)
-            + [device.certifiedElsewhereUntil]
+            + [device.certifiedElsewhereUntil] + lastUses(ofMeterIn: device)
         var day = start
         while ends.contains(where: { $0 > day }) { day += .day }
         return day
+    }
+
+    /// The times until which other devices had a device's first meter.
+    private func lastUses(ofMeterIn device: Device) -> [Date] {
+        devices.prefix { $0 !== device }.flatMap { other in
+            let ends = other.meters.dropFirst().map(\.from) + [other.closed ?? .distantPast]
+            return zip(other.meters, ends).filter { $0.0.meter === device.meters[0].meter }.map(\.1)
+        }
     }
 
     // MARK: The senders
