@@ -127,7 +127,7 @@ def read_claim(raw: bytes) -> dict:
 
 
 def read_declared(raw: bytes) -> dict:
-    declared = read_object(raw, "countries offGrid projects", "format")
+    declared = read_object(raw, "countries offGrid projects", "format doubted")
     check_number(declared.get("format", 2), 2, 2)
     for country in items(declared["countries"]):
         check_members(country, "code name", "average residual margin" + " source" * ("format" in declared))
@@ -149,4 +149,17 @@ def read_declared(raw: bytes) -> dict:
         check_number(project["peopleServed"], most=10**10)
         for goal in items(project["goals"]):
             check_number(goal, 1, 17)
+    need("doubted" not in declared or "format" in declared and declared["doubted"], "doubted in format 1, or empty")
+    for run in items(declared.get("doubted", [])):
+        check_members(run, "project vintage first last")
+        check_number(run["project"], most=10**15)
+        check_number(run["vintage"], most=9999)
+        check_number(run["first"], 1)
+        check_number(run["last"], run["first"], 10**15)
+    need(all((*one[:2], one[3]) < other[:3] for one, other in itertools.pairwise(doubted_runs(declared))),
+         "doubted runs that do not ascend")
     return declared
+
+
+def doubted_runs(declared: dict) -> list[tuple[int, int, int, int]]:
+    return [(run["project"], run["vintage"], run["first"], run["last"]) for run in declared.get("doubted", [])]

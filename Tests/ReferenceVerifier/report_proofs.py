@@ -11,7 +11,7 @@ from proof_axes import common, meeting, year
 from proof_pieces import H, Refused, need, numbers
 from proof_standing import FAULTS
 from proof_verified import eacs_of, energy_of, watt_hours
-from report_claim import DAY, HASH, HOUR, MOST_WATT_HOURS, ZONES
+from report_claim import DAY, HASH, HOUR, MOST_WATT_HOURS, ZONES, doubted_runs, read_declared
 from verify_proofs import Proof
 
 KINDS = dict(enumerate(["solarHomeSystem", "miniGrid", "microGrid", "irrigationPump", "standAloneBattery", "rooftop",
@@ -72,8 +72,10 @@ def widened(read: dict, is_attested: bool) -> dict:
 class Parts:
     """Takes proofs one at a time. Its memory grows with the devices and redemptions, but not with the readings."""
 
-    def __init__(self, claim: dict, claim_id: str, declared: bytes, genesis: bytes, report_format: int) -> None:
-        self.format = report_format
+    def __init__(self, claim: dict, claim_id: str, declared: bytes, genesis: bytes) -> None:
+        statements = read_declared(declared)
+        self.format = statements.get("format", 1)
+        self.doubted = doubted_runs(statements)
         self.contributions: set[int] = set()
         self.claim, self.ids, self.genesis = claim, {claim_id, *claim["restates"]}, genesis
         self.inputs = hashlib.sha256(H(declared))
@@ -163,14 +165,25 @@ class Parts:
         for run, leaf in proof.retirements:
             self.retirements[eacs_of(run)] = {"run": eacs_of(run), "id": leaf["id"]}
 
+    def sound_parts(self, proof: Proof) -> Iterator[tuple[tuple[int, ...], typing.Any]]:
+        """The ranges that count, with their notes. The others are added to what is left out."""
+        for place, verdict, _, notes in proof.parts():
+            holes = [place] if verdict in FAULTS else [
+                common(place, self.doubted[at]) for at in meeting(place, self.doubted)]
+            first = place[2]
+            for hole in holes:
+                self.left_out += 1000 * (hole[3] - hole[2] + 1)
+                if first < hole[2]:
+                    yield (*place[:2], first, hole[2] - 1), notes
+                first = hole[3] + 1
+            if first <= place[3]:
+                yield (*place[:2], first, place[3]), notes
+
     def pieces(self, proof: Proof) -> Iterator[Pieces]:
         lots, spans = [part for part, _ in proof.held], [energy_of(read) for read in proof.placed]
         is_attested = bool(proof.attested(proof.ranges[0][0]))
         reads = [widened(read, is_attested) for read in proof.placed]
-        for place, verdict, _, notes in proof.parts():
-            if verdict in FAULTS:
-                self.left_out += 1000 * (place[3] - place[2] + 1)
-                continue
+        for place, notes in self.sound_parts(proof):
             for part, lot in (proof.held[at] for at in meeting(place, lots)):
                 energy = watt_hours(common(place, part))
                 for read in (reads[at] for at in meeting(energy, spans)):

@@ -49,7 +49,7 @@ class Recomputation:
                  "a restated claim of another beneficiary or period")
         self.archive, self.report = archive, {"claim": H(raw).hex()}
         self.figures = Figures(claim, read_declared(declared))
-        self.parts = Parts(claim, self.report["claim"], declared, genesis, self.figures.format)
+        self.parts = Parts(claim, self.report["claim"], declared, genesis)
 
     def texts(self) -> Iterator[tuple[str, str]]:
         """Pairs of a computed file's name and its next piece of text."""

@@ -43,6 +43,7 @@ package struct Declarations: ClaimDocument, Equatable {
     package var countries: [Country] = []
     package var offGrid: [OffGrid] = []
     package var projects: [Project] = []
+    package var doubted: [DoubtedRun]?
 
     package init() {}
 
@@ -56,6 +57,9 @@ package struct Declarations: ClaimDocument, Equatable {
     package var violation: String? {
         guard format != .first, format != nil || countries.allSatisfy({ $0.source == nil }) else {
             return "format 1 has no member format, and no source of a country"
+        }
+        guard doubted == nil || format != nil && doubted?.isValid == true else {
+            return "doubted needs format 2, and runs that ascend"
         }
         guard countries.map(\.code).ascendsStrictly, offGrid.map(\.kind).ascendsStrictly else {
             return "countries and kinds must ascend"

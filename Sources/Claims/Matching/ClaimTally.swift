@@ -22,6 +22,8 @@ package struct ClaimTally: Sendable {
     let format: ReportFormat
     /// Nil if the ledger has no record of the claim. Set it before adding energy.
     package var record: ClaimRecord?
+    /// Set it before adding energy.
+    package var doubted: [DoubtedRun] = []
     package private(set) var markets: [MarketBalance]
     private(set) var origins: [ProvedEnergy.Origin: Sum] = [:]
     private(set) var series: [SeriesID: Sum] = [:]
@@ -64,7 +66,7 @@ package struct ClaimTally: Sendable {
             )
         }
         for one in statement.registryRetirements { retirements["\(one.run)"] = one.id }
-        return try devices.energy(of: statement).filter { energy in
+        return try devices.energy(of: statement, without: doubted).filter { energy in
             if let planned { return add(energy, location: planned, isBound: true) }
             guard let redemption = redemptions[energy.entry], !contributions.contains(energy.entry)
             else { return add(energy, location: "", isBound: true) }

@@ -66,7 +66,11 @@ package struct ProvedDevices: Sendable {
     }
 
     /// The energy of a proof's D-RECs that are not frozen, doubted or withdrawn, ascending.
-    package func energy(of statement: ProofStatement) throws(ClaimFailure) -> [ProvedEnergy] {
+    ///
+    /// - Parameter doubted: further D-RECs to leave out.
+    package func energy(of statement: ProofStatement, without doubted: [DoubtedRun] = [])
+        throws(ClaimFailure) -> [ProvedEnergy]
+    {
         let parts: [Standing.Part] = statement.standing.flatMap(\.parts)
         guard let country = statement.projects.first?.country, country.isCountry else {
             throw ClaimFailure(.proofs, "a pool has no country")
@@ -87,10 +91,14 @@ package struct ProvedDevices: Sendable {
                     statement.holdings.partitionPoint {
                         $0.range.energy.upperBound <= rest.lowerBound
                     }]
-                let axis: Range<UInt64> = rest.clamped(to: part.range.energy).clamped(
+                var axis: Range<UInt64> = rest.clamped(to: part.range.energy).clamped(
                     to: lot.range.energy)
+                let run: Range<UInt64>? = doubted.energy(
+                    after: axis.lowerBound, in: part.range.series)
+                let isDeclared: Bool = run?.contains(axis.lowerBound) == true
+                if let run { axis = axis.clamped(to: isDeclared ? run : 0..<run.lowerBound) }
                 rest = axis.upperBound..<rest.upperBound
-                guard !part.verdict.isFault else { continue }
+                guard !part.verdict.isFault, !isDeclared else { continue }
                 found.append(
                     ProvedEnergy(
                         series: part.range.series, axis: axis, time: source.time,

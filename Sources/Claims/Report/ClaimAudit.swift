@@ -40,6 +40,7 @@ package struct ClaimAudit {
         self.files = files
         self.read = read
         tally = ClaimTally(file, format: declared.format ?? .first)
+        tally.doubted = declared.doubted ?? []
         hashes = Digest.sha256(bytes).bytes
     }
 

@@ -1,5 +1,6 @@
 // Reads and validates a report's claim.json and declared.json.
 import { Refused, asBytes, isEqual, need, order } from "./bytes.js";
+import { isBefore } from "./ranges.js";
 import { canonical, parseJSON } from "./strict-json.js";
 
 /**
@@ -12,6 +13,7 @@ import { canonical, parseJSON } from "./strict-json.js";
  * @typedef {Interval & {beneficiary: string, restates: string[], policy: Policy,
  *   sites: Site[]}} Claim
  * @typedef {{format: number,
+ *   doubted: {project: bigint, vintage: bigint, first: bigint, last: bigint}[],
  *   countries: Map<string, Factors & {name: string, margin?: number, source?: string}>,
  *   offGrid: Map<string, {factor: number, source: string}>,
  *   projects: {name: string, goals: number[], peopleServed: number}[]}} Declared
@@ -101,6 +103,10 @@ const DECLARED_SHAPE = objectShape({
   projects: listShape(objectShape({
     name: NAME_SHAPE, goals: listShape(integerShape(1, 17)), peopleServed: integerShape(0, 1e10),
   })),
+  doubted: optional(listShape(objectShape({
+    project: integerShape(0, 1e15), vintage: integerShape(0, 9999), first: integerShape(1, 1e15),
+    last: integerShape(1, 1e15),
+  }), 1)),
 });
 
 /** @type {<T>(list: T[], term?: (item: T) => number) => number} */
@@ -176,14 +182,19 @@ function checkSite(site, claim) {
 
 /** @type {(bytes: Uint8Array) => Declared} */
 export function readDeclared(bytes) {
-  const { format = 1, countries, offGrid, projects } =
+  const { format = 1, countries, offGrid, projects, doubted = [] } =
     DECLARED_SHAPE(parseCanonical(bytes), "declared");
   need(format > 1 || countries.every(({ source }) => source === undefined),
     "format 1 has no source of a country");
   need(isAscending(countries.map(({ code }) => code)), "the countries do not ascend");
   need(isAscending(offGrid.map(({ kind }) => kind)), "the off-grid factors do not ascend");
+  const runs = doubted.map((run) =>
+    Object.fromEntries(Object.entries(run).map(([name, number]) => [name, BigInt(number)])));
+  need(format > 1 || runs.length === 0, "format 1 has no doubted runs");
+  need(runs.every((run, at) => run.first <= run.last && (at === 0 || isBefore(runs[at - 1], run))),
+    "the doubted runs do not ascend");
   return {
-    format, countries: new Map(countries.map((one) => [one.code, one])),
+    format, doubted: runs, countries: new Map(countries.map((one) => [one.code, one])),
     offGrid: new Map(offGrid.map((one) => [one.kind, one])), projects,
   };
 }

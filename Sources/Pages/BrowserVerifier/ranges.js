@@ -74,6 +74,25 @@ export function meetings(ones, others) {
   return result;
 }
 
+/**
+ * Returns a function that gives the parts of a range outside the holes. Both the holes and its
+ * arguments must ascend, so that all calls together take one pass.
+ * @type {(holes: object[]) => (range: object) => object[]}
+ */
+export function leavingOut(holes) {
+  let next = 0;
+  return (range) => {
+    while (next < holes.length && isBefore(holes[next], range)) next += 1;
+    const parts = [];
+    let { first } = range;
+    for (let at = next; at < holes.length && !isBefore(range, holes[at]); at += 1) {
+      if (first < holes[at].first) parts.push({ ...range, first, last: holes[at].first - 1n });
+      first = holes[at].last + 1n;
+    }
+    return first <= range.last ? [...parts, { ...range, first }] : parts;
+  };
+}
+
 /** The watt-hours of a range of D-RECs, from `offset` to before `end`: a span. */
 export function spanOf({ project, vintage, first, last }) {
   return { project, vintage, offset: 1000n * (first - 1n), end: 1000n * last };

@@ -173,7 +173,7 @@ async function checkPart(run, kind, bytes) {
 
 /** @type {(run: ReportRun) => Promise<string>} */
 async function checkParts(run) {
-  run.parts = new ProofParts(run.claim, run.id, run.declared.format);
+  run.parts = new ProofParts(run.claim, run.id, run.declared);
   run.tally = new Tally(run.claim, run.markets);
   // This file grows with the readings, so it is compared while they pass.
   run.hours = new Comparison(run.members.get("hours.csv"));

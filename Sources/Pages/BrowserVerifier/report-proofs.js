@@ -5,11 +5,13 @@ import { DAY_SECONDS, HOUR_SECONDS, MOST_WATT_HOURS, ZONE_SECONDS } from "./clai
 import { yearOf } from "./energy.js";
 import { projectsOf } from "./mints.js";
 import { REDEEMED } from "./movements.js";
-import { ascending, clamped, count, isBefore, meetings, spanOf, spansMeeting } from "./ranges.js";
+import {
+  ascending, clamped, count, isBefore, leavingOut, meetings, spanOf, spansMeeting,
+} from "./ranges.js";
 import { kilowattHours, rangeText } from "./statement.js";
 import { FAULTS, isEstimated, runText, standingPartsOf } from "./verified.js";
 
-/** @import {Claim, Interval} from "./claim.js" */
+/** @import {Claim, Declared, Interval} from "./claim.js" */
 /**
  * @typedef {{effective: bigint, year: number, kind: string, offTaker: string, grid: boolean,
  *   isDerived: boolean}} Revision
@@ -70,14 +72,16 @@ export class ProofParts {
   #devicesWithReadings = new Set();
   #lastDevice = 0n;
   #lastRange = null;
+  #withoutDoubted;
 
   /**
    * @param {Claim} claim
    * @param {string} id
-   * @param {number} format
+   * @param {Declared} declared
    */
-  constructor(claim, id, format) {
+  constructor(claim, id, { format, doubted }) {
     this.format = format;
+    this.#withoutDoubted = leavingOut(doubted);
     this.claim = claim;
     this.id = id;
   }
@@ -171,7 +175,8 @@ export class ProofParts {
   #piecesOf(replay) {
     const [{ country }] = projectsOf(replay);
     const series = `DREC${replay.ranges[0].project}-${replay.ranges[0].vintage}`;
-    const valid = standingPartsOf(replay).parts.filter(({ verdict }) => !FAULTS.includes(verdict));
+    const valid = standingPartsOf(replay).parts.filter(({ verdict }) => !FAULTS.includes(verdict))
+      .flatMap((part) => this.#withoutDoubted(part.range).map((range) => ({ ...part, range })));
     const placementsOf = spansMeeting(replay.backed);
     return meetings(valid, replay.holdings).flatMap(({ one: { notes }, other: lot, range }) => {
       const energy = spanOf(range);

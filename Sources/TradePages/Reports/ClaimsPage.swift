@@ -78,16 +78,19 @@ struct ClaimsPage: VisitorPage {
     /// A warning if a suspension puts energy of the report in doubt now.
     private func suspension(in report: ClaimReport) async throws -> [Phrase] {
         let counted: Set<UInt64> = Set(report.redemptions.map(\.entry))
-        let doubted: UInt64 = try await client.all(
+        let redemptions: [V1.Redemption] = try await client.all(
             .redemptions(account: visitor.account, beneficiary: report.beneficiary)
-        ).filter { counted.contains($0.entry.rawValue) }.flatMap(\.parts)
-            .filter { $0.verdict == .doubted && $0.isFromSuspendedSource }.kilowattHours
+        ).filter { counted.contains($0.entry.rawValue) }
+        let faulty: UInt64 = redemptions.flatMap(\.parts).faults.kilowattHours
+        let leftOut: UInt64 = UInt64(clamping: report.leftOut) / WattHours.perDREC
+        let doubted: UInt64 = min(
+            redemptions.doubtedBySuspensions.kilowattHours, faulty - min(faulty, leftOut))
         guard doubted > 0 else { return [] }
         return [
             Phrase(
                 """
-                This report is out of date: a suspension puts {amount} kWh of it in doubt. Do not \
-                publish it until the suspension is lifted.
+                This report is out of date: a suspension puts {amount} kWh of it in doubt. Make it \
+                again to leave them out, or wait until the suspension is lifted.
                 """, ["amount": doubted])
         ]
     }

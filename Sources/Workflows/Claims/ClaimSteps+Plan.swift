@@ -3,7 +3,7 @@ import Claims
 import Client
 import Ledger
 package import Localization
-import Primitives
+package import Primitives
 import SwiftProtobuf
 import Verifier
 import Wire
@@ -26,6 +26,7 @@ extension ClaimSteps {
             client: client, loader: try await ProofLoader(client),
             lots: holdings.filter { $0.verdict == .available }, tally: ClaimTally(file))
         if standing != nil { planner.tally.record = try expectedRecord(binding: counted) }
+        planner.tally.doubted = counted.doubtedBySuspensions.map(DoubtedRun.init)
         try await planner.loader.count(counted.flatMap(\.ranges).merged, in: &planner.tally)
         let markets: [ClaimPlan.Market] = try await planner.selectInEachMarket()
         let given: UInt64 = counted.filter { ClaimFile.isContribution($0.purpose) }
@@ -218,6 +219,14 @@ extension NodeClient {
                 all.filter { $1.suspension != nil || owners[$1.owner]?.status == .suspended }.keys
         }
         return found
+    }
+}
+
+extension [V1.Redemption] {
+    /// Their D-RECs that a suspension puts in doubt now, ascending.
+    package var doubtedBySuspensions: [DRECRange] {
+        flatMap(\.parts).filter { $0.verdict == .doubted && $0.isFromSuspendedSource }.map(\.range)
+            .merged
     }
 }
 

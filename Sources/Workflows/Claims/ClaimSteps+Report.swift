@@ -11,7 +11,7 @@ import Verifier
 /// What a report counts and proves.
 private struct ReportContent {
     let file: ClaimFile
-    let ranges: [DRECRange]
+    let redemptions: [V1.Redemption]
     /// Whether the ledger has the claim as current.
     let isRecorded: Bool
     var warnings: [Phrase] = []
@@ -55,10 +55,9 @@ extension ClaimSteps {
             throw ClientFailure.refused(Phrase("Nothing is redeemed for this claim yet."))
         }
         guard let standing = try await standing(of: file) else {
-            return ReportContent(
-                file: file, ranges: counted.flatMap(\.ranges).merged, isRecorded: false)
+            return ReportContent(file: file, redemptions: counted, isRecorded: false)
         }
-        let bound: [DRECRange] = counted.filter { $0.claim != nil }.flatMap(\.ranges).merged
+        let bound: [V1.Redemption] = counted.filter { $0.claim != nil }
         guard !bound.isEmpty, standing.unreplaced.isEmpty else {
             throw ClientFailure.refused(
                 Phrase(
@@ -68,7 +67,7 @@ extension ClaimSteps {
                     """))
         }
         var content: ReportContent = ReportContent(
-            file: file, ranges: bound, isRecorded: standing.isCurrent)
+            file: file, redemptions: bound, isRecorded: standing.isCurrent)
         let unbound: UInt64 = counted.filter { $0.claim == nil }.flatMap(\.ranges).kilowattHours
         if unbound > 0 {
             content.warnings.append(
@@ -131,7 +130,8 @@ extension ClaimSteps {
         var (devices, countries): (Set<DeviceID>, Set<String>) = (
             [], Set(file.claim.sites.map(\.country))
         )
-        try await loader.forEachPart(of: content.ranges) { statement in
+        try await loader.forEachPart(of: content.redemptions.flatMap(\.ranges).merged) {
+            statement in
             devices.formUnion(statement.sources.map(\.device))
             countries.formUnion(statement.projects.map(\.country))
         }
@@ -142,8 +142,8 @@ extension ClaimSteps {
         }
         let warning: Phrase = Phrase(
             """
-            This report counts energy of devices that are suspended, or whose owners are: \
-            {devices}. The auditor’s pack does not show that.
+            These devices or their owners are suspended: {devices}. The report leaves out the \
+            certificates that this puts in doubt.
             """,
             ["devices": PhraseValue.abridged(suspended)])
         try folder.save(
@@ -151,6 +151,8 @@ extension ClaimSteps {
         var declared: Declarations = try folder.declarations(
             for: countries, standard: standardFactors)
         declared.projects = try await projects(with: loader.devices)
+        let doubted: [DRECRange] = content.redemptions.doubtedBySuspensions
+        if !doubted.isEmpty { declared.doubted = doubted.map(DoubtedRun.init) }
         try writer.add(ReportFiles.declared, declared.canonicalJSON().canonicalBytes)
         try writer.finish()
     }

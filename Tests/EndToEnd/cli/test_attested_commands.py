@@ -62,6 +62,7 @@ class AttestedCommandTests(AttestedNetwork):
         offer = self.last_entry()
         self.drec("units", "rate", "0", "USD", *self.initiative)
         self.assertEqual(self.get(f"/v1/offers/{offer}")["rate"], {"currency": "USD", "micro": 1_500_000})
+        self.assertIn("the price is 45 USD per MWh", str(self.network.get(f"/offers/{offer}")[1]))
         self.drec("market", "buy", offer, "--units", "18", "--at-most", "550.8", *self.buyer, says="45 USD per MWh")
         self.assertEqual(self.json("units", "balance", seller[3])["amount"], "529.2")
 

@@ -3,6 +3,7 @@
 import base64
 import csv
 import datetime
+import json
 import os
 import signal
 import unittest
@@ -140,6 +141,22 @@ class ClaimHoldingsTests(ClaimNetwork):
         self.claim(nairobi(50_000))
         self.assertIn("suspended", str(self.planned["warnings"]))
         self.assertEqual(serials(self.redemptions()), ["19..22"])
+
+    def test_energy_that_is_doubted_after_redeeming_is_left_out_until_the_suspension_ends(self):
+        devices = {}
+        for name, energy in ("before", 2500), ("suspect", 3000), ("after", 4500):
+            devices[name] = self.plant(name)
+            self.generate(f"{name},{WHOLE_DAY},{energy}\n")
+        consumption = nairobi(50_000)
+        self.assertHas(self.claim(consumption), eligible=10_000, leftOut=0)
+        self.drec("device", "suspend", devices["suspect"], "--reason", "falseData", *self.initiative)
+        self.assertHas(self.claim(consumption), eligible=6000, leftOut=4000, devices=2)
+        [run] = json.loads(self.files["declared.json"])["doubted"]
+        self.assertHas(run, first=3, last=6)
+        for old, new, step in (b'"last":6', b'"last":5', "figures"), (b'"last":6', b'"last":2', "claim"):
+            self.judge(zipped(self.files | {"declared.json": self.files["declared.json"].replace(old, new)}), step)
+        self.drec("device", "reinstate", devices["suspect"], *self.initiative)
+        self.assertHas(self.report(), eligible=10_000, leftOut=0)
 
     def test_a_device_counts_as_on_the_grid_only_from_its_connection(self):
         device = self.plant("roof", grid=False)

@@ -184,3 +184,4 @@ def test_a_token_redeems_once_restates_and_rebuilds_a_lost_claim(site):
     site.drec("device", "suspend", "D1", "--reason", "false-data", *site.other)
     assert "This report is out of date" in program.user.ask("GET", f"/my/reports/{first['id']}")[2]
     assert "D1" in program.call("claim-report", claim=first["id"])[1]["reportWarnings"][0]
+    assert "This report is out of date" not in program.user.ask("GET", f"/my/reports/{first['id']}")[2]
