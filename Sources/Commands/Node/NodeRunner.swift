@@ -41,9 +41,7 @@ enum NodeRunner {
             version: ProgramVersion.number, environment: SystemClock.environment, logger: logger)
         let documents = node.addDocuments(try DocumentSettings(configuration), logger: logger)
         await documents.eraseWithdrawn()
-        var limits = configuration.limits
-        limits.connections = DescriptorLimit.connections(
-            wanted: limits.connections, of: DescriptorLimit.raise())
+        let limits = serverLimits(configuration)
         let events = EventFeed(gateway: node.gateway)
         // Stopped in reverse order: the announcement, then the ports, and the driver last.
         let optional: [(any Service)?] = [node.peering, node.follower, node.erasures, documents]
@@ -80,6 +78,14 @@ enum NodeRunner {
         limit.isOver()
         logger.info("stopped")
         withExtendedLifetime(lock) {}
+    }
+
+    /// Allows no more connections than the process may have open files.
+    private static func serverLimits(_ configuration: NodeConfiguration) -> ServerLimits {
+        var limits = configuration.limits
+        limits.connections = DescriptorLimit.connections(
+            wanted: limits.connections, of: DescriptorLimit.raise())
+        return limits
     }
 
     private static func site(_ configuration: NodeConfiguration) throws -> PublicSite {

@@ -53,7 +53,8 @@ struct RedemptionPage: Sendable {
             body: """
                 <article class="statement\(try await density(record, generation, &names))">
                 \(HTML.suspensions(record.parts(with: generation)))\
-                \(HTML.warning(record.parts))\(Self.restatements([record]))\(RedemptionPage.permalink(
+                \(HTML.warning(record.parts))\
+                \(Self.restatements([record]))\(RedemptionPage.permalink(
                     address.map { $0.text + path }, whom(record, generation, countries)))\
                 \(try await facts(record, generation, countries, &names))\
                 \(try await rangeTable(record, generation))
