@@ -9,14 +9,19 @@ package enum Program {
     package typealias PortalPages =
         @Sendable (Router<BasicRequestContext>, PortalServices, PortalSettings) -> Void
 
-    @TaskLocal static var portalPages: PortalPages?
+    /// Swift 6.3 crashes in an optimised build if a task-local value is itself a function.
+    struct PageRegistration: Sendable {
+        let add: PortalPages
+    }
+
+    @TaskLocal static var portalPages: PageRegistration?
 
     /// Reads the command line and runs the command that it names.
     ///
     /// - Parameter portalPages: adds the pages to a node's portal. They are handed in so that a
     ///   changed page does not recompile the commands.
     package static func main(portalPages: @escaping PortalPages) async {
-        await $portalPages.withValue(portalPages) { await run() }
+        await $portalPages.withValue(PageRegistration(add: portalPages)) { await run() }
     }
 
     private static func run() async {

@@ -42,7 +42,7 @@ extension NodeRunner {
         await services.prepare()
         let settings: PortalSettings = PortalSettings(
             address: portal.link, sponsor: portal.sponsor, contact: portal.contact)
-        Program.portalPages?(router, services, settings)
+        Program.portalPages?.add(router, services, settings)
         let platform: PlatformService = EndpointRoutes.add(
             to: router, services, settings, chain: chain)
         var limits = limits
