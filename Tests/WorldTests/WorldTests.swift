@@ -49,6 +49,16 @@ struct WorldTests {
         #expect(missing == [])
     }
 
+    @Test("A later credit note leaves the invoice's month as it was", .enabled(if: !isQuick))
+    func closedMonth() async throws {
+        let actions: [Action] = [.submit, .publishPage, .openSale, .passMonth, .giveDiscount]
+        let story = Story(seed: 121, isLive: true, actions: [.submit] + actions, isTour: true)
+        let report = try await InProcessDriver.drive { try Stage($0).play(story) }
+        let transcript = report.transcript.joined(separator: "\n")
+        #expect(report.accepted.isSuperset(of: actions), "\(transcript)")
+        #expect(report.findings.map(\.fault) == [], "\(transcript)")
+    }
+
     @Test("A story keeps every invariant through the program itself")
     func program() async throws {
         let more: [Action] = [.replace, .openSale, .suspendDevice, .paySale, .deliverSale, .redeem]

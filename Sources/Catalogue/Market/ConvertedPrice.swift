@@ -21,6 +21,12 @@ package struct ConvertedPrice: Sendable {
         micro = UInt64(clamping: (product + divisor / 2) / divisor * hundredth)
     }
 
+    package var summary: Phrase {
+        Phrase(
+            "{price} {currency} per MWh",
+            ["currency": currency, "price": PhraseValue.number(micro.millionth)])
+    }
+
     package var sentence: Phrase {
         Phrase(
             "At {rate} {currency} for 1 EDM, the price is {price} {currency} per MWh.",

@@ -72,9 +72,10 @@ package struct CasesPage: VisitorPage {
                 thread.parties + (deal?.thread.parties ?? [])),
             visitor: visitor, form: form, now: context.clock.now)
         if let deal, visitor.isInitiative {
-            view.isDoubted = try await business.doubt(about: deal) != nil
-            view.warnings = try await business.warnings(
+            let warnings: SaleWarnings = try await business.warnings(
                 about: deal, seller: nil, business.deliveries(of: deal))
+            view.warnings = warnings.sentences
+            view.isDoubted = warnings.stopsSale
         }
         if let devices = DeviceRanges(thread.first.fields["devices"] ?? "") {
             let found: [DeviceID: V1.Device] = try await client.devices(devices.devices)

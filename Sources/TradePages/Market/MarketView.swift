@@ -53,12 +53,13 @@ struct MarketView {
 
     private func row(_ offer: V1.Offer) -> [HTML] {
         let series = offer.range.series
+        let converted = offer.convertedPrice.map { HTML.small(HTML($0.summary)) } ?? .empty
         return [
             .link(offer.path, HTML(user: model.sellers[offer.seller])) + .faults(offer.parts)
                 + .small(HTML(offer.name)),
             .origin(of: series, model.projects[series.project]),
             "\(grouped: offer.units) \(offer.unitSymbol)",
-            "\(HTML.edm(offer.price.micro))/\(offer.unitSymbol)",
+            "\(HTML.edm(offer.price.micro))/\(offer.unitSymbol)\(converted)",
             offer.until < model.now ? .status(tr("Expired"), .waiting) : .date(offer.until),
         ]
     }

@@ -134,12 +134,10 @@ struct SalesPage: VisitorPage {
             now: context.clock.now)
         model.forward = try await business.forwardState(of: deal)
         model.deliveries = try await business.deliveries(of: deal)
-        model.warnings = try await business.warnings(
+        let warnings: SaleWarnings = try await business.warnings(
             about: deal, seller: model.parties[deal.seller], model.deliveries)
-        // Doubt always causes a warning, so a sale without one needs no further request.
-        if !model.warnings.isEmpty {
-            model.isDoubted = try await business.doubt(about: deal) != nil
-        }
+        model.warnings = warnings.sentences
+        model.isDoubted = warnings.stopsSale
         model.ranges = try await business.ranges(of: deal)
         return model.isSeller ? try await addingSellersFacts(to: model) : model
     }

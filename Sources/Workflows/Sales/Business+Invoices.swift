@@ -227,7 +227,7 @@ extension Business {
     }
 
     /// Why the D-RECs of the sale can be neither invoiced nor delivered now; nil if they can.
-    package func doubt(about deal: Deal) async throws -> Phrase? {
+    private func doubt(about deal: Deal) async throws -> Phrase? {
         guard deal.stage != .cancelled else { return nil }
         do {
             try await client.requireUsable(ranges(of: deal), refusing: [.doubted])
@@ -239,31 +239,10 @@ extension Business {
 
     /// Reasons not to pay. The ledger cannot read the request, so it cannot check these.
     package func warnings(about deal: Deal, seller: V1.Account?, _ deliveries: [V1.Delivery])
-        async throws -> [Phrase]
+        async throws -> SaleWarnings
     {
-        guard let terms = deal.terms else { return [] }
-        var warnings: [Phrase] = []
-        if let sale = deal.sale, sale.status.isOpen {
-            let found: Allocation = try await allocate(terms, of: deal.seller, in: sale.entry)
-            if found.shortage != nil, let doubt = try await doubt(about: deal) {
-                let advice: Phrase = Phrase(
-                    "The sale cannot be delivered now. The buyer should not pay, and may cancel it."
-                )
-                warnings.append(Phrase(sentences: [doubt, advice]))
-            } else if found.shortage != nil {
-                warnings.append(
-                    Phrase(
-                        """
-                        Only {matching} of the {wanted} kWh that were requested are confirmed in \
-                        escrow. A device may be suspended, or the project page may have changed.
-                        """,
-                        ["matching": found.ranges.kilowattHours, "wanted": terms.kilowattHours]))
-            }
-        }
-        let isUnsettled: Bool = deal.validInvoices.isEmpty || !deal.account.payable.isEmpty
-        if deal.stage == .delivered, isUnsettled, let doubt = try await doubt(about: deal) {
-            warnings.append(doubt)
-        }
+        var warnings: SaleWarnings = try await certificateWarnings(about: deal)
+        guard let terms = deal.terms else { return warnings }
         let owed: UInt64 =
             deal.sale.map { $0.kilowattHours * WattHours.perDREC }
             ?? deliveries.reduce(0) { $0 + $1.wattHours }
@@ -273,12 +252,35 @@ extension Business {
             return stated.withoutDevices != terms.withoutDevices
         }
         if differs || deal.account.hasForeignInvoice || deal.invoicedWattHours > owed {
-            warnings.append(Phrase("The invoices do not match the agreed terms and the energy."))
+            warnings.sentences.append(
+                Phrase("The invoices do not match the agreed terms and the energy."))
         }
-        guard account == deal.buyer, let invoice = deal.account.payable.last else {
-            return warnings
+        if account == deal.buyer, let invoice = deal.account.payable.last {
+            warnings.sentences += try await paymentWarnings(invoice, seller)
         }
-        return try await warnings + paymentWarnings(invoice, seller)
+        return warnings
+    }
+
+    private func certificateWarnings(about deal: Deal) async throws -> SaleWarnings {
+        guard let sale = deal.sale else { return SaleWarnings() }
+        if let doubt = try await doubt(about: deal) {
+            guard sale.status.isOpen else {
+                let isUnsettled: Bool = deal.validInvoices.isEmpty || !deal.account.payable.isEmpty
+                return SaleWarnings(sentences: [doubt], stopsSale: isUnsettled)
+            }
+            let advice: Phrase = Phrase(
+                "The sale cannot be delivered now. The buyer should not pay, and may cancel it.")
+            return SaleWarnings(sentences: [Phrase(sentences: [doubt, advice])], stopsSale: true)
+        }
+        guard sale.status.isOpen, let terms = deal.terms else { return SaleWarnings() }
+        let found: Allocation = try await allocate(terms, of: deal.seller, in: sale.entry)
+        guard found.shortage != nil else { return SaleWarnings() }
+        let shortage: Phrase = Phrase(
+            """
+            Only {matching} of the {wanted} kWh that were requested are confirmed in escrow. A \
+            device may be suspended, or the project page may have changed.
+            """, ["matching": found.ranges.kilowattHours, "wanted": terms.kilowattHours])
+        return SaleWarnings(sentences: [shortage])
     }
 
     private func paymentWarnings(_ invoice: Invoice, _ seller: V1.Account?) async throws -> [Phrase]
@@ -309,4 +311,11 @@ extension Business {
         }
         return warnings
     }
+}
+
+/// The reasons to be careful with a sale.
+package struct SaleWarnings: Sendable {
+    package var sentences: [Phrase] = []
+    /// Whether doubted D-RECs keep the sale from being invoiced, paid or delivered.
+    package var stopsSale: Bool = false
 }

@@ -10,7 +10,8 @@ extension Business {
     package func report(_ number: LogIndex) async throws -> [String: CanonicalJSON] {
         let deal: Deal = try await deal(number)
         let found: [Phrase] = try await warnings(
-            about: deal, seller: client.find(.account(deal.seller)), deliveries(of: deal))
+            about: deal, seller: client.find(.account(deal.seller)), deliveries(of: deal)
+        ).sentences
         var report: [String: CanonicalJSON] = deal.summary
         report["warnings"] = .array(found.map { .string($0.description) })
         report["documents"] = deal.thread.json
