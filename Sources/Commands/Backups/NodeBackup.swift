@@ -13,6 +13,8 @@ struct NodeBackup {
     private let settingsFile: String
     private let target: String
     private var files: [String: BackupManifest.File] = [:]
+    /// Their hashes are taken after the checks, which may write to them.
+    private var databases: [String] = []
     private var data: String { configuration.data }
 
     init(settingsFile: String, to target: String) throws {
@@ -45,7 +47,7 @@ struct NodeBackup {
         let authorities = try chain.authorities()
         try chain.close()
         if replaying { try await replay() }
-        for path in files.keys where path.hasSuffix(".sqlite") || sent.contains(path) {
+        for path in databases {
             files[path] = .init(path: path, sha256: try BackupFile.read("\(target)/\(path)"))
         }
         let manifest = BackupManifest(
@@ -82,8 +84,7 @@ struct NodeBackup {
 
     private mutating func copyDatabase(_ path: String) throws {
         try DatabaseCopy.make(of: "\(data)/\(path)", at: "\(target)/\(path)")
-        // Its hash is taken after the checks, which may write to it.
-        files[path] = BackupManifest.File(path: path, sha256: "")
+        databases.append(path)
     }
 
     private mutating func copySettings() throws {
