@@ -84,12 +84,11 @@ extension ReadImport {
         trusted: inout [ExternalID: [Timestamp: UInt64]]
     ) async throws {
         var windows: [Intake.ReadRecord] = []
-        var impossible: Set<Intake.ReadRecord.Place> = []
         for (record, from) in steps {
             let device = try await recorded.device(record.externalID)
             let registered = device?.registered ?? .maximum
             if device?.canGenerate(from: from, to: record.counter) == false {
-                impossible.insert(record.place)
+                spikes.insert(record.place)
             }
             let energy = NanoWattHours(WattHours(record.counter.wattHours - from.wattHours))
             let kind: ProtoReadKind = from.time < registered ? .history : .delta
@@ -104,7 +103,7 @@ extension ReadImport {
             if let number = report.refusalNumbers[record.place] {
                 guard ReadImport.deadEnds.contains(RefusalCode(number: number)),
                     trusted[record.externalID]?[record.end] == nil,
-                    !impossible.contains(record.place)
+                    !spikes.contains(record.place)
                 else { continue }
                 passed.append(record)
             } else {

@@ -125,6 +125,15 @@ extension ReadImport {
         if covered == RangeSet(period), record.mayCount(as: energy) {
             return report.recognise(record, .init(isSame: true, energy: energy, read: reads.last))
         }
+        guard !spikes.contains(record.place) else {
+            var problem = ImportProblem(
+                Phrase(
+                    "This counter has risen by more than the device can generate since {start}.",
+                    ["start": period.lowerBound]),
+                Phrase("The next reading does not count from it."))
+            problem.number = Int(RefusalCode.windowsOverlap.rawValue)
+            return report.refuse(record, problem)
+        }
         let wayOut = RangeSet(period).subtracting(covered).ranges.first.map { free in
             Phrase(
                 """

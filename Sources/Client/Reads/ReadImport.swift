@@ -78,6 +78,8 @@ package struct ReadImport: Sendable {
     var inferred: Set<Intake.ReadRecord.Place> = []
     /// Those of them that overlap other readings, and are not reported yet.
     var overlapped: [Intake.ReadRecord] = []
+    /// Counters that rise faster than their device can generate. No later one counts from them.
+    var spikes: Set<Intake.ReadRecord.Place> = []
     /// Counters that the ledger cannot count from its last one.
     var blocked: [(record: Intake.ReadRecord, refusal: RefusedRow)] = []
     /// The rows that a dry run has accepted, which use up a part of their months' ceilings.
@@ -150,6 +152,7 @@ package struct ReadImport: Sendable {
         try await submitAll(repeated)
         try await settle(ends)
         inferred = []
+        spikes = []
         try await countKnownThatWait()
         entriesUnderReview[owner, default: []].formUnion(
             report.entriesUnderReview.dropFirst(earlier))

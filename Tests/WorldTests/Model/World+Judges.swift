@@ -182,6 +182,7 @@ extension World {
             }
             for reading in moving { claims = claims.map { $0.forgetting(reading.id) } }
             correctedAway += seen.frozenWattHours
+            forgetCorrectedCounters()
         }
     }
 }

@@ -217,13 +217,19 @@ extension RoutineTests {
         }
     }
 
-    @Test func `a spike over another reading does not block later counters`() async throws {
+    /// The smaller spike is above the nameplate, but below the ledger's ceiling.
+    @Test(arguments: [(51_500, "refusal 411"), (6_050, "does not count from it")])
+    func `a spike over another reading does not block later counters`(value: Int, reason: String)
+        async throws
+    {
         try await TestMember.run { member in
             let script = try await member.token(.owner)
             #expect(try await script.statuses("Aggregate", [1: 5_000, 2: 5_050]) == [201, 201])
             try await member.submit(days: 2..<3, kilowattHours: 50)
-            let statuses = try await script.statuses("Aggregate", [4: 51_500, 5: 5_200, 6: 5_250])
-            #expect(statuses == [409, 409, 201])
+            let spike = try await script.send("Aggregate", 4, value)
+            #expect(spike.status == 409)
+            #expect(spike.body.contains(reason), "\(spike.body)")
+            #expect(try await script.statuses("Aggregate", [5: 5_200, 6: 5_250]) == [409, 201])
             #expect(try await member.roof == readings([1..<2: 50, 2..<3: 50, 5..<6: 50]))
         }
     }

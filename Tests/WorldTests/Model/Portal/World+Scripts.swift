@@ -68,6 +68,17 @@ extension World {
         return hasRecorded
     }
 
+    /// Before rules 7 the ledger forgets a counter whose reading is corrected. The script's next
+    /// report is then refused with the way out, which ``catchUp()`` takes.
+    func forgetCorrectedCounters() {
+        for script in portal?.scripts ?? [] where script.kind == .counter {
+            let versions = everRecorded.count {
+                $0.device == script.device.id && $0.window.upperBound == script.time
+            }
+            if versions > 1 { script.isInStep = false }
+        }
+    }
+
     // MARK: Scripts
 
     /// Whether the device has been the only one of its plant, with one meter.
