@@ -61,6 +61,8 @@ struct LineageReplay {
             try note(projectOf: range)
             try begin(range)
         }
+        if statement.subject.hasEnergy { try requireVersionOfGrades() }
+        try useSubmissions()
         while let index = pending.keys.max() {
             let parts = pending.removeValue(forKey: index) ?? []
             guard let entry = entries[index] else {
@@ -90,11 +92,17 @@ struct LineageReplay {
             throw ProofFailure(.lineage, "no leaf of project \(project)")
         }
         guard leaf.kind == .attested || leaves.version >= .sixth else { return }
+        guard leaf.grade == .unspecified || leaves.version >= .ninth else {
+            throw ProofFailure(.lineage, "a leaf (project) has fields unknown to this format")
+        }
+        guard [.unspecified, .reviewed, .signed].contains(leaf.grade) else {
+            throw ProofFailure(.lineage, "project \(project) has an unknown grade")
+        }
         leaves.use(key)
         if leaf.kind == .attested { attested[project] = leaf.owner }
         statement.projects.append(
             ProofStatement.Project(
-                id: project, country: leaf.country, isAttested: leaf.kind == .attested))
+                id: project, country: leaf.country, grade: leaf.effectiveGrade))
     }
 
     /// Puts the steps in order, and makes one of those that an entry did to neighbours.

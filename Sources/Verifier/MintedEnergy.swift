@@ -97,7 +97,10 @@ struct MintedEnergy {
         guard isSigned else {
             throw failure("the receipt does not match the signed action")
         }
-        issues = try MintedEnergy.issues(event.issues, by: entry)
+        let owner = entry.body.mint.owner > 0 ? entry.body.mint.owner : entry.body.account
+        issues = try MintedEnergy.issues(event.issues, by: entry) {
+            $0.reservation > 0 || $0.owner == owner
+        }
         placementsRoot = event.placementsRoot
         placementsCount = event.placementsCount
         try setRuns(event.vintages, skipped: [], by: entry)

@@ -48,11 +48,11 @@ extension ProofFile {
             },
             earlier: try log.optional("earlier", EarlierLog.init),
             entries: try root.list("entries", Entry.init),
-            reads: version == .eighth ? [] : try root.list("reads", Read.init),
+            reads: subject.partVersion == .eighth ? [] : try root.list("reads", Read.init),
             state: try root.list("state", Leaf.init),
             version: version)
         self.depth = depth
-        if version == .eighth { groups = try root.list("reads", ReadGroup.init) }
+        if subject.partVersion == .eighth { groups = try root.list("reads", ReadGroup.init) }
         _ = try root.digest("sha256")
         // One way to write it: order, blanks, escapes, numbers, letters of hexadecimal digits, and
         // the seal.
@@ -64,16 +64,16 @@ extension ProofFile {
     private static func subject(
         _ value: CanonicalJSON, in version: Version
     ) throws(ProofFailure) -> (ProofSubject, ProofDepth) {
-        let hasDepth = version >= .sixth && version < .eighth && value.object?["depth"] != nil
+        let hasDepth = version >= .sixth && version != .eighth && value.object?["depth"] != nil
         let named = try ProofMembers(
             value, "subject", hasDepth ? ["depth", "kind", "id"] : ["kind", "id"])
         guard
             let subject = ProofSubject(kind: try named.string("kind"), id: try named.string("id")),
-            subject.partVersion == (version < .eighth ? nil : version)
+            subject.isKnown(to: version)
         else { throw ProofFailure(.format, "subject: no id of its kind") }
         guard hasDepth else { return (subject, .readings) }
         guard let depth = ProofDepth(rawValue: try named.string("depth")), depth != .readings,
-            subject.hasEnergy
+            subject.hasEnergy, !subject.isPart
         else {
             throw ProofFailure(.format, "subject.depth: issuance, holdings or totals, for D-RECs")
         }

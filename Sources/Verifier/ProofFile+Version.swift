@@ -24,7 +24,7 @@ extension ProofFile {
         case seventh
         /// The parts of a claim's report, and nothing else.
         case eighth
-        /// The ledger's record of claims.
+        /// The ledger's record of claims; and grades, waiting rows and mints by other accounts.
         case ninth
 
         package static func < (left: Version, right: Version) -> Bool {
@@ -70,8 +70,9 @@ extension ProtoTransactionBody {
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
             .joinAuthorities, .reportDoubleVote, .changeDelegation,
             .takeOver, .commitProfile, .registerDevices, .updateDevice, .closeDevice,
-            .handOverMeter, .submitReads, .mint, .trade, .redeem, .retire, nil:
+            .handOverMeter, .submitReads, .trade, .redeem, .retire, nil:
             .first
+        case .mint(let action): action.owner > 0 ? .ninth : .first
         case .withdrawReads: .second
         case .setRoutePolicy, .setProgramme, .setAttestor, .openProject, .assignDevices,
             .replaceMeter, .submitEvidence, .attest, .revokeAttestation, .issue,
@@ -96,7 +97,8 @@ extension ProtoTransactionBody {
     /// What the action needs a key for; nil for actions that no proof has a use for.
     var right: KeyRight? {
         switch action {
-        case .submitReads, .withdrawReads, .mint, .submitEvidence: .role(.metering)
+        case .submitReads, .withdrawReads, .submitEvidence: .role(.metering)
+        case .mint(let action): action.owner > 0 ? .ownKey : .role(.metering)
         case .trade, .redeem, .retire, .reserve, .offer, .withdrawOffer, .reduceOffer, .buy,
             .requestCertificates, .openSale:
             .role(.trading)
@@ -125,7 +127,8 @@ extension ProtoTransactionBody {
 extension ProtoReceipt {
     /// The first version of the format that knows all of it.
     package var proofVersion: ProofFile.Version {
-        events.map { event -> ProofFile.Version in
+        guard !events.contains(where: \.hasNinthVersionField) else { return .ninth }
+        return events.map { event -> ProofFile.Version in
             switch event.event {
             case .accountRegistered, .accountStatusChanged, .keyChanged, .delegationChanged,
                 .profileCommitted, .devicesRegistered, .projectCreated, .deviceChanged,
@@ -161,6 +164,17 @@ extension ProtoReceipt {
                 .fourth
             }
         }.max() ?? .first
+    }
+}
+
+extension ProtoEvent {
+    fileprivate var hasNinthVersionField: Bool {
+        switch event {
+        case .projectCreated(let created): created.grade != .unspecified
+        case .readsAccepted(let accepted): !accepted.windowsRoot.isEmpty
+        case .energyPlaced(let placed): !placed.waiting.isEmpty || placed.waitingWattHours > 0
+        default: false
+        }
     }
 }
 

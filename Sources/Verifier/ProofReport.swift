@@ -1,4 +1,5 @@
 package import Primitives
+package import Wire
 
 /// What came of checking a proof file: each step with its verdict, four levels apart, and what the
 /// file proves where it holds.
@@ -171,7 +172,9 @@ package struct ProofStatement: Sendable {
         package let id: ProjectID
         /// The country of all its devices.
         package let country: String
-        package let isAttested: Bool
+        package let grade: ProtoGrade
+
+        package var isAttested: Bool { grade == .attested }
     }
 
     /// Energy without standing evidence.

@@ -9,7 +9,12 @@ extension ProofSubject {
 
     package var isPart: Bool { partVersion != nil }
 
-    /// The version of a part's file; nil for any other subject.
+    func isKnown(to version: ProofFile.Version) -> Bool {
+        if version == .ninth, hasEnergy { return true }
+        return partVersion == (version < .eighth ? nil : version)
+    }
+
+    /// The first version of a part's file; nil for any other subject.
     package var partVersion: ProofFile.Version? {
         switch self {
         case .energy, .devices: .eighth

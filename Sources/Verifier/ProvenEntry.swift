@@ -35,10 +35,10 @@ struct ProvenEntry {
             }
             entries.append(entry)
         }
-        // One file for one proof: the oldest programs that can know it shall. The sixth version
-        // may be needed for leaves instead, which the lineage step checks.
+        // One file for one proof: the oldest programs that can know it shall. The sixth and the
+        // ninth version may be needed for leaves instead, which the lineage step checks.
         let needed = entries.compactMap(\.version).max() ?? .first
-        guard needed == file.version || file.version == .sixth || file.subject.isPart else {
+        guard [needed, .sixth, .ninth].contains(file.version) || file.subject.isPart else {
             throw ProofFailure(.log, "an older version of the format can express all of this")
         }
         return entries

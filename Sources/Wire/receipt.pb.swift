@@ -620,6 +620,8 @@ package nonisolated struct ProtoProjectCreated: Sendable {
 
   package var country: String = String()
 
+  package var grade: ProtoGrade = .unspecified
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -728,6 +730,9 @@ package nonisolated struct ProtoReadsAccepted: Sendable {
 
   package var deferred: Bool = false
 
+  /// what a later mint signs, if that is not reads_root; from rules 9 on
+  package var windowsRoot: Data = Data()
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -780,6 +785,11 @@ package nonisolated struct ProtoEnergyPlaced: Sendable {
 
   /// from rules 7 on
   package var vintages: [ProtoVintageRun] = []
+
+  /// From rules 9 on: the submission's rows that wait after this entry.
+  package var waiting: [ProtoRowRun] = []
+
+  package var waitingWattHours: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2052,7 +2062,7 @@ nonisolated extension ProtoDevicesRegistered: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoProjectCreated: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ProjectCreated"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}project\0\u{1}owner\0\u{1}country\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}project\0\u{1}owner\0\u{1}country\0\u{1}grade\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2063,6 +2073,7 @@ nonisolated extension ProtoProjectCreated: SwiftProtobuf.Message, SwiftProtobuf.
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.project) }()
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.owner) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.country) }()
+      case 4: try { try decoder.decodeSingularEnumField(value: &self.grade) }()
       default: break
       }
     }
@@ -2078,6 +2089,9 @@ nonisolated extension ProtoProjectCreated: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.country.isEmpty {
       try visitor.visitSingularStringField(value: self.country, fieldNumber: 3)
     }
+    if self.grade != .unspecified {
+      try visitor.visitSingularEnumField(value: self.grade, fieldNumber: 4)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2085,6 +2099,7 @@ nonisolated extension ProtoProjectCreated: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.project != rhs.project {return false}
     if lhs.owner != rhs.owner {return false}
     if lhs.country != rhs.country {return false}
+    if lhs.grade != rhs.grade {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2302,7 +2317,7 @@ nonisolated extension ProtoDoubleVoteReported: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoReadsAccepted: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReadsAccepted"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reads_root\0\u{1}count\0\u{3}watt_hours\0\u{1}deferred\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reads_root\0\u{1}count\0\u{3}watt_hours\0\u{1}deferred\0\u{3}windows_root\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2314,6 +2329,7 @@ nonisolated extension ProtoReadsAccepted: SwiftProtobuf.Message, SwiftProtobuf._
       case 2: try { try decoder.decodeSingularUInt32Field(value: &self.count) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.wattHours) }()
       case 4: try { try decoder.decodeSingularBoolField(value: &self.deferred) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.windowsRoot) }()
       default: break
       }
     }
@@ -2332,6 +2348,9 @@ nonisolated extension ProtoReadsAccepted: SwiftProtobuf.Message, SwiftProtobuf._
     if self.deferred != false {
       try visitor.visitSingularBoolField(value: self.deferred, fieldNumber: 4)
     }
+    if !self.windowsRoot.isEmpty {
+      try visitor.visitSingularBytesField(value: self.windowsRoot, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2340,6 +2359,7 @@ nonisolated extension ProtoReadsAccepted: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.count != rhs.count {return false}
     if lhs.wattHours != rhs.wattHours {return false}
     if lhs.deferred != rhs.deferred {return false}
+    if lhs.windowsRoot != rhs.windowsRoot {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2402,7 +2422,7 @@ nonisolated extension ProtoReadsWithdrawn: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".EnergyPlaced"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}placements_root\0\u{3}placements_count\0\u{1}issues\0\u{1}evidence\0\u{1}vintages\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}placements_root\0\u{3}placements_count\0\u{1}issues\0\u{1}evidence\0\u{1}vintages\0\u{1}waiting\0\u{3}waiting_watt_hours\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2415,6 +2435,8 @@ nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._M
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.issues) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.evidence) }()
       case 5: try { try decoder.decodeRepeatedMessageField(value: &self.vintages) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.waiting) }()
+      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.waitingWattHours) }()
       default: break
       }
     }
@@ -2436,6 +2458,12 @@ nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.vintages.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.vintages, fieldNumber: 5)
     }
+    if !self.waiting.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.waiting, fieldNumber: 6)
+    }
+    if self.waitingWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.waitingWattHours, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2445,6 +2473,8 @@ nonisolated extension ProtoEnergyPlaced: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.issues != rhs.issues {return false}
     if lhs.evidence != rhs.evidence {return false}
     if lhs.vintages != rhs.vintages {return false}
+    if lhs.waiting != rhs.waiting {return false}
+    if lhs.waitingWattHours != rhs.waitingWattHours {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -157,6 +157,53 @@ package nonisolated enum ProtoLotStatus: SwiftProtobuf.Enum, Swift.CaseIterable 
 
 }
 
+/// The evidence behind a pool's energy, from the weakest to the strongest.
+package nonisolated enum ProtoGrade: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case declared // = 1
+  case reviewed // = 2
+  case signed // = 3
+  case attested // = 4
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .declared
+    case 2: self = .reviewed
+    case 3: self = .signed
+    case 4: self = .attested
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .declared: return 1
+    case .reviewed: return 2
+    case .signed: return 3
+    case .attested: return 4
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoGrade] = [
+    .unspecified,
+    .declared,
+    .reviewed,
+    .signed,
+    .attested,
+  ]
+
+}
+
 package nonisolated enum ProtoProjectKind: SwiftProtobuf.Enum, Swift.CaseIterable {
   package typealias RawValue = Int
   case unspecified // = 0
@@ -546,6 +593,62 @@ package nonisolated struct ProtoBaselineValue: Sendable {
   /// end of the latest assignment, seconds; 0: never reserved
   package var assignedUntil: UInt64 = 0
 
+  /// From rules 9 on:
+  package var approval: ProtoDeviceApproval {
+    get {_approval ?? ProtoDeviceApproval()}
+    set {_approval = newValue}
+  }
+  /// Returns true if `approval` has been explicitly set.
+  package var hasApproval: Bool {self._approval != nil}
+  /// Clears the value of `approval`. Subsequent reads from it will return its default value.
+  package mutating func clearApproval() {self._approval = nil}
+
+  /// recorded, and waiting to be issued
+  package var waitingWattHours: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _approval: ProtoDeviceApproval? = nil
+}
+
+/// The windows of a device that a reviewer's approval covers.
+package nonisolated struct ProtoDeviceApproval: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var reviewer: UInt64 = 0
+
+  /// seconds
+  package var firstDay: UInt64 = 0
+
+  /// the largest capacity
+  package var watts: UInt64 = 0
+
+  /// seconds; later windows are signed; 0: the meter is not checked
+  package var meterChecked: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// How much of its limits an account has used, by UTC year; year 0 stands for the account's life.
+package nonisolated struct ProtoLimitValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// issued without an approval
+  package var ownWattHours: UInt64 = 0
+
+  /// the same for the accounts that it registered
+  package var sponsoredWattHours: UInt64 = 0
+
+  package var approvedWatts: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -591,6 +694,9 @@ package nonisolated struct ProtoProjectValue: Sendable {
 
   /// log index + 1 of the reservation whose energy it takes
   package var reservation: UInt64 = 0
+
+  /// only reviewed or signed; otherwise the kind decides
+  package var grade: ProtoGrade = .unspecified
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -743,7 +849,7 @@ package nonisolated struct ProtoRetirementValue: Sendable {
   package init() {}
 }
 
-/// Deferred evidence: recorded, not yet on an axis.
+/// A submission that is deferred, or of which rows had to wait.
 package nonisolated struct ProtoEvidenceValue: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -755,7 +861,7 @@ package nonisolated struct ProtoEvidenceValue: Sendable {
 
   package var account: UInt64 = 0
 
-  /// log index + 1 of the mint; 0 while open
+  /// log index + 1 of the first entry that placed it; 0 while open
   package var mintedAt: UInt64 = 0
 
   /// seconds, of the submission; 0 before rules 2
@@ -765,6 +871,31 @@ package nonisolated struct ProtoEvidenceValue: Sendable {
 
   /// account that judged; 0 while none has
   package var reviewer: UInt64 = 0
+
+  /// From rules 9 on:
+  package var shared: Bool = false
+
+  /// bit i of byte i/8 for row i; no trailing zeros
+  package var waiting: Data = Data()
+
+  package var waitingWattHours: UInt64 = 0
+
+  package var laterMints: [ProtoLaterMint] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+/// An entry that placed rows which had waited.
+package nonisolated struct ProtoLaterMint: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var entry: UInt64 = 0
+
+  package var rows: [ProtoRowRun] = []
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -798,12 +929,18 @@ package nonisolated struct ProtoIntakeValue: Sendable {
   /// entries that withdrew rows and skipped some of their D-RECs
   package var withdrawnBy: [UInt64] = []
 
+  /// From rules 9 on:
+  package var unplaced: Data = Data()
+
+  /// log index + 1 of the submission, if rows are unplaced
+  package var evidence: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 }
 
-/// From this row on, and within it from this second on, energy goes to this project; 0 for the owner's.
+/// From this row on, and within it from this second on, energy goes to this project; 0 for the owner's declared one.
 package nonisolated struct ProtoIntakeRoute: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -1435,6 +1572,10 @@ nonisolated extension ProtoLotStatus: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0LOT_STATUS_UNSPECIFIED\0\u{1}LOT_STATUS_ACTIVE\0\u{1}LOT_STATUS_LISTED\0\u{1}LOT_STATUS_REGISTRY_LOCKED\0\u{1}LOT_STATUS_REDEEMED\0\u{1}LOT_STATUS_RETIRED\0")
 }
 
+nonisolated extension ProtoGrade: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0GRADE_UNSPECIFIED\0\u{1}GRADE_DECLARED\0\u{1}GRADE_REVIEWED\0\u{1}GRADE_SIGNED\0\u{1}GRADE_ATTESTED\0")
+}
+
 nonisolated extension ProtoProjectKind: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PROJECT_KIND_UNSPECIFIED\0\u{1}PROJECT_KIND_DEFAULT\0\u{1}PROJECT_KIND_RESERVATION\0\u{1}PROJECT_KIND_ATTESTED\0")
 }
@@ -1823,7 +1964,7 @@ nonisolated extension ProtoDeviceMonthValue: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BaselineValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}counter\0\u{3}counter_at\0\u{3}delta_end\0\u{3}assigned_until\0\u{1}approval\0\u{3}waiting_watt_hours\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1835,12 +1976,18 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.counterAt) }()
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.deltaEnd) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.assignedUntil) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._approval) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.waitingWattHours) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if self.counter != 0 {
       try visitor.visitSingularUInt64Field(value: self.counter, fieldNumber: 1)
     }
@@ -1853,6 +2000,12 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.assignedUntil != 0 {
       try visitor.visitSingularUInt64Field(value: self.assignedUntil, fieldNumber: 4)
     }
+    try { if let v = self._approval {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
+    if self.waitingWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.waitingWattHours, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1861,6 +2014,93 @@ nonisolated extension ProtoBaselineValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.counterAt != rhs.counterAt {return false}
     if lhs.deltaEnd != rhs.deltaEnd {return false}
     if lhs.assignedUntil != rhs.assignedUntil {return false}
+    if lhs._approval != rhs._approval {return false}
+    if lhs.waitingWattHours != rhs.waitingWattHours {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoDeviceApproval: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".DeviceApproval"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}reviewer\0\u{3}first_day\0\u{1}watts\0\u{3}meter_checked\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.reviewer) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.firstDay) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.watts) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.meterChecked) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.reviewer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.reviewer, fieldNumber: 1)
+    }
+    if self.firstDay != 0 {
+      try visitor.visitSingularUInt64Field(value: self.firstDay, fieldNumber: 2)
+    }
+    if self.watts != 0 {
+      try visitor.visitSingularUInt64Field(value: self.watts, fieldNumber: 3)
+    }
+    if self.meterChecked != 0 {
+      try visitor.visitSingularUInt64Field(value: self.meterChecked, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoDeviceApproval, rhs: ProtoDeviceApproval) -> Bool {
+    if lhs.reviewer != rhs.reviewer {return false}
+    if lhs.firstDay != rhs.firstDay {return false}
+    if lhs.watts != rhs.watts {return false}
+    if lhs.meterChecked != rhs.meterChecked {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoLimitValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".LimitValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}own_watt_hours\0\u{3}sponsored_watt_hours\0\u{3}approved_watts\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.ownWattHours) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.sponsoredWattHours) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.approvedWatts) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.ownWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.ownWattHours, fieldNumber: 1)
+    }
+    if self.sponsoredWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sponsoredWattHours, fieldNumber: 2)
+    }
+    if self.approvedWatts != 0 {
+      try visitor.visitSingularUInt64Field(value: self.approvedWatts, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoLimitValue, rhs: ProtoLimitValue) -> Bool {
+    if lhs.ownWattHours != rhs.ownWattHours {return false}
+    if lhs.sponsoredWattHours != rhs.sponsoredWattHours {return false}
+    if lhs.approvedWatts != rhs.approvedWatts {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1903,7 +2143,7 @@ nonisolated extension ProtoReferenceValue: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoProjectValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ProjectValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}country\0\u{1}entry\0\u{1}kind\0\u{1}programme\0\u{1}region\0\u{1}facility\0\u{1}reservation\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}owner\0\u{1}country\0\u{1}entry\0\u{1}kind\0\u{1}programme\0\u{1}region\0\u{1}facility\0\u{1}reservation\0\u{1}grade\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1919,6 +2159,7 @@ nonisolated extension ProtoProjectValue: SwiftProtobuf.Message, SwiftProtobuf._M
       case 6: try { try decoder.decodeSingularStringField(value: &self.region) }()
       case 7: try { try decoder.decodeSingularStringField(value: &self.facility) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.reservation) }()
+      case 9: try { try decoder.decodeSingularEnumField(value: &self.grade) }()
       default: break
       }
     }
@@ -1949,6 +2190,9 @@ nonisolated extension ProtoProjectValue: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.reservation != 0 {
       try visitor.visitSingularUInt64Field(value: self.reservation, fieldNumber: 8)
     }
+    if self.grade != .unspecified {
+      try visitor.visitSingularEnumField(value: self.grade, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1961,6 +2205,7 @@ nonisolated extension ProtoProjectValue: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.region != rhs.region {return false}
     if lhs.facility != rhs.facility {return false}
     if lhs.reservation != rhs.reservation {return false}
+    if lhs.grade != rhs.grade {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2298,7 +2543,7 @@ nonisolated extension ProtoRetirementValue: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoEvidenceValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".EvidenceValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reads_root\0\u{1}count\0\u{1}account\0\u{3}minted_at\0\u{1}time\0\u{1}review\0\u{1}reviewer\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reads_root\0\u{1}count\0\u{1}account\0\u{3}minted_at\0\u{1}time\0\u{1}review\0\u{1}reviewer\0\u{1}shared\0\u{1}waiting\0\u{3}waiting_watt_hours\0\u{3}later_mints\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2313,6 +2558,10 @@ nonisolated extension ProtoEvidenceValue: SwiftProtobuf.Message, SwiftProtobuf._
       case 5: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
       case 6: try { try decoder.decodeSingularEnumField(value: &self.review) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.reviewer) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.shared) }()
+      case 9: try { try decoder.decodeSingularBytesField(value: &self.waiting) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.waitingWattHours) }()
+      case 11: try { try decoder.decodeRepeatedMessageField(value: &self.laterMints) }()
       default: break
       }
     }
@@ -2340,6 +2589,18 @@ nonisolated extension ProtoEvidenceValue: SwiftProtobuf.Message, SwiftProtobuf._
     if self.reviewer != 0 {
       try visitor.visitSingularUInt64Field(value: self.reviewer, fieldNumber: 7)
     }
+    if self.shared != false {
+      try visitor.visitSingularBoolField(value: self.shared, fieldNumber: 8)
+    }
+    if !self.waiting.isEmpty {
+      try visitor.visitSingularBytesField(value: self.waiting, fieldNumber: 9)
+    }
+    if self.waitingWattHours != 0 {
+      try visitor.visitSingularUInt64Field(value: self.waitingWattHours, fieldNumber: 10)
+    }
+    if !self.laterMints.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.laterMints, fieldNumber: 11)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2351,6 +2612,45 @@ nonisolated extension ProtoEvidenceValue: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.time != rhs.time {return false}
     if lhs.review != rhs.review {return false}
     if lhs.reviewer != rhs.reviewer {return false}
+    if lhs.shared != rhs.shared {return false}
+    if lhs.waiting != rhs.waiting {return false}
+    if lhs.waitingWattHours != rhs.waitingWattHours {return false}
+    if lhs.laterMints != rhs.laterMints {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoLaterMint: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".LaterMint"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}entry\0\u{1}rows\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.rows) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.entry != 0 {
+      try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 1)
+    }
+    if !self.rows.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.rows, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoLaterMint, rhs: ProtoLaterMint) -> Bool {
+    if lhs.entry != rhs.entry {return false}
+    if lhs.rows != rhs.rows {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -2358,7 +2658,7 @@ nonisolated extension ProtoEvidenceValue: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".IntakeValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}windows_root\0\u{1}count\0\u{1}account\0\u{1}places\0\u{1}withdrawn\0\u{1}routes\0\u{1}vintages\0\u{3}withdrawn_by\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}windows_root\0\u{1}count\0\u{1}account\0\u{1}places\0\u{1}withdrawn\0\u{1}routes\0\u{1}vintages\0\u{3}withdrawn_by\0\u{1}unplaced\0\u{1}evidence\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2374,6 +2674,8 @@ nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 6: try { try decoder.decodeRepeatedMessageField(value: &self.routes) }()
       case 7: try { try decoder.decodeRepeatedMessageField(value: &self.vintages) }()
       case 8: try { try decoder.decodeRepeatedUInt64Field(value: &self.withdrawnBy) }()
+      case 9: try { try decoder.decodeSingularBytesField(value: &self.unplaced) }()
+      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.evidence) }()
       default: break
       }
     }
@@ -2404,6 +2706,12 @@ nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if !self.withdrawnBy.isEmpty {
       try visitor.visitPackedUInt64Field(value: self.withdrawnBy, fieldNumber: 8)
     }
+    if !self.unplaced.isEmpty {
+      try visitor.visitSingularBytesField(value: self.unplaced, fieldNumber: 9)
+    }
+    if self.evidence != 0 {
+      try visitor.visitSingularUInt64Field(value: self.evidence, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2416,6 +2724,8 @@ nonisolated extension ProtoIntakeValue: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.routes != rhs.routes {return false}
     if lhs.vintages != rhs.vintages {return false}
     if lhs.withdrawnBy != rhs.withdrawnBy {return false}
+    if lhs.unplaced != rhs.unplaced {return false}
+    if lhs.evidence != rhs.evidence {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -1516,86 +1516,157 @@ package nonisolated struct ProtoReadColumns: Sendable {
   package init() {}
 }
 
-package nonisolated struct ProtoSetParameters: @unchecked Sendable {
+package nonisolated struct ProtoSetParameters: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// seconds
-  package var effective: UInt64 {
-    get {_storage._effective}
-    set {_uniqueStorage()._effective = newValue}
-  }
+  package var effective: UInt64 = 0
 
   package var parameters: ProtoParameters {
-    get {_storage._parameters ?? ProtoParameters()}
-    set {_uniqueStorage()._parameters = newValue}
+    get {_parameters ?? ProtoParameters()}
+    set {_parameters = newValue}
   }
   /// Returns true if `parameters` has been explicitly set.
-  package var hasParameters: Bool {_storage._parameters != nil}
+  package var hasParameters: Bool {self._parameters != nil}
   /// Clears the value of `parameters`. Subsequent reads from it will return its default value.
-  package mutating func clearParameters() {_uniqueStorage()._parameters = nil}
+  package mutating func clearParameters() {self._parameters = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _parameters: ProtoParameters? = nil
+}
+
+/// What the network agrees on and may change by governance.
+package nonisolated struct ProtoParameters: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// between a governance transaction and its effect
+  package var minimumDelaySeconds: UInt64 {
+    get {_storage._minimumDelaySeconds}
+    set {_uniqueStorage()._minimumDelaySeconds = newValue}
+  }
+
+  /// how long before registration a history read may start
+  package var historyLimitSeconds: UInt64 {
+    get {_storage._historyLimitSeconds}
+    set {_uniqueStorage()._historyLimitSeconds = newValue}
+  }
+
+  /// of nameplate, for any window
+  package var windowFactorPpm: UInt64 {
+    get {_storage._windowFactorPpm}
+    set {_uniqueStorage()._windowFactorPpm = newValue}
+  }
+
+  /// of the ceiling, for a UTC day
+  package var dayFactorPpm: UInt64 {
+    get {_storage._dayFactorPpm}
+    set {_uniqueStorage()._dayFactorPpm = newValue}
+  }
+
+  /// of the ceiling, for a UTC month
+  package var monthFactorPpm: UInt64 {
+    get {_storage._monthFactorPpm}
+    set {_uniqueStorage()._monthFactorPpm = newValue}
+  }
+
+  /// a year
+  package var degradationPpb: UInt64 {
+    get {_storage._degradationPpb}
+    set {_uniqueStorage()._degradationPpb = newValue}
+  }
+
+  /// β of the ceiling
+  package var scalerPpm: UInt64 {
+    get {_storage._scalerPpm}
+    set {_uniqueStorage()._scalerPpm = newValue}
+  }
+
+  /// a year, where a country has none of its own
+  package var defaultYieldKwhPerKwp: UInt64 {
+    get {_storage._defaultYieldKwhPerKwp}
+    set {_uniqueStorage()._defaultYieldKwhPerKwp = newValue}
+  }
+
+  /// work budget of a block
+  package var blockSignatures: UInt64 {
+    get {_storage._blockSignatures}
+    set {_uniqueStorage()._blockSignatures = newValue}
+  }
+
+  package var blockLeaves: UInt64 {
+    get {_storage._blockLeaves}
+    set {_uniqueStorage()._blockLeaves = newValue}
+  }
+
+  package var blockLots: UInt64 {
+    get {_storage._blockLots}
+    set {_uniqueStorage()._blockLots = newValue}
+  }
+
+  package var blockReads: UInt64 {
+    get {_storage._blockReads}
+    set {_uniqueStorage()._blockReads = newValue}
+  }
+
+  package var minimumBlockIntervalMilliseconds: UInt64 {
+    get {_storage._minimumBlockIntervalMilliseconds}
+    set {_uniqueStorage()._minimumBlockIntervalMilliseconds = newValue}
+  }
+
+  /// 0: no block without work
+  package var heartbeatMilliseconds: UInt64 {
+    get {_storage._heartbeatMilliseconds}
+    set {_uniqueStorage()._heartbeatMilliseconds = newValue}
+  }
+
+  /// up to which number rules hold
+  package var rules: UInt64 {
+    get {_storage._rules}
+    set {_uniqueStorage()._rules = newValue}
+  }
+
+  /// above what is expected, readings wait for a review; 0: none do
+  package var expectationSigmasPpm: UInt64 {
+    get {_storage._expectationSigmasPpm}
+    set {_uniqueStorage()._expectationSigmasPpm = newValue}
+  }
+
+  /// From rules 9 on:
+  package var approvalsFrom: UInt64 {
+    get {_storage._approvalsFrom}
+    set {_uniqueStorage()._approvalsFrom = newValue}
+  }
+
+  /// issued without an approval, in an account's life
+  package var accountAllowanceWh: UInt64 {
+    get {_storage._accountAllowanceWh}
+    set {_uniqueStorage()._accountAllowanceWh = newValue}
+  }
+
+  /// the same for all accounts of a sponsor, in a UTC year
+  package var sponsorAllowanceWh: UInt64 {
+    get {_storage._sponsorAllowanceWh}
+    set {_uniqueStorage()._sponsorAllowanceWh = newValue}
+  }
+
+  /// that a reviewer approves in a UTC year; 0: no limit
+  package var reviewerWatts: UInt64 {
+    get {_storage._reviewerWatts}
+    set {_uniqueStorage()._reviewerWatts = newValue}
+  }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
   fileprivate var _storage = _StorageClass.defaultInstance
-}
-
-/// What the network agrees on and may change by governance.
-package nonisolated struct ProtoParameters: Sendable {
-  // SwiftProtobuf.Message conformance is added in an extension below. See the
-  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
-  // methods supported on all messages.
-
-  /// between a governance transaction and its effect
-  package var minimumDelaySeconds: UInt64 = 0
-
-  /// how long before registration a history read may start
-  package var historyLimitSeconds: UInt64 = 0
-
-  /// of nameplate, for any window
-  package var windowFactorPpm: UInt64 = 0
-
-  /// of the ceiling, for a UTC day
-  package var dayFactorPpm: UInt64 = 0
-
-  /// of the ceiling, for a UTC month
-  package var monthFactorPpm: UInt64 = 0
-
-  /// a year
-  package var degradationPpb: UInt64 = 0
-
-  /// β of the ceiling
-  package var scalerPpm: UInt64 = 0
-
-  /// a year, where a country has none of its own
-  package var defaultYieldKwhPerKwp: UInt64 = 0
-
-  /// work budget of a block
-  package var blockSignatures: UInt64 = 0
-
-  package var blockLeaves: UInt64 = 0
-
-  package var blockLots: UInt64 = 0
-
-  package var blockReads: UInt64 = 0
-
-  package var minimumBlockIntervalMilliseconds: UInt64 = 0
-
-  /// 0: no block without work
-  package var heartbeatMilliseconds: UInt64 = 0
-
-  /// up to which number rules hold
-  package var rules: UInt64 = 0
-
-  /// above what is expected, readings wait for a review; 0: none do
-  package var expectationSigmasPpm: UInt64 = 0
-
-  package var unknownFields = SwiftProtobuf.UnknownStorage()
-
-  package init() {}
 }
 
 package nonisolated struct ProtoSetYield: Sendable {
@@ -2261,8 +2332,11 @@ package nonisolated struct ProtoMint: Sendable {
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  /// log index of the deferred submission
+  /// log index of the submission that is deferred or has waiting rows
   package var evidence: UInt64 = 0
+
+  /// of the readings, if another account sends this; from rules 9 on
+  package var owner: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3035,6 +3109,12 @@ package nonisolated struct ProtoReviewDocument: Sendable {
   package var devices: [ProtoDeviceRange] = []
 
   package var revoke: Bool = false
+
+  /// From rules 9 on, for devices:
+  package var firstDay: UInt64 = 0
+
+  /// the reviewer has checked the meters' keys
+  package var checkedMeters: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -4408,9 +4488,66 @@ nonisolated extension ProtoSetParameters: SwiftProtobuf.Message, SwiftProtobuf._
   package static let protoMessageName: String = _protobuf_package + ".SetParameters"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}effective\0\u{1}parameters\0")
 
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.effective) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._parameters) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.effective != 0 {
+      try visitor.visitSingularUInt64Field(value: self.effective, fieldNumber: 1)
+    }
+    try { if let v = self._parameters {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSetParameters, rhs: ProtoSetParameters) -> Bool {
+    if lhs.effective != rhs.effective {return false}
+    if lhs._parameters != rhs._parameters {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Parameters"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}minimum_delay_seconds\0\u{3}history_limit_seconds\0\u{3}window_factor_ppm\0\u{3}day_factor_ppm\0\u{3}month_factor_ppm\0\u{3}degradation_ppb\0\u{3}scaler_ppm\0\u{3}default_yield_kwh_per_kwp\0\u{3}block_signatures\0\u{3}block_leaves\0\u{3}block_lots\0\u{3}block_reads\0\u{3}minimum_block_interval_milliseconds\0\u{3}heartbeat_milliseconds\0\u{1}rules\0\u{3}expectation_sigmas_ppm\0\u{3}approvals_from\0\u{3}account_allowance_wh\0\u{3}sponsor_allowance_wh\0\u{3}reviewer_watts\0")
+
   fileprivate class _StorageClass {
-    var _effective: UInt64 = 0
-    var _parameters: ProtoParameters? = nil
+    var _minimumDelaySeconds: UInt64 = 0
+    var _historyLimitSeconds: UInt64 = 0
+    var _windowFactorPpm: UInt64 = 0
+    var _dayFactorPpm: UInt64 = 0
+    var _monthFactorPpm: UInt64 = 0
+    var _degradationPpb: UInt64 = 0
+    var _scalerPpm: UInt64 = 0
+    var _defaultYieldKwhPerKwp: UInt64 = 0
+    var _blockSignatures: UInt64 = 0
+    var _blockLeaves: UInt64 = 0
+    var _blockLots: UInt64 = 0
+    var _blockReads: UInt64 = 0
+    var _minimumBlockIntervalMilliseconds: UInt64 = 0
+    var _heartbeatMilliseconds: UInt64 = 0
+    var _rules: UInt64 = 0
+    var _expectationSigmasPpm: UInt64 = 0
+    var _approvalsFrom: UInt64 = 0
+    var _accountAllowanceWh: UInt64 = 0
+    var _sponsorAllowanceWh: UInt64 = 0
+    var _reviewerWatts: UInt64 = 0
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -4421,8 +4558,26 @@ nonisolated extension ProtoSetParameters: SwiftProtobuf.Message, SwiftProtobuf._
     private init() {}
 
     init(copying source: _StorageClass) {
-      _effective = source._effective
-      _parameters = source._parameters
+      _minimumDelaySeconds = source._minimumDelaySeconds
+      _historyLimitSeconds = source._historyLimitSeconds
+      _windowFactorPpm = source._windowFactorPpm
+      _dayFactorPpm = source._dayFactorPpm
+      _monthFactorPpm = source._monthFactorPpm
+      _degradationPpb = source._degradationPpb
+      _scalerPpm = source._scalerPpm
+      _defaultYieldKwhPerKwp = source._defaultYieldKwhPerKwp
+      _blockSignatures = source._blockSignatures
+      _blockLeaves = source._blockLeaves
+      _blockLots = source._blockLots
+      _blockReads = source._blockReads
+      _minimumBlockIntervalMilliseconds = source._minimumBlockIntervalMilliseconds
+      _heartbeatMilliseconds = source._heartbeatMilliseconds
+      _rules = source._rules
+      _expectationSigmasPpm = source._expectationSigmasPpm
+      _approvalsFrom = source._approvalsFrom
+      _accountAllowanceWh = source._accountAllowanceWh
+      _sponsorAllowanceWh = source._sponsorAllowanceWh
+      _reviewerWatts = source._reviewerWatts
     }
   }
 
@@ -4441,8 +4596,26 @@ nonisolated extension ProtoSetParameters: SwiftProtobuf.Message, SwiftProtobuf._
         // allocates stack space for every case branch when no optimizations are
         // enabled. https://github.com/apple/swift-protobuf/issues/1034
         switch fieldNumber {
-        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._effective) }()
-        case 2: try { try decoder.decodeSingularMessageField(value: &_storage._parameters) }()
+        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._minimumDelaySeconds) }()
+        case 2: try { try decoder.decodeSingularUInt64Field(value: &_storage._historyLimitSeconds) }()
+        case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._windowFactorPpm) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._dayFactorPpm) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._monthFactorPpm) }()
+        case 6: try { try decoder.decodeSingularUInt64Field(value: &_storage._degradationPpb) }()
+        case 7: try { try decoder.decodeSingularUInt64Field(value: &_storage._scalerPpm) }()
+        case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._defaultYieldKwhPerKwp) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._blockSignatures) }()
+        case 10: try { try decoder.decodeSingularUInt64Field(value: &_storage._blockLeaves) }()
+        case 11: try { try decoder.decodeSingularUInt64Field(value: &_storage._blockLots) }()
+        case 12: try { try decoder.decodeSingularUInt64Field(value: &_storage._blockReads) }()
+        case 13: try { try decoder.decodeSingularUInt64Field(value: &_storage._minimumBlockIntervalMilliseconds) }()
+        case 14: try { try decoder.decodeSingularUInt64Field(value: &_storage._heartbeatMilliseconds) }()
+        case 15: try { try decoder.decodeSingularUInt64Field(value: &_storage._rules) }()
+        case 16: try { try decoder.decodeSingularUInt64Field(value: &_storage._expectationSigmasPpm) }()
+        case 17: try { try decoder.decodeSingularUInt64Field(value: &_storage._approvalsFrom) }()
+        case 18: try { try decoder.decodeSingularUInt64Field(value: &_storage._accountAllowanceWh) }()
+        case 19: try { try decoder.decodeSingularUInt64Field(value: &_storage._sponsorAllowanceWh) }()
+        case 20: try { try decoder.decodeSingularUInt64Field(value: &_storage._reviewerWatts) }()
         default: break
         }
       }
@@ -4451,136 +4624,99 @@ nonisolated extension ProtoSetParameters: SwiftProtobuf.Message, SwiftProtobuf._
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
     try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every if/case branch local when no optimizations
-      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-      // https://github.com/apple/swift-protobuf/issues/1182
-      if _storage._effective != 0 {
-        try visitor.visitSingularUInt64Field(value: _storage._effective, fieldNumber: 1)
+      if _storage._minimumDelaySeconds != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._minimumDelaySeconds, fieldNumber: 1)
       }
-      try { if let v = _storage._parameters {
-        try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
-      } }()
-    }
-    try unknownFields.traverse(visitor: &visitor)
-  }
-
-  package static func ==(lhs: ProtoSetParameters, rhs: ProtoSetParameters) -> Bool {
-    if lhs._storage !== rhs._storage {
-      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
-        let _storage = _args.0
-        let rhs_storage = _args.1
-        if _storage._effective != rhs_storage._effective {return false}
-        if _storage._parameters != rhs_storage._parameters {return false}
-        return true
+      if _storage._historyLimitSeconds != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._historyLimitSeconds, fieldNumber: 2)
       }
-      if !storagesAreEqual {return false}
-    }
-    if lhs.unknownFields != rhs.unknownFields {return false}
-    return true
-  }
-}
-
-nonisolated extension ProtoParameters: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
-  package static let protoMessageName: String = _protobuf_package + ".Parameters"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}minimum_delay_seconds\0\u{3}history_limit_seconds\0\u{3}window_factor_ppm\0\u{3}day_factor_ppm\0\u{3}month_factor_ppm\0\u{3}degradation_ppb\0\u{3}scaler_ppm\0\u{3}default_yield_kwh_per_kwp\0\u{3}block_signatures\0\u{3}block_leaves\0\u{3}block_lots\0\u{3}block_reads\0\u{3}minimum_block_interval_milliseconds\0\u{3}heartbeat_milliseconds\0\u{1}rules\0\u{3}expectation_sigmas_ppm\0")
-
-  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.minimumDelaySeconds) }()
-      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.historyLimitSeconds) }()
-      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.windowFactorPpm) }()
-      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.dayFactorPpm) }()
-      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.monthFactorPpm) }()
-      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.degradationPpb) }()
-      case 7: try { try decoder.decodeSingularUInt64Field(value: &self.scalerPpm) }()
-      case 8: try { try decoder.decodeSingularUInt64Field(value: &self.defaultYieldKwhPerKwp) }()
-      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.blockSignatures) }()
-      case 10: try { try decoder.decodeSingularUInt64Field(value: &self.blockLeaves) }()
-      case 11: try { try decoder.decodeSingularUInt64Field(value: &self.blockLots) }()
-      case 12: try { try decoder.decodeSingularUInt64Field(value: &self.blockReads) }()
-      case 13: try { try decoder.decodeSingularUInt64Field(value: &self.minimumBlockIntervalMilliseconds) }()
-      case 14: try { try decoder.decodeSingularUInt64Field(value: &self.heartbeatMilliseconds) }()
-      case 15: try { try decoder.decodeSingularUInt64Field(value: &self.rules) }()
-      case 16: try { try decoder.decodeSingularUInt64Field(value: &self.expectationSigmasPpm) }()
-      default: break
+      if _storage._windowFactorPpm != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._windowFactorPpm, fieldNumber: 3)
       }
-    }
-  }
-
-  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    if self.minimumDelaySeconds != 0 {
-      try visitor.visitSingularUInt64Field(value: self.minimumDelaySeconds, fieldNumber: 1)
-    }
-    if self.historyLimitSeconds != 0 {
-      try visitor.visitSingularUInt64Field(value: self.historyLimitSeconds, fieldNumber: 2)
-    }
-    if self.windowFactorPpm != 0 {
-      try visitor.visitSingularUInt64Field(value: self.windowFactorPpm, fieldNumber: 3)
-    }
-    if self.dayFactorPpm != 0 {
-      try visitor.visitSingularUInt64Field(value: self.dayFactorPpm, fieldNumber: 4)
-    }
-    if self.monthFactorPpm != 0 {
-      try visitor.visitSingularUInt64Field(value: self.monthFactorPpm, fieldNumber: 5)
-    }
-    if self.degradationPpb != 0 {
-      try visitor.visitSingularUInt64Field(value: self.degradationPpb, fieldNumber: 6)
-    }
-    if self.scalerPpm != 0 {
-      try visitor.visitSingularUInt64Field(value: self.scalerPpm, fieldNumber: 7)
-    }
-    if self.defaultYieldKwhPerKwp != 0 {
-      try visitor.visitSingularUInt64Field(value: self.defaultYieldKwhPerKwp, fieldNumber: 8)
-    }
-    if self.blockSignatures != 0 {
-      try visitor.visitSingularUInt64Field(value: self.blockSignatures, fieldNumber: 9)
-    }
-    if self.blockLeaves != 0 {
-      try visitor.visitSingularUInt64Field(value: self.blockLeaves, fieldNumber: 10)
-    }
-    if self.blockLots != 0 {
-      try visitor.visitSingularUInt64Field(value: self.blockLots, fieldNumber: 11)
-    }
-    if self.blockReads != 0 {
-      try visitor.visitSingularUInt64Field(value: self.blockReads, fieldNumber: 12)
-    }
-    if self.minimumBlockIntervalMilliseconds != 0 {
-      try visitor.visitSingularUInt64Field(value: self.minimumBlockIntervalMilliseconds, fieldNumber: 13)
-    }
-    if self.heartbeatMilliseconds != 0 {
-      try visitor.visitSingularUInt64Field(value: self.heartbeatMilliseconds, fieldNumber: 14)
-    }
-    if self.rules != 0 {
-      try visitor.visitSingularUInt64Field(value: self.rules, fieldNumber: 15)
-    }
-    if self.expectationSigmasPpm != 0 {
-      try visitor.visitSingularUInt64Field(value: self.expectationSigmasPpm, fieldNumber: 16)
+      if _storage._dayFactorPpm != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._dayFactorPpm, fieldNumber: 4)
+      }
+      if _storage._monthFactorPpm != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._monthFactorPpm, fieldNumber: 5)
+      }
+      if _storage._degradationPpb != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._degradationPpb, fieldNumber: 6)
+      }
+      if _storage._scalerPpm != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._scalerPpm, fieldNumber: 7)
+      }
+      if _storage._defaultYieldKwhPerKwp != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._defaultYieldKwhPerKwp, fieldNumber: 8)
+      }
+      if _storage._blockSignatures != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._blockSignatures, fieldNumber: 9)
+      }
+      if _storage._blockLeaves != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._blockLeaves, fieldNumber: 10)
+      }
+      if _storage._blockLots != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._blockLots, fieldNumber: 11)
+      }
+      if _storage._blockReads != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._blockReads, fieldNumber: 12)
+      }
+      if _storage._minimumBlockIntervalMilliseconds != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._minimumBlockIntervalMilliseconds, fieldNumber: 13)
+      }
+      if _storage._heartbeatMilliseconds != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._heartbeatMilliseconds, fieldNumber: 14)
+      }
+      if _storage._rules != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._rules, fieldNumber: 15)
+      }
+      if _storage._expectationSigmasPpm != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._expectationSigmasPpm, fieldNumber: 16)
+      }
+      if _storage._approvalsFrom != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._approvalsFrom, fieldNumber: 17)
+      }
+      if _storage._accountAllowanceWh != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._accountAllowanceWh, fieldNumber: 18)
+      }
+      if _storage._sponsorAllowanceWh != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._sponsorAllowanceWh, fieldNumber: 19)
+      }
+      if _storage._reviewerWatts != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._reviewerWatts, fieldNumber: 20)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoParameters, rhs: ProtoParameters) -> Bool {
-    if lhs.minimumDelaySeconds != rhs.minimumDelaySeconds {return false}
-    if lhs.historyLimitSeconds != rhs.historyLimitSeconds {return false}
-    if lhs.windowFactorPpm != rhs.windowFactorPpm {return false}
-    if lhs.dayFactorPpm != rhs.dayFactorPpm {return false}
-    if lhs.monthFactorPpm != rhs.monthFactorPpm {return false}
-    if lhs.degradationPpb != rhs.degradationPpb {return false}
-    if lhs.scalerPpm != rhs.scalerPpm {return false}
-    if lhs.defaultYieldKwhPerKwp != rhs.defaultYieldKwhPerKwp {return false}
-    if lhs.blockSignatures != rhs.blockSignatures {return false}
-    if lhs.blockLeaves != rhs.blockLeaves {return false}
-    if lhs.blockLots != rhs.blockLots {return false}
-    if lhs.blockReads != rhs.blockReads {return false}
-    if lhs.minimumBlockIntervalMilliseconds != rhs.minimumBlockIntervalMilliseconds {return false}
-    if lhs.heartbeatMilliseconds != rhs.heartbeatMilliseconds {return false}
-    if lhs.rules != rhs.rules {return false}
-    if lhs.expectationSigmasPpm != rhs.expectationSigmasPpm {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._minimumDelaySeconds != rhs_storage._minimumDelaySeconds {return false}
+        if _storage._historyLimitSeconds != rhs_storage._historyLimitSeconds {return false}
+        if _storage._windowFactorPpm != rhs_storage._windowFactorPpm {return false}
+        if _storage._dayFactorPpm != rhs_storage._dayFactorPpm {return false}
+        if _storage._monthFactorPpm != rhs_storage._monthFactorPpm {return false}
+        if _storage._degradationPpb != rhs_storage._degradationPpb {return false}
+        if _storage._scalerPpm != rhs_storage._scalerPpm {return false}
+        if _storage._defaultYieldKwhPerKwp != rhs_storage._defaultYieldKwhPerKwp {return false}
+        if _storage._blockSignatures != rhs_storage._blockSignatures {return false}
+        if _storage._blockLeaves != rhs_storage._blockLeaves {return false}
+        if _storage._blockLots != rhs_storage._blockLots {return false}
+        if _storage._blockReads != rhs_storage._blockReads {return false}
+        if _storage._minimumBlockIntervalMilliseconds != rhs_storage._minimumBlockIntervalMilliseconds {return false}
+        if _storage._heartbeatMilliseconds != rhs_storage._heartbeatMilliseconds {return false}
+        if _storage._rules != rhs_storage._rules {return false}
+        if _storage._expectationSigmasPpm != rhs_storage._expectationSigmasPpm {return false}
+        if _storage._approvalsFrom != rhs_storage._approvalsFrom {return false}
+        if _storage._accountAllowanceWh != rhs_storage._accountAllowanceWh {return false}
+        if _storage._sponsorAllowanceWh != rhs_storage._sponsorAllowanceWh {return false}
+        if _storage._reviewerWatts != rhs_storage._reviewerWatts {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5927,7 +6063,7 @@ nonisolated extension ProtoWithdrawReads: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoMint: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Mint"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}evidence\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}evidence\0\u{1}owner\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5936,6 +6072,7 @@ nonisolated extension ProtoMint: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
       case 1: try { try decoder.decodeSingularUInt64Field(value: &self.evidence) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.owner) }()
       default: break
       }
     }
@@ -5945,11 +6082,15 @@ nonisolated extension ProtoMint: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if self.evidence != 0 {
       try visitor.visitSingularUInt64Field(value: self.evidence, fieldNumber: 1)
     }
+    if self.owner != 0 {
+      try visitor.visitSingularUInt64Field(value: self.owner, fieldNumber: 2)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoMint, rhs: ProtoMint) -> Bool {
     if lhs.evidence != rhs.evidence {return false}
+    if lhs.owner != rhs.owner {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -7563,7 +7704,7 @@ nonisolated extension ProtoCommitDocument: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReviewDocument"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}commitment\0\u{1}account\0\u{1}devices\0\u{1}revoke\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}document\0\u{1}commitment\0\u{1}account\0\u{1}devices\0\u{1}revoke\0\u{3}first_day\0\u{3}checked_meters\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -7576,6 +7717,8 @@ nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf.
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.account) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.devices) }()
       case 5: try { try decoder.decodeSingularBoolField(value: &self.revoke) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.firstDay) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.checkedMeters) }()
       default: break
       }
     }
@@ -7597,6 +7740,12 @@ nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if self.revoke != false {
       try visitor.visitSingularBoolField(value: self.revoke, fieldNumber: 5)
     }
+    if self.firstDay != 0 {
+      try visitor.visitSingularUInt64Field(value: self.firstDay, fieldNumber: 6)
+    }
+    if self.checkedMeters != false {
+      try visitor.visitSingularBoolField(value: self.checkedMeters, fieldNumber: 7)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -7606,6 +7755,8 @@ nonisolated extension ProtoReviewDocument: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.account != rhs.account {return false}
     if lhs.devices != rhs.devices {return false}
     if lhs.revoke != rhs.revoke {return false}
+    if lhs.firstDay != rhs.firstDay {return false}
+    if lhs.checkedMeters != rhs.checkedMeters {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

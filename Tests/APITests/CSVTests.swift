@@ -81,6 +81,7 @@ struct CSVTests {
             let later = [
                 "countsFrom", "predecessor", "buyer", "successor", "correctedRows", "localDays",
                 "review", "suspension", "recovery", "boundClaim", "restatements", "rate",
+                "coverage", "waitingWattHours", "waitingRows", "laterMints", "openToOthers",
             ]
             let empty = later.filter(columns.contains).map { ($0, CanonicalJSON.null) }
             let members = try #require(item.object).merging(empty) { value, _ in value }

@@ -143,7 +143,7 @@ struct GoldenRecordTests {
         let latest: Set<RefusalCode> = [
             .submissionUnknown, .rowsInvalid, .rulesNotInForce, .saleInvalid, .claimedElsewhere,
             .aboveYearLimit, .correctionInvalid, .underSerial, .claimInvalid, .claimReplaced,
-            .redemptionBound,
+            .redemptionBound, .meterSignatureMissing, .reviewerLimitReached, .approvalMissing,
         ]
         let reservations = RefusalCode.allCases.filter { (624...636).contains($0.rawValue) }
         let first = RefusalCode.allCases.filter {
@@ -159,7 +159,7 @@ struct GoldenRecordTests {
             hash(of: first.filter { $0.rawValue > 617 })
                 == "6ab790ddf5b01075b8e015e10c7bb8e4d6a9ef327e772dd9bf30b0549bbd640d")
         #expect(
-            hash(of: RefusalCode.allCases.filter { $0.rawValue >= 800 })
+            hash(of: RefusalCode.allCases.filter { (800...810).contains($0.rawValue) })
                 == "eef41b415d1f742ae42b4944788c65e7fad21515c33f3c6437b774a1b5bf3fd1")
         #expect(
             hash(of: RefusalCode.allCases.filter { (700..<800).contains($0.rawValue) })
@@ -167,9 +167,10 @@ struct GoldenRecordTests {
         #expect(
             latest.map { "\($0.rawValue) \($0.name)" }.sorted() == [
                 "317 saleInvalid", "420 claimedElsewhere", "421 aboveYearLimit",
-                "422 correctionInvalid", "512 submissionUnknown", "513 rowsInvalid",
+                "422 correctionInvalid", "423 meterSignatureMissing", "512 submissionUnknown",
+                "513 rowsInvalid",
                 "514 underSerial", "515 claimInvalid", "516 claimReplaced", "517 redemptionBound",
-                "623 rulesNotInForce",
+                "623 rulesNotInForce", "811 reviewerLimitReached", "812 approvalMissing",
             ])
         #expect(Set(RefusalCode.allCases.map(\.sentence)).count == RefusalCode.allCases.count)
         let project = #filePath.split(separator: "/", omittingEmptySubsequences: false).dropLast(3)

@@ -7,7 +7,7 @@ import Wire
 extension RefusalExamples {
     private typealias Sample = SampleNetwork
 
-    /// The refusals of L39 to L44.
+    /// The refusals of L39 to L51.
     static let sales: [RefusalCode: Example] = [
         .documentInvalid: requested { ledger, _ in
             try ledger.perform(Sample.commit(.case), by: .buyer)
@@ -33,6 +33,19 @@ extension RefusalExamples {
         },
         .recoveryRefused: requested { ledger, _ in
             try ledger.perform(Sample.replaceTakeoverKey(of: 5, with: "sheet"), by: .initiative)
+        },
+        .meterSignatureMissing: { ledger in
+            ledger = try .production()
+            try ledger.approve(4...4, checksMeters: true)
+            try ledger.submit(march(1...1, of: 4, 1))
+        },
+        .reviewerLimitReached: { ledger in
+            ledger = try .production { $0.reviewerWatts = 99_999 }
+            try ledger.approve(1...1)
+        },
+        .approvalMissing: { ledger in
+            ledger = try .production()
+            try ledger.mint(try ledger.submit(march(1...3, of: 1, 400_000)))
         },
         .consentInvalid: requested { ledger, _ in
             try ledger.perform(

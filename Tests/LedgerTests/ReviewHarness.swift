@@ -19,9 +19,14 @@ enum Reviewed {
         days.map { day("\(month)-\($0 < 10 ? "0" : "")\($0)", wattHours) }
     }
 
-    static func network(
-        parameters: ProtoParameters = GenesisDocument.newParameters
-    ) throws -> LedgerHarness {
+    /// Before rules 9 the hold expects of a weak device only its own mean.
+    static var meanParameters: ProtoParameters {
+        var parameters = GenesisDocument.newParameters
+        parameters.rules = 8
+        return parameters
+    }
+
+    static func network(parameters: ProtoParameters = meanParameters) throws -> LedgerHarness {
         var ledger = try Inhabited.network(parameters: parameters)
         try ledger.apply(
             SampleNetwork.registration("auditor", .auditor), as: Inhabited.initiative,

@@ -32,7 +32,7 @@ struct ReviewTests {
 
     @Test("Without a threshold the same day is minted at once")
     func turnedOff() throws {
-        var parameters = GenesisDocument.newParameters
+        var parameters = Reviewed.meanParameters
         parameters.expectationSigmasPpm = 0
         var ledger = try Reviewed.network(parameters: parameters)
         let entry = try ledger.submit(Self.seventh)

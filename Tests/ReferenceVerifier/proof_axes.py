@@ -6,7 +6,7 @@ import bisect
 import datetime
 import typing
 
-from proof_pieces import BODY, RECEIPT, SINCE, Refused, has_sixth_field, need, numbers
+from proof_pieces import BODY, RECEIPT, SINCE, Refused, has_field_of, need, numbers
 
 
 def check_range(project, vintage, first, last):
@@ -81,8 +81,10 @@ def version_of(entry):
     body, events = entry["body"], entry["receipt"]["events"]
     is_cancelled = any((told["certificates_moved"] or {}).get("status") == 5 for told in events)
     found = [7 if has_seventh_field(body, events) else 1]
-    if is_cancelled or has_sixth_field(BODY, body) or has_sixth_field(RECEIPT, entry["receipt"]):
+    if is_cancelled or has_field_of(6, BODY, body) or has_field_of(6, RECEIPT, entry["receipt"]):
         found.append(6)
+    if has_field_of(9, BODY, body) or has_field_of(9, RECEIPT, entry["receipt"]):
+        found.append(9)
     changed = (body["set_parameters"] or {}).get("parameters") or {}
     for message, values in (("TransactionBody", body), ("Parameters", changed), *(("Event", told) for told in events)):
         found += [version for name, version in SINCE[message].items() if values.get(name)]
@@ -113,8 +115,14 @@ def appended(issues, is_owned):
 
 
 def placed_by(issues, entry):
-    """What a mint appended: energy of who acted, or of who had reserved it."""
-    return appended(issues, lambda issue: issue["reservation"] or issue["owner"] == entry["body"]["account"])
+    """What a mint appended: energy of the readings' owner, or of who had reserved it."""
+    owner = owner_named_by(entry) or entry["body"]["account"]
+    return appended(issues, lambda issue: issue["reservation"] or issue["owner"] == owner)
+
+
+def owner_named_by(entry):
+    """The owner of the readings of a mint that another account sent; otherwise 0."""
+    return (entry["body"]["mint"] or {}).get("owner", 0)
 
 
 def withdraws(entry):

@@ -71,6 +71,7 @@ MESSAGES = {
     "ProjectValue": {
         1: ("owner", "u64"), 2: ("country", "text"), 3: ("entry", "u64"), 4: ("kind", "enum"),
         5: ("programme", "u64"), 6: ("region", "text"), 7: ("facility", "text"), 8: ("reservation", "u64"),
+        9: ("grade", "enum"),
     },
     "FrozenValue": {
         1: ("length", "u64"), 2: ("entry", "u64"), 3: ("awaited", "bool"),
@@ -200,7 +201,7 @@ MESSAGES = {
     },
     "ReviewDocument": {
         1: ("document", "u64"), 2: ("commitment", "bytes"), 3: ("account", "u64"), 4: ("devices", ["DeviceRange"]),
-        5: ("revoke", "bool"),
+        5: ("revoke", "bool"), 6: ("first_day", "u64"), 7: ("checked_meters", "bool"),
     },
     "ReplaceTakeoverKey": {
         1: ("account", "u64"), 2: ("key", "bytes"), 3: ("allows_recovery", "bool"),
@@ -225,7 +226,7 @@ MESSAGES = {
         1: ("entry", "u64"), 2: ("rows", "packed32"),
     },
     "Mint": {
-        1: ("evidence", "u64"),
+        1: ("evidence", "u64"), 2: ("owner", "u64"),
     },
     "Trade": {
         1: ("ranges", ["Range"]), 2: ("to", "u64"),
@@ -326,7 +327,8 @@ MESSAGES = {
         7: ("scaler_ppm", "u64"), 8: ("default_yield_kwh_per_kwp", "u64"), 9: ("block_signatures", "u64"),
         10: ("block_leaves", "u64"), 11: ("block_lots", "u64"), 12: ("block_reads", "u64"),
         13: ("minimum_block_interval_milliseconds", "u64"), 14: ("heartbeat_milliseconds", "u64"),
-        15: ("rules", "u64"), 16: ("expectation_sigmas_ppm", "u64"),
+        15: ("rules", "u64"), 16: ("expectation_sigmas_ppm", "u64"), 17: ("approvals_from", "u64"),
+        18: ("account_allowance_wh", "u64"), 19: ("sponsor_allowance_wh", "u64"), 20: ("reviewer_watts", "u64"),
     },
     "Yield": {
         1: ("kwh_per_kwp", "u64"), 2: ("month_factors_ppm", "packed"), 3: ("source", "text"),
@@ -405,7 +407,7 @@ MESSAGES = {
         1: ("first", "u64"), 2: ("count", "u32"),
     },
     "ProjectCreated": {
-        1: ("project", "u64"), 2: ("owner", "u64"), 3: ("country", "text"),
+        1: ("project", "u64"), 2: ("owner", "u64"), 3: ("country", "text"), 4: ("grade", "enum"),
     },
     "DeviceChanged": {
         1: ("device", "u64"), 2: ("effective", "u64"), 3: ("status", "enum"),
@@ -415,10 +417,12 @@ MESSAGES = {
     },
     "ReadsAccepted": {
         1: ("reads_root", "bytes"), 2: ("count", "u32"), 3: ("watt_hours", "u64"), 4: ("deferred", "bool"),
+        5: ("windows_root", "bytes"),
     },
     "EnergyPlaced": {
         1: ("placements_root", "bytes"), 2: ("placements_count", "u32"), 3: ("issues", ["SeriesIssue"]),
-        4: ("evidence", "u64"), 5: ("vintages", ["VintageRun"]),
+        4: ("evidence", "u64"), 5: ("vintages", ["VintageRun"]), 6: ("waiting", ["RowRun"]),
+        7: ("waiting_watt_hours", "u64"),
     },
     "LotsMoved": {
         1: ("action", "enum"), 2: ("consumed", ["LotRecord"]), 3: ("created", ["LotRecord"]),

@@ -122,7 +122,7 @@ def hashes(value):
 # What each version of proof files knows besides what those before it do, by number; all has been known of other
 # messages. The second one tells what was withdrawn, the third one what was reserved, the fourth one who verified,
 # the fifth one what was taken back of an offer. The sixth one adds fields to other messages, and the seventh one
-# sales in escrow. The eighth and the ninth have new subjects, but no new fields.
+# sales in escrow. The eighth has new subjects, and the ninth a subject and fields.
 VERSIONS = [
     {"TransactionBody": [*range(1, 9), *range(16, 26), *range(40, 49), 70, *range(90, 94)],
      "Parameters": range(1, 15), "Event": range(1, 16)},
@@ -139,6 +139,7 @@ SIXTH = {"DeviceRegistration": [3, 4], "CloseDevice": [3], "SubmitReads": [2, 3]
          "Reserve": [9], "RoutePolicy": [8], "OpenProject": [4], "ReadsWithdrawn": [6], "EnergyPlaced": [5],
          "EnergyIssued": [6, 7, 8, 9], "DeviceValue": [8, 9, 10, 11], "FrozenValue": [3],
          "VerificationValue": [12, 13, 14]}
+NINTH = {"Mint": [2], "ProjectCreated": [4], "ReadsAccepted": [5], "EnergyPlaced": [6, 7], "ProjectValue": [9]}
 # By message and name of a field, the version that knows it first.
 SINCE = {message: {proof_fields.MESSAGES[message][number][0]: place + 1
                    for place, known in enumerate(VERSIONS) for number in known.get(message, ())}
@@ -167,19 +168,20 @@ ACCOUNT, DEVICE, LOT, DETAILS = (
 
 PACKED = ("packed", "packed32", "packedEnum")
 DEFAULTS = {"u64": 0, "u32": 0, "enum": 0, "bool": False, "bytes": b"", "text": "", **dict.fromkeys(PACKED, b"")}
-SIXTH_OF_SCHEMA = {id(MESSAGES[name]): numbers for name, numbers in SIXTH.items()}
+ADDED = {(version, id(MESSAGES[name])): numbers
+         for version, fields in ((6, SIXTH), (9, NINTH)) for name, numbers in fields.items()}
 
 
-def has_sixth_field(schema, message):
-    """Whether a decoded message, or one within it, has a field of the sixth version."""
+def has_field_of(version, schema, message):
+    """Whether a decoded message, or one within it, has a field that this version added."""
     for field, (name, kind) in schema.items():
         value = message[name]
         if not value:
             continue
-        if field in SIXTH_OF_SCHEMA.get(id(schema), ()):
+        if field in ADDED.get((version, id(schema)), ()):
             return True
         inner, values = (kind[0], value) if isinstance(kind, list) else (kind, [value])
-        if isinstance(inner, dict) and any(has_sixth_field(inner, one) for one in values):
+        if isinstance(inner, dict) and any(has_field_of(version, inner, one) for one in values):
             return True
     return False
 

@@ -20,6 +20,16 @@ LIMITS = {
     "holdings": ["This file shows only the present state. It shows no readings, earlier owners, attestors, or "
                  "registry numbers of redeemed D-RECs; proofs of smaller ranges do."]}
 LIMITS["totals"] = LIMITS["holdings"]
+# From the weakest to the strongest, and by the number that a project's leaf states.
+GRADES = ["declared", "reviewed", "signed", "attested"]
+STATED_GRADES = {0: "declared", 2: "reviewed", 3: "signed"}
+
+
+def grade_of(leaf):
+    """A pool without a leaf is declared."""
+    if leaf is None:
+        return "declared"
+    return "attested" if leaf["kind"] == 3 else STATED_GRADES[leaf["grade"]]
 
 
 class Standing:
@@ -111,8 +121,10 @@ class Standing:
         worst = min((verdict for _, verdict, *_ in parts), key=(FAULTS + USES).index, default=None)
         return {
             "depth": self.depth,
-            "projects": [{"id": f"P{number}", "country": leaf["country"], "attested": leaf["kind"] == 3}
-                         for number, leaf in self.projects.items()],
+            "projects": [{"id": f"P{number}", "country": leaf["country"], "attested": leaf["kind"] == 3,
+                          "grade": grade_of(leaf)} for number, leaf in self.projects.items()],
+            "grade": min((grade_of(self.projects.get(project)) for project, *_ in self.ranges),
+                         key=GRADES.index, default=None),
             "standing": worst,
             "standingParts": [{"range": span("DREC", *place), "kilowattHours": place[3] - place[2] + 1,
                                "standing": verdict, "use": use, "notes": notes}
@@ -134,6 +146,8 @@ class Standing:
         summary = self.summary()
         for project in summary["projects"]:
             yield f"{project['id']} is in {shown(project['country'])}"
+        if summary["grade"]:
+            yield f"Grade: {summary['grade']}"
         for part in summary["standingParts"]:
             yield f"{part['range']}: " + ", ".join([part["standing"], *part["notes"]])
         for refill in summary["refills"]:

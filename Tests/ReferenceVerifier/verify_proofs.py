@@ -25,11 +25,11 @@ import proof_sales
 import proof_standing
 import proof_verified
 from proof_axes import (
-    check_placed, check_range, check_runs, common, event, meeting, missing, placed_by, ranges, read_of, span_of,
-    touched, version_of, withdrawal, withdraws)
+    check_placed, check_range, check_runs, common, event, meeting, missing, owner_named_by, placed_by, ranges, read_of,
+    span_of, touched, version_of, withdrawal, withdraws)
 from proof_pieces import (
     ACCOUNT, AUTHORITY_SET, BODY, DELEGATION, DETAILS, DEVICE, FINALIZATION, H, HEADER, KEY, LOT, MESSAGES, RECEIPT,
-    VERSIONS, Refused, canonical, data, decode, encode_authorities, has_sixth_field, hashes, is_consistent,
+    VERSIONS, Refused, canonical, data, decode, encode_authorities, has_field_of, hashes, is_consistent,
     is_in_state, is_signed, is_signed_as, items, log_root, members, need, number, parse, pieces, tagged, u64)
 from proof_verified import energy_issued, energy_of, is_within, watt_hours
 
@@ -121,7 +121,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         need(isinstance(network, str) and re.fullmatch("[0-9a-f]{64}", network), "no network")
         self.network = bytes.fromhex(network)
         self.depth = "readings"
-        if self.version in (6, 7) and isinstance(subject, dict) and "depth" in subject:
+        if self.version in (6, 7, 9) and isinstance(subject, dict) and "depth" in subject:
             self.depth, *named = members(subject, "depth", "kind", "id")
             need(self.depth in ("issuance", "holdings", "totals") and named[0] in ("drecs", "redemption"), "no depth")
         else:
@@ -144,7 +144,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             self.entries.append({
                 "index": number(index), "raw": data(body), "signatures": pieces(signatures, 64),
                 "raw_receipt": data(receipt), "path": hashes(path)})
-        self.reads = list(map(proof_parts.SharedReads.of if self.version == 8 else single_read, items(reads)))
+        self.reads = list(map(proof_parts.SharedReads.of if self.is_part else single_read, items(reads)))
         self.leaves = []
         for item in items(state):
             key, value, bitmap, siblings = members(item, "key", "value", "bitmap", "siblings")
@@ -157,8 +157,10 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         need(isinstance(kind, str) and isinstance(text, str), "no subject")
         self.kind = kind
         digits = "(0|[1-9][0-9]{0,19})"
-        need((self.version == 8) == (kind in ("energy", "devices")), "a subject of another version")
-        need((self.version == 9) == (kind == "claims"), "a subject of another version")
+        self.is_part = kind in ("energy", "devices")
+        known = {8: ("energy", "devices"), 9: ("claims", "energy", "drecs", "redemption")}
+        need(kind in known.get(self.version, ("drecs", "redemption", "account", "device")),
+             "a subject of another version")
         if kind == "claims":
             self.ranges = []
             self.account, self.claim_ids = proof_parts.claims_subject(text)
@@ -271,7 +273,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             last_index, last_height = entry["index"], receipt["height"]
         # The sixth version may be needed for leaves instead, which the lineage step checks.
         needed = max([1, *(entry["version"] for entry in self.entries)])
-        need(self.version in (needed, max(needed, 6), 8, 9), "not the first version that knows all of it")
+        need(self.version >= needed and self.version in (needed, 6, 8, 9), "not the first version that knows all of it")
 
     def check_signatures(self):
         for entry in self.entries:
@@ -317,7 +319,8 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
         self.unused.discard(key)
         need(len(self.state[key]) <= 2**16, "too large")
         value = decode(schema, self.state[key])
-        need(self.version >= 6 or not has_sixth_field(schema, value), "a leaf with fields of a later version")
+        need(all(self.version >= since or not has_field_of(since, schema, value) for since in (6, 9)),
+             "a leaf with fields of a later version")
         return value
 
     def check_keys(self):
@@ -328,6 +331,9 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             role, is_own = (ROLES[action], action == "change_delegation") if action in ROLES \
                 else proof_verified.role_for(entry)
             need(role != 0, "an action of no use")
+            if owner_named_by(entry):
+                role = None
+                is_own = True
             if action == "commit_profile" and not entry["body"][action]["device"]:
                 role = 1
 
@@ -386,7 +392,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             self.ranges = []
             self.check_origin()
             need(self.version != 6 or any(entry["version"] == 6 for entry in self.entries)
-                 or self.kind == "device" and has_sixth_field(DEVICE, self.leaf(self.leaf_key, DEVICE)),
+                 or self.kind == "device" and has_field_of(6, DEVICE, self.leaf(self.leaf_key, DEVICE)),
                  "not the first version that knows all of it")
         if self.kind == "devices":
             self.check_revisions()
@@ -435,6 +441,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 entry = self.by_index.get(lot["entry"])
                 need(entry and entry["actions"] == ["redeem"], "no redemption")
         self.check_projects()
+        self.use_submissions()
         self.check_certificates()
         # From the fourth version on the energy asks for leaves, too.
         need(self.version >= 4 or not self.unused, "a leaf of no use")
@@ -463,7 +470,25 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             leaf = self.verified_leaf(proof_verified.PROJECT, project) if self.version >= 6 else self.attested(project)
             need(leaf or self.version < 6, "a project that is missing")
             if leaf:
+                need(leaf["grade"] in proof_standing.STATED_GRADES, "an unknown grade")
                 self.projects[project] = leaf
+        need(self.version < 9 or not self.ranges or any(entry["version"] == 9 for entry in self.entries)
+             or any(leaf["grade"] and leaf["kind"] != 3 for leaf in self.projects.values()),
+             "not the first version that knows all of it")
+
+    def use_submissions(self):
+        """The owner has not signed another account's mint, so the file shows its submission of the same rows."""
+        for entry in filter(owner_named_by, self.entries):
+            body = entry["body"]
+            source = self.by_index.get(body["mint"]["evidence"])
+            need(source and source["actions"] == ["submit_reads"] and source["index"] < entry["index"],
+                 "a mint without its submission")
+            accepted = event(source, "reads_accepted") or {}
+            need(source["body"]["account"] == owner_named_by(entry)
+                 and source["body"]["reads_count"] == body["reads_count"]
+                 and body["reads_root"] in (source["body"]["reads_root"], accepted.get("windows_root")),
+                 "minted what the owner had not submitted")
+            self.explaining.add(source["index"])
 
     def check_origin(self):
         """An account or a device: its leaf, and the entry that made it so."""
@@ -537,7 +562,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
     def check_energy(self):
         need(self.depth in ("readings", "origins") or not self.reads, "reads in a file of less depth")
         withdrawals = {entry["index"]: withdrawal(entry) for entry in self.entries if withdraws(entry)}
-        placed = self.shared_reads() if self.version == 8 else [self.proven_read(*parts) for parts in self.reads]
+        placed = self.shared_reads() if self.is_part else [self.proven_read(*parts) for parts in self.reads]
         self.placed = placed
         # Energy, and the entry that it is valid by.
         self.backed = [(energy_of(read), self.by_index[read["entry"]]) for read in placed]

@@ -107,8 +107,6 @@ package final class LedgerOracle {
     /// Placements of the receipts make up the axes; accepted energy is placed or deferred.
     private func auditEnergy() {
         var axes: [SeriesID: UInt64] = [:]
-        var accepted: UInt64 = 0
-        var deferred: [UInt64: UInt64] = [:]
         // Energy that nobody generated: it completes D-RECs that are retired at once.
         var filled: UInt64 = 0
         for applied in history {
@@ -133,16 +131,8 @@ package final class LedgerOracle {
                 axes[placement.series] = placement.offset + placement.length
                 auditYear(of: placement, in: applied)
             }
-            let energy = applied.windows.reduce(0) { $0 + $1.energy.rawValue }
-            for event in applied.receipt.events {
-                accepted += event.energyIssued.issues.reduce(0) { $0 + $1.length }
-                if event.readsAccepted.deferred { deferred[applied.index.rawValue] = energy }
-                if event.energyPlaced.evidence > 0 {
-                    accepted += deferred.removeValue(forKey: event.energyPlaced.evidence - 1) ?? 0
-                }
-            }
-            if deferred[applied.index.rawValue] == nil { accepted += energy }
         }
+        let accepted = auditWaiting()
         let issued = all(.series, ProtoSeriesValue.self).map { ($0.key.series, $0.value) }
         expect(issued.count == axes.count)
         for (id, value) in issued { expect(axes[id] == value.issuedWattHours) }

@@ -213,7 +213,7 @@ extension ProofChain {
     }
 
     /// Expects that only this step fails, or none, and stores the file for the other verifiers.
-    fileprivate func expect(_ step: ProofStep?, _ file: ProofFile, _ name: String) throws {
+    func expect(_ step: ProofStep?, _ file: ProofFile, _ name: String) throws {
         let report = report(file.bytes)
         let failed = report.lines.filter { $0.verdict == .fails }.map(\.step)
         #expect(failed == (step.map { [$0] } ?? []), "\(name): \(report.lines)")

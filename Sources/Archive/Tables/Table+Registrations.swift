@@ -128,8 +128,20 @@ extension Table {
             return switch entry.body.action {
             case .openProject(let action): (project, .attested, action)
             case .registerDevices: (project, .default, nil)
+            case .submitReads, .mint: (project, kind(ofGraded: project, entry), nil)
             default: (project, .reservation, nil)
             }
         }
+    }
+
+    /// A graded pool is created by its first energy, which says whether it is reserved.
+    private static func kind(ofGraded pool: ProtoProjectCreated, _ entry: ArchiveEntry)
+        -> ProtoProjectKind
+    {
+        for case .energyPlaced(let placed) in entry.events
+        where placed.issues.contains(where: { $0.project == pool.project && $0.reservation > 0 }) {
+            return .reservation
+        }
+        return .default
     }
 }

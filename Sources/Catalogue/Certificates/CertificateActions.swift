@@ -57,6 +57,9 @@ package enum CertificateActions {
         sentence: Phrase("{who} had certificates issued")
     ) {
         Field("evidence", "Deferred readings", .entry) { $0.evidence }
+        Field("owner", "Owner", Kind.account.later, about: "If another account sent it.") {
+            $0.owner
+        }
     }
 
     static let trade = Action(
@@ -106,6 +109,9 @@ package enum CertificateEvents {
         Field("count", "Readings", .small) { $0.count }
         Field("wattHours", "Energy", .wattHours) { $0.wattHours }
         Field("deferred", "Issued later", .flag) { $0.deferred }
+        Field("windowsRoot", "Root of the periods", Kind.hash.later { $0.isEmpty }) {
+            $0.windowsRoot
+        }
     }
 
     static let readsWithdrawn = Event<ProtoReadsWithdrawn>(
@@ -127,7 +133,12 @@ package enum CertificateEvents {
         Field("issues", "Issued", .list(.record(issue))) { $0.issues }
         Field("evidence", "Deferred readings", .entryPlusOne) { $0.evidence }
         Field("vintages", "Year by local time", CertificateActions.vintageRuns) { $0.vintages }
-    }.inHistories { $0.issues.filter { $0.reservation > 0 }.map(\.owner) }
+        Field("waitingRows", "Waiting rows", CertificateActions.rowRuns) { $0.waiting }
+        Field("waitingWattHours", "Waiting", Kind.wattHours.later) { $0.waitingWattHours }
+    }.inHistories { placed in
+        // Another account may have sent a mint.
+        placed.issues.filter { $0.reservation > 0 || placed.evidence > 0 }.map(\.owner)
+    }
 
     static let lotsMoved = Event<ProtoLotsMoved>(
         .lotsMoved, Phrase("D-RECs moved"), kind: EventKind.init(of:)

@@ -77,6 +77,7 @@ extension ProjectRecord: NumberedItem {
         Field("region", "Region", .textOrNone, about: "ISO 3166-2.") { $0.value.region }
         Field("facility", "Facility at the registry", .textOrNone) { $0.value.facility }
         Field("series", "Series", .list(.record(SeriesRecord.fields))) { $0.series }
+        Field("grade", "Grade", .choice) { $0.value.effectiveGrade }
     }
 
     package static let list = ListDescription<ProjectRecord>(

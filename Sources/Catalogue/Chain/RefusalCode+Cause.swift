@@ -100,6 +100,7 @@ extension RefusalCode {
         case .aboveYearLimit: Phrase("The energy exceeds the device's ceiling for a year (UTC).")
         case .correctionInvalid:
             Phrase("The correction does not fit the readings that it replaces.")
+        case .meterSignatureMissing: Phrase("The meter is checked, so it must sign its readings.")
         case .rangeInvalid:
             Phrase("The range of certificates is empty, reversed or starts below 1.")
         case .rangesNotAscending: Phrase("The ranges overlap or are out of order.")
@@ -239,6 +240,9 @@ extension RefusalCode {
         case .deviceSuspended: Phrase("The device is suspended.")
         case .recoveryRefused: Phrase("The recovery sheet cannot be replaced this way now.")
         case .consentInvalid: Phrase("The request file was edited, or has expired.")
+        case .reviewerLimitReached:
+            Phrase("The reviewer would approve more than its limit for a year.")
+        case .approvalMissing: Phrase("No approval covers the readings that wait.")
         }
     }
 }

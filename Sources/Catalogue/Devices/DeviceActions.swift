@@ -88,5 +88,6 @@ package enum DeviceEvents {
         Field("project", "Pool", .project) { $0.project }
         Field("owner", "Owner", .account) { $0.owner }
         Field("country", "Country", .country) { $0.country }
+        Field("grade", "Grade", Kind<ProtoGrade>.choice.later { $0 == .unspecified }) { $0.grade }
     }
 }

@@ -56,6 +56,7 @@ extension DeviceRecord: NumberedItem {
             about: "Set only if rules below 7 forgot the meter. Clients refuse earlier readings."
         ) { $0.meterClaimedUntil }
         Oversight.fields.of { (device: Self) in device.oversight }
+        Oversight.deviceFields.of { (device: Self) in device.oversight }
     }
 
     package static let list = ListDescription<DeviceRecord>(

@@ -18,6 +18,12 @@ package struct Scale: Sendable {
         Phrase("{number} standard deviations", ["number": $0])
     }
     static let milliseconds = Scale(decimals: 3, unit: symbol("\u{A0}s"))
+    static let wattHours = Scale(decimals: 3, unit: symbol("\u{A0}kWh"))
+    static let watts = Scale(decimals: 3, unit: symbol("\u{A0}kW"))
+    /// Seconds since 1970.
+    static let time = Scale(
+        decimals: 0, unit: symbol(""),
+        multiples: [(1, { Phrase(value: Timestamp($0).phraseValue) })])
     static let seconds = Scale(
         decimals: 0, unit: symbol("\u{A0}s"),
         multiples: [

@@ -1,3 +1,4 @@
+import Ledger
 package import Primitives
 package import Wire
 
@@ -115,5 +116,20 @@ extension EvidenceRecord: Described {
         Field("readsRoot", "Root of the readings", .hash) { $0.value.readsRoot }
         Field("readsCount", "Readings", .small) { $0.value.count }
         Field("mintedByEntry", "Issued by", .entryPlusOne) { $0.value.mintedAt }
+        Field("waitingRows", "Waiting rows", CertificateActions.rowRuns) {
+            RowMarks($0.value.waiting).runs
+        }
+        Field("waitingWattHours", "Waiting", Kind.wattHours.later) { $0.value.waitingWattHours }
+        Field("laterMints", "Issued later", Kind.list(.record(laterMint)).later { $0.isEmpty }) {
+            $0.value.laterMints
+        }
+        Field("openToOthers", "Any account may issue them", Kind.flag.later { !$0 }) {
+            $0.value.isOpenToOthers
+        }
+    }
+
+    private static let laterMint = Fields<ProtoLaterMint>("LaterMint") {
+        Field("entry", "Ledger entry", .entry) { $0.entry }
+        Field("rows", "Rows", CertificateActions.rowRuns) { $0.rows }
     }
 }

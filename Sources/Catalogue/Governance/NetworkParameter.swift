@@ -91,5 +91,22 @@ package struct NetworkParameter: Sendable {
                 Standard deviations above the expected energy at which readings are held for \
                 review, parts per million, such as 2000000; 0: never.
                 """),
+        Self(
+            "approvalsFrom", Phrase("Approvals are required from"), \.approvalsFrom, scale: .time,
+            isLater: true,
+            help: "From this time on, in seconds since 1970, energy waits for an approval."),
+        Self(
+            "accountAllowanceWh", inJSON: "accountAllowanceWattHours",
+            Phrase("Allowance of an account, for life"), \.accountAllowanceWh, scale: .wattHours,
+            isLater: true, help: "Energy that an account gets issued without an approval, Wh."),
+        Self(
+            "sponsorAllowanceWh", inJSON: "sponsorAllowanceWattHours",
+            Phrase("Allowance of a sponsor’s accounts, a year"), \.sponsorAllowanceWh,
+            scale: .wattHours, isLater: true,
+            help: "The same for all accounts of one sponsor in a UTC year, Wh."),
+        Self(
+            "reviewerWatts", Phrase("Capacity that a reviewer approves, a year"), \.reviewerWatts,
+            scale: .watts, isLater: true,
+            help: "Watts that one reviewer may approve in a UTC year; 0: no limit."),
     ]
 }

@@ -7,7 +7,23 @@ package struct Oversight: Sendable {
     package var review: ProtoReviewValue?
     package var suspension: ProtoSuspensionValue?
 
+    /// The terms of a device's approval, while its reviewer is neither suspended nor banned.
+    package var coverage: ProtoDeviceApproval?
+    /// A device's energy that is recorded and waits to be issued.
+    package var waitingWattHours: UInt64 = 0
+
     package init() {}
+
+    static let deviceFields: Fields<Oversight> = Fields {
+        Field("coverage", "Approval", .later(.record(terms))) { $0.coverage }
+        Field("waitingWattHours", "Waiting", Kind.wattHours.later) { $0.waitingWattHours }
+    }
+
+    private static let terms: Fields<ProtoDeviceApproval> = Fields {
+        Field("firstDay", "First day", .time) { $0.firstDay }
+        Field("capacityWatts", "Capacity", .number) { $0.watts }
+        Field("meterChecked", "Meter checked", .timeOrNone) { $0.meterChecked }
+    }
 
     static let fields: Fields<Oversight> = Fields {
         Field("review", "Review of papers", .later(.record(approval))) { $0.review }

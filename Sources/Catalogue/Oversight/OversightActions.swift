@@ -12,6 +12,8 @@ enum OversightActions {
         Field("account", "Account", .accountOrNone) { $0.account }
         Field("devices", "Devices", .list(.deviceRange)) { $0.devices }
         Field("revoke", "Revoked", .flag) { $0.revoke }
+        Field("firstDay", "First day", Kind.time.later) { $0.firstDay }
+        Field("checkedMeters", "Meters checked", Kind.flag.later { !$0 }) { $0.checkedMeters }
     }
 
     static let suspendDevice: Action<ProtoSuspendDevice> = Action(

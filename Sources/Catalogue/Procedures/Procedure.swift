@@ -49,7 +49,7 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .publish: "Publish a project page, or change one."
         case .send: "Send a case, papers about devices, or a reply."
         case .withdraw: "Withdraw a document. Nodes erase pages, papers and cases."
-        case .approve: "Approve a company or devices on the basis of their papers."
+        case .approve: "Approve a company or devices on their papers, and issue what waited."
         case .suspend: "Suspend a device, as its owner's sponsor or as the initiative."
         case .reinstate: "Lift a device's suspension."
         case .recover: "Name a takeover key that applies after 14 days, or allow recovery."
@@ -94,7 +94,7 @@ package enum Procedure: String, CaseIterable, Sendable {
                 .minimumOrder, .price, .currency, .removePhotos, .consent,
             ]
         case .send: [.to, .subject, .note, .devices, .thread, .replaces]
-        case .approve: [.commitment, .revoke]
+        case .approve: [.from, .meters, .commitment, .revoke]
         case .suspend: [.reason, .note]
         case .recover: [.owner, .takeoverKey, .allowRecovery]
         case .veto: [.owner]

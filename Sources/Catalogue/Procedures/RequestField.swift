@@ -14,7 +14,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case taxNote, deposit, orderNumber, overpaid
     case name, story, place, peopleServed, goals, devices, spot, forward, minimumOrder
     case removePhotos, consent, files
-    case to, subject, thread, replaces, commitment, revoke
+    case to, subject, thread, replaces, commitment, revoke, from, meters
     case device, reason, owner, takeoverKey, allowRecovery
 
     /// The field for one of ``OriginFilter/names``.
@@ -31,8 +31,9 @@ package enum RequestField: String, CaseIterable, Sendable {
     package var control: Control {
         switch self {
         case .billing, .note, .address, .bank, .story: .paragraphs
-        case .firstDay, .lastDay, .day: .day
-        case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery: .flag
+        case .firstDay, .lastDay, .day, .from: .day
+        case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters:
+            .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         default: .line
         }
@@ -77,6 +78,16 @@ package enum RequestField: String, CaseIterable, Sendable {
                     "You can erase the page, but nobody can recall copies that others have made.")
             )
         case .to: (Phrase("Recipient"), Phrase("A number such as A17, or a name."))
+        case .from:
+            (
+                Phrase("First day"),
+                Phrase("Earlier readings are not covered. By default each device’s registration.")
+            )
+        case .meters:
+            (
+                Phrase("I have checked the meters’ keys"),
+                Phrase("Each meter must then sign its readings.")
+            )
         case .subject: (Phrase("Subject"), nil)
         case .device: (Phrase("Device"), nil)
         case .reason: (Phrase("Reason"), Phrase("The public reason."))

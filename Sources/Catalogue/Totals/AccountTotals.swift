@@ -127,9 +127,11 @@ package enum OpenWork: String, CaseIterable, Sendable {
     case registryRequests, certificatesToRetire
     case pendingAccounts
     case requestsToAnswer, salesToInvoice, salesToPay, salesToDeliver, papersToReview
+    case waitingReadings
 
     var about: String {
         switch self {
+        case .waitingReadings: "Its submissions with rows that wait to be issued."
         case .heldReviews: "Its submissions that await a reviewer."
         case .releasedReviews: "Its released submissions that are not issued yet."
         case .rejectedReviews: "Its submissions that were rejected since it last sent readings."

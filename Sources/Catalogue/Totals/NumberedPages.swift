@@ -22,7 +22,7 @@ package protocol NumberedPages: StateReader {
     func reads(of device: DeviceID, ending period: ClosedRange<Timestamp>, rows: Range<Int>) throws
         -> (items: [ReadRecord], total: Int)
     /// Whether the readings of an entry have become D-RECs.
-    func isIssued(_ entry: LogIndex) throws -> Bool
+    func isIssued(_ read: ReadRecord) throws -> Bool
     /// The recorded watt-hours without D-RECs, by device.
     func unissuedEnergy(of scope: TotalsQuery) throws -> [DeviceID: UInt64]
 

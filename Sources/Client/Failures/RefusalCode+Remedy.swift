@@ -118,6 +118,9 @@ extension RefusalCode {
         case .deviceSuspended: Phrase("Send it again once the suspension is lifted.")
         case .recoveryRefused: Phrase("Check the account's page for its recovery settings.")
         case .consentInvalid: Phrase("Ask for a new request file.")
+        case .meterSignatureMissing: Phrase("Send the reading as the meter signed it.")
+        case .reviewerLimitReached: Phrase("Another reviewer must approve the remaining devices.")
+        case .approvalMissing: Phrase("Send the devices’ papers to a reviewer.")
         }
     }
 }

@@ -1,3 +1,4 @@
+import Catalogue
 import Intake
 import Ledger
 package import Primitives
@@ -15,6 +16,9 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
     /// Whether reservations may direct some of the energy to buyers.
     package var hasReservations = false
 
+    /// Whether energy may wait, or go to pools of several grades. Nil in older previews.
+    package var dependsOnApprovals: Bool?
+
     package init() {}
 
     package var carriedForward: UInt64 { wattHours + broughtForward - drecs * WattHours.perDREC }
@@ -26,6 +30,7 @@ package struct ExpectedIssuance: Codable, Equatable, Sendable {
         sum.drecs += right.drecs
         sum.heldWattHours += right.heldWattHours
         sum.hasReservations = left.hasReservations || right.hasReservations
+        if right.dependsOnApprovals == true { sum.dependsOnApprovals = true }
         return sum
     }
 }
@@ -85,6 +90,12 @@ extension ReadForecast {
             result.wattHours += energy
             result.broughtForward += open
             result.drecs += (energy + open) / WattHours.perDREC
+        }
+        let parameters = try await recorded.client.all(.parameters).first { $0.status == .inForce }
+        if parameters?.parameters.requiresApprovals(at: recorded.client.clock.now) == true
+            || projects.contains(where: { $0.grade ?? .declared > .declared })
+        {
+            result.dependsOnApprovals = true
         }
         result.hasReservations = try await recorded.client.first(.reservations(owner: owner)) != nil
         return result

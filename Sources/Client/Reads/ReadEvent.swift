@@ -5,7 +5,7 @@ package import Primitives
 package enum ReadEvent: Sendable {
     /// The state of a reading that was not refused.
     package enum Status: Sendable {
-        case accepted, heldForReview, heldForAttestors
+        case accepted, heldForReview, heldForAttestors, waitingForApproval
         /// The results of a dry run.
         case acceptable, acceptableForAttestors
     }
@@ -39,6 +39,8 @@ package struct ReadTotals: Sendable {
     package internal(set) var wattHours: UInt64 = 0
     package internal(set) var heldForReview = 0
     package internal(set) var heldForAttestors = 0
+    package internal(set) var waitingForApproval = 0
+    package internal(set) var waitingWattHours: UInt64 = 0
     package internal(set) var known = 0
     /// Known rows that an earlier import left pending a review, by their entry.
     package internal(set) var stillHeld: [LogIndex: (rows: Int, wattHours: UInt64)] = [:]
@@ -57,6 +59,8 @@ package struct ReadTotals: Sendable {
         wattHours &+= other.wattHours
         heldForReview += other.heldForReview
         heldForAttestors += other.heldForAttestors
+        waitingForApproval += other.waitingForApproval
+        waitingWattHours &+= other.waitingWattHours
         known += other.known
         stillHeld.merge(other.stillHeld) { ($0.rows + $1.rows, $0.wattHours &+ $1.wattHours) }
         stillUnattested += other.stillUnattested

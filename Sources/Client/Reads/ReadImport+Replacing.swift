@@ -103,11 +103,13 @@ extension ReadImport {
                 sources[entry] = try await ReadWithdrawal(placedFor: entry, signer.client)
             }
             guard let source = sources[entry] else { continue }
-            var one = ProtoReplacedReads()
-            one.entry = source.entry.rawValue
-            one.recorded = ProtoReadColumns(source.recorded)
-            one.rows = reads.map { UInt32(truncatingIfNeeded: $0.place) }.sorted()
-            replaced.append(one)
+            for (placed, rows) in source.parts(of: reads.map { Int(clamping: $0.place) }) {
+                var one = ProtoReplacedReads()
+                one.entry = placed.entry.rawValue
+                one.recorded = ProtoReadColumns(source.recorded)
+                one.rows = rows.map { UInt32(truncatingIfNeeded: $0) }
+                replaced.append(one)
+            }
         }
         return replaced.sorted { $0.entry < $1.entry }
     }

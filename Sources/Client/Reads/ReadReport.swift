@@ -28,11 +28,17 @@ struct ReadReport {
 
     mutating func accept(_ reads: [WholeRead], _ receipt: FinalReceipt, isDeferred: Bool) {
         count(reads, receipt)
-        for issue in receipt.events.first(V1.EnergyPlaced.self)?.issues ?? [] {
-            notify(.issued(issue, entry: receipt.index))
-        }
+        let placed = receipt.events.first(V1.EnergyPlaced.self)
+        for issue in placed?.issues ?? [] { notify(.issued(issue, entry: receipt.index)) }
         if isDeferred { notify(.deferred(count: reads.count, entry: receipt.index)) }
-        if !isQuiet { add(reads, .accepted, entry: receipt.index) }
+        let waiting = Set(placed?.waitingRows?.flatMap(\.rows) ?? [])
+        totals.waitingForApproval += waiting.count
+        totals.waitingWattHours &+= placed?.waitingWattHours ?? 0
+        guard !isQuiet else { return }
+        for (row, read) in reads.enumerated() {
+            let status: ReadEvent.Status = waiting.contains(row) ? .waitingForApproval : .accepted
+            rows.append((read.record.line, .reading(read, status, entry: receipt.index)))
+        }
     }
 
     /// The check that recorded rows must pass before certificates are issued.

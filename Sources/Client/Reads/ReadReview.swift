@@ -8,12 +8,14 @@ package struct ReadReview: Sendable {
     package let entry: LogIndex
     private let client: NodeClient
     private let root: Digest
+    private let owner: AccountID
     package let count: UInt64
 
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
         self.entry = entry
         self.client = client
         let evidence = try await client.get(.deferredEvidence(entry))
+        owner = evidence.account
         (root, count) = (evidence.readsRoot, UInt64(clamping: evidence.readsCount))
     }
 
@@ -56,6 +58,9 @@ package struct ReadReview: Sendable {
     ) async throws -> FinalReceipt {
         var action = ProtoMint()
         action.evidence = entry.rawValue
+        if owner != signer.account, try await client.rulesInForce() >= 9 {
+            action.owner = owner.rawValue
+        }
         let reads = if let known { known } else { try await rows() }
         let sent = try await client.get(.entry(entry)).channel
         return try await signer.submit(

@@ -6,8 +6,10 @@ package import Wire
 
 /// Withdraws rows of an entry: all of its rows travel again, as the ledger recorded them.
 package struct ReadWithdrawal {
-    let entry: LogIndex
+    private(set) var entry: LogIndex
     package let recorded: [ReadRow]
+    /// The entries that placed rows which had waited.
+    private var laterMints: [V1.LaterMint] = []
 
     package init(_ entry: LogIndex, _ client: NodeClient) async throws {
         self.entry = entry
@@ -21,8 +23,23 @@ package struct ReadWithdrawal {
     /// The rows of a submission under the entry that placed their energy: its mint, if it was
     /// deferred.
     package init(placedFor entry: LogIndex, _ client: NodeClient) async throws {
-        let mint = try await client.find(.deferredEvidence(entry))?.mintedByEntry
-        try await self.init(mint ?? entry, client)
+        let evidence = try await client.find(.deferredEvidence(entry))
+        try await self.init(evidence?.mintedByEntry ?? entry, client)
+        laterMints = evidence?.laterMints ?? []
+    }
+
+    /// The rows by the entry that the ledger withdraws them from, ascending.
+    package func parts(of rows: [Int]) -> [(source: ReadWithdrawal, rows: [Int])] {
+        var placing: [Int: LogIndex] = [:]
+        for mint in laterMints {
+            for row in (mint.rows ?? []).flatMap(\.rows) { placing[row] = mint.entry }
+        }
+        let groups = Dictionary(grouping: rows.sorted()) { placing[$0] ?? entry }
+        return groups.sorted { $0.key < $1.key }.map { entry, rows in
+            var source = self
+            source.entry = entry
+            return (source, rows)
+        }
     }
 
     /// - Parameter rows: ascending, from 0; nil for all.

@@ -44,6 +44,7 @@ extension ProtoDeviceStatus: NamedCase {}
 extension ProtoDocumentKind: NamedCase {}
 extension ProtoEvidenceStep: NamedCase {}
 extension ProtoFrequency: NamedCase {}
+extension ProtoGrade: NamedCase {}
 extension ProtoGridConnection: NamedCase {}
 extension ProtoLotStatus: NamedCase {}
 extension ProtoLotsAction: NamedCase {}

@@ -35,14 +35,27 @@ extension Signer {
     }
 
     /// Payments keep their own channel, by which proofs tell that energy is derived.
+    ///
+    /// - Parameter devices: leaves out the entries without a waiting row of one of these. The
+    ///   receipts then have their events.
     package func mint(
-        _ entries: [V1.DeferredEvidence], channel: ProtoChannel,
+        _ entries: [V1.DeferredEvidence], of devices: Set<DeviceID>? = nil, channel: ProtoChannel,
         report: (LogIndex, BulkResult) -> Void
     ) async throws {
-        try await submit(withRowsOf: entries, report: report) { entry, recorded in
-            (
-                .mint(.with { $0.evidence = entry.entry.rawValue }),
-                try await boundRows(of: entry, recorded),
+        try await submit(withRowsOf: entries, isMinimal: devices == nil, report: report) {
+            entry, recorded in
+            let open = entry.waitingRows?.flatMap(\.rows) ?? Array(recorded.rows.indices)
+            let isWanted = devices.map { devices in
+                open.contains {
+                    $0 < recorded.rows.count && devices.contains(recorded.rows[$0].device)
+                }
+            }
+            guard isWanted ?? true else { return nil }
+            var action = ProtoMint()
+            action.evidence = entry.entry.rawValue
+            if entry.account != account { action.owner = entry.account.rawValue }
+            return (
+                .mint(action), try await boundRows(of: entry, recorded),
                 recorded.channel == .paymentEvent ? .paymentEvent : channel
             )
         }
@@ -58,22 +71,25 @@ extension Signer {
     }
 
     private func submit<Entry: EntryOfReadings>(
-        withRowsOf entries: [Entry], report: (LogIndex, BulkResult) -> Void,
+        withRowsOf entries: [Entry], isMinimal: Bool = true, report: (LogIndex, BulkResult) -> Void,
         as submission: (Entry, RecordedEntry) async throws -> (
             ProtoTransactionBody.OneOf_Action, [ReadRow], ProtoChannel
-        )
+        )?
     ) async throws {
         guard !entries.isEmpty else { return }
         let signer = try await forManyTransactions()
         try await client.forEachBatch(of: entries) { batch in
             var items: [ProtoChannel: [(subject: LogIndex, submission: Submission)]] = [:]
             for (entry, recorded) in batch {
-                let (action, rows, channel) = try await submission(entry, recorded)
+                guard let (action, rows, channel) = try await submission(entry, recorded) else {
+                    continue
+                }
                 items[channel, default: []].append(
                     (entry.entry, Submission(action: action, reads: rows)))
             }
             for (channel, items) in items.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
-                try await signer.submit(each: items, channel: channel, report: report)
+                try await signer.submit(
+                    each: items, channel: channel, isMinimal: isMinimal, report: report)
             }
         }
     }
@@ -93,7 +109,7 @@ extension NodeClient {
         return (attested, entries.count - attested.count)
     }
 
-    /// An account's deferred or released readings that are not issued, and the number still held.
+    /// An account's deferred, released or waiting readings, and the number still held.
     package func readingsToMint(of owner: AccountID) async throws -> (
         ready: [V1.DeferredEvidence], held: Int
     ) {
@@ -101,7 +117,8 @@ extension NodeClient {
         let blocked = Set(reviews.map(\.entry))
         var ready: [V1.DeferredEvidence] = []
         try await forEach(.deferredEvidence) { item in
-            if item.account == owner, item.mintedByEntry == nil, !blocked.contains(item.entry) {
+            let isOpen = item.mintedByEntry == nil || item.waitingRows != nil
+            if item.account == owner, isOpen, !blocked.contains(item.entry) {
                 ready.append(item)
             }
             return true

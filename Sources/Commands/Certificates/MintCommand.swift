@@ -20,7 +20,8 @@ struct MintCommand: AsyncParsableCommand {
     @OptionGroup var signing: SigningOptions
     @Argument(help: "The entry that recorded the readings, #1234 or 1234.") var entry: LogIndex?
     @Argument(help: "Files of the readings.") var files: [String] = []
-    @Flag(help: "Issue all your readings that are deferred or were released.") var all = false
+    @Flag(help: "Issue all your readings that are deferred, were released, or wait.") var all =
+        false
     @OptionGroup var reading: ReadFileOptions
 
     func validate() throws {
@@ -42,7 +43,13 @@ struct MintCommand: AsyncParsableCommand {
         let receipt = try await evidence.mint(try signing.signer(), rows: rows, channel: .cli)
         if signing.node.json { return Output.raw(receipt.bytes) }
         ReadPrinter(isJSON: false).showIssues(of: receipt)
-        signing.report(receipt, "\(rows.count.counted("reading")) of entry \(entry) issued")
+        let placed = receipt.events.first(V1.EnergyPlaced.self)
+        let waiting = placed?.waitingRows?.reduce(0) { $0 + $1.count } ?? 0
+        signing.report(
+            receipt,
+            waiting == 0
+                ? "\(rows.count.counted("reading")) of entry \(entry) issued"
+                : "\(waiting.counted("reading")) of entry \(entry) left waiting for an approval")
     }
 
     private func mintAll() async throws {
@@ -50,9 +57,17 @@ struct MintCommand: AsyncParsableCommand {
         let (ready, held) = try await signer.client.readingsToMint(of: signer.account)
         var printer = BulkPrinter(
             "issued", by: "evidence", of: ready.count, isJSON: signing.node.json)
-        try await signer.mint(ready, channel: .cli) { printer.show($0, $1) }
+        var waiting = 0
+        try await signer.mint(ready, channel: .cli) { entry, result in
+            if case .refused(let reason) = result, reason.code == .approvalMissing {
+                waiting += 1
+            } else {
+                printer.show(entry, result)
+            }
+        }
         printer.count("held", held)
-        try printer.finish(["held": "waiting for a review"])
+        if waiting > 0 { printer.count("waiting", waiting) }
+        try printer.finish(["held": "waiting for a review", "waiting": "waiting for an approval"])
     }
 
     /// The rows of the files that the entry recorded, in the entry's order.

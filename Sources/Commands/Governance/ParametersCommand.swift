@@ -59,6 +59,8 @@ struct ParametersCommand: AsyncParsableCommand {
             name: [.long, .customLong("although")],
             help: "With --rules, even if an authority's version does not support them.")
         var force = false
+        @Flag(help: "Require approvals in 180 days, with the allowances of a production network.")
+        var production = false
         @OptionGroup var question: Question
 
         private var rules: UInt64? {
@@ -68,7 +70,7 @@ struct ParametersCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            guard !given.numbers.isEmpty else {
+            guard production || !given.numbers.isEmpty else {
                 throw ValidationError("name a parameter, such as --day-factor-ppm 1600000")
             }
             if let rules, !force {
@@ -86,21 +88,38 @@ struct ParametersCommand: AsyncParsableCommand {
                         + "afterwards, or give an --effective time after it")
             }
             if before.rules < 7, rules ?? 0 >= 7 { try await listHoles() }
-            action.parameters = before
+            action.parameters = try production ? forProduction(before) : before
             var changes: [String] = []
             for parameter in NetworkParameter.all {
-                guard let new = given.numbers[parameter.option] else { continue }
-                action.parameters[keyPath: parameter.value] = new
                 let old = before[keyPath: parameter.value]
+                let named = given.numbers[parameter.option]
+                let new = named ?? action.parameters[keyPath: parameter.value]
+                guard named != nil || new != old else { continue }
+                action.parameters[keyPath: parameter.value] = new
                 changes.append("\(Choice.hyphenated(parameter.option)) \(old) → \(new)")
             }
             action.effective = effective?.timestamp.rawValue ?? 0
             try await signing.submit(.setParameters(action)) { (event: V1.GovernanceChanged) in
                 "from \(event.effective): \(changes.joined(separator: ", "))"
             }
+            if production {
+                Output.note(
+                    "approvals are required from \(Timestamp(action.parameters.approvalsFrom))")
+            }
             if later != nil {
                 Output.note("note: a pending change will replace this one later")
             }
+        }
+
+        private func forProduction(_ before: ProtoParameters) throws -> ProtoParameters {
+            guard rules ?? before.rules >= 9 else {
+                throw ValidationError("--production needs rules 9: add --rules 9")
+            }
+            let start =
+                effective?.timestamp.rawValue
+                ?? WallClock.command.now.rawValue + before.minimumDelaySeconds
+            return before.forProduction(
+                from: Timestamp(start + ProtoParameters.approvalNoticeSeconds))
         }
 
         private func listHoles() async throws {

@@ -65,7 +65,7 @@ struct ProjectCommand: AsyncParsableCommand {
                 return "\(series.vintage): \(parts.commaSeparated), \(series.openWattHours) Wh open"
             }
             return "\(item.id)  \(item.owner)  \(item.country)  "
-                + series.joined(separator: "; ")
+                + series.joined(separator: "; ") + (item.grade.map { "  \($0)" } ?? "")
         }
     }
 }

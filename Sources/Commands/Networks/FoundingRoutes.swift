@@ -3,12 +3,21 @@ import Ledger
 import Primitives
 import Wire
 
-/// A new network's programmes and units of account. The initiative can also set them later.
+/// A new network's programmes, units and approvals. The initiative can also set them later.
 struct FoundingRoutes: ParsableArguments {
     @Option(help: "CSV of registries' programmes, such as Genesis/programmes.csv.")
     var programmes: String?
     @Option(help: "EDM, the units of account, that the initiative has: all that will ever exist.")
     var units: UnitsArgument?
+    @Flag(help: "Issue energy beyond a small allowance only after a reviewer's approval.")
+    var production = false
+
+    /// The consequence of founding a network with or without approvals.
+    var purpose: String {
+        production
+            ? "energy beyond the allowances waits for a reviewer's approval"
+            : "this network is for trials: without --production it issues unreviewed energy"
+    }
 
     /// Nil if no option is given; the genesis file then omits the section.
     func routes() throws -> GenesisDocument.Routes? {

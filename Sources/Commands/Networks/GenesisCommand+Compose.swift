@@ -31,9 +31,10 @@ extension GenesisCommand {
 
         func run() async throws {
             let requests = try requests.map { try JoinRequestFile.load($0) }
-            let document = try GenesisFile.document(
+            var document = try GenesisFile.document(
                 composing: requests, founded: founded?.timestamp ?? SystemClock.now,
                 yields: yields, routes: try founding.routes())
+            if founding.production { document.requireApprovals() }
             let addresses = Dictionary(
                 requests.map { ($0.name, $0.address) },
                 uniquingKeysWith: { first, _ in first })
@@ -73,6 +74,7 @@ extension GenesisCommand {
             for (authority, account) in members {
                 Output.line("\(account)  \(authority.name)  \(addresses[authority.name] ?? "")")
             }
+            Output.line(founding.purpose)
             let count: Int = document.authorities.count
             if Quorum.size(among: count) == count {
                 Output.line("the network stops if one authority fails; four tolerate one failure")

@@ -31,7 +31,7 @@ struct GenesisCommand: AsyncParsableCommand {
         @Flag(help: "Print JSON.") var json = false
 
         func run() async throws {
-            let document = try GenesisFile.document(
+            var document = try GenesisFile.document(
                 name: name, legalName: legalName, country: country,
                 initiative: try KeyFile.load(initiativeKey, option: "--initiative-key")
                     .publicKey,
@@ -39,6 +39,7 @@ struct GenesisCommand: AsyncParsableCommand {
                 tls: try KeyFile.load(tlsKey, option: "--tls-key").publicKey,
                 log: try KeyFile.load(logKey, option: "--log-key").publicKey, yields: yields,
                 routes: try founding.routes())
+            if founding.production { document.requireApprovals() }
             try GenesisFile.write(document, to: file)
             let answer: CanonicalJSON = [
                 "network": .string(name), "hash": .string(document.hash.hex),

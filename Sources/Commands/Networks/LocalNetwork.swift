@@ -29,6 +29,7 @@ package struct LocalNetwork: Equatable, Sendable {
         /// CSV of yields.
         package var yields: String?
         package var routes: GenesisDocument.Routes?
+        package var isProduction: Bool = false
         /// Ports of the first node; the others take free ones after them.
         package var publicPort: Int
         package var memberPort: Int
@@ -101,7 +102,7 @@ package struct LocalNetwork: Equatable, Sendable {
                 legalName: number == 0 ? "The Initiative" : "Member \(number)", country: country,
                 keys: [GenesisDocument.Key(publicKey: keys.account.publicKey, roles: .all)])
         }
-        return GenesisDocument(
+        var document = GenesisDocument(
             name: plan.name, founded: founded, initiative: organisations[0],
             authorities: keys.enumerated().map { number, keys in
                 GenesisDocument.Authority(
@@ -110,6 +111,8 @@ package struct LocalNetwork: Equatable, Sendable {
                     voteKey: keys.vote.publicKey, tlsKey: keys.tls.publicKey,
                     logKey: keys.log.publicKey)
             }, parameters: GenesisDocument.newParameters, yields: yields, routes: plan.routes)
+        if plan.isProduction { document.requireApprovals() }
+        return document
     }
 
     private func write(_ members: [JoinRequest.Keys]) throws {

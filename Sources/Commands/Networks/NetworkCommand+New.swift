@@ -49,6 +49,7 @@ extension NetworkCommand {
                 publicPort: publicPort, memberPort: memberPort, peerPort: peerPort,
                 portalPort: portalPort)
             plan.routes = try founding.routes()
+            plan.isProduction = founding.production
             let document = try LocalNetwork.found(plan, in: directory, at: WallClock.command.now)
             let nodes = try LocalNetwork(directory: directory).nodes().map {
                 (node: $0, addresses: try $0.addresses())
@@ -78,6 +79,7 @@ extension NetworkCommand {
                     "\(node.name)  public \(addresses.publicURL)"
                         + "  member \(addresses.memberURL)\(peers)")
             }
+            Output.line(founding.purpose)
             Output.line("run it with: drec network up \(directory)")
         }
     }

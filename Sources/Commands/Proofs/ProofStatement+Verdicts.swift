@@ -54,7 +54,7 @@ extension ProofStatement.Project {
     var json: CanonicalJSON {
         [
             "id": .string(id.description), "country": .string(country),
-            "attested": .boolean(isAttested),
+            "attested": .boolean(isAttested), "grade": .string("\(grade)"),
         ]
     }
 }

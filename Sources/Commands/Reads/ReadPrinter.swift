@@ -67,6 +67,7 @@ struct ReadPrinter: RowPrinter {
             case .accepted: ("accepted", "")
             case .heldForReview: ("held", "  waits for a review: exceeds the expected generation")
             case .heldForAttestors: ("held", "  waits for attestors")
+            case .waitingForApproval: ("waiting", "  waits for an approval of its device")
             case .acceptable, .acceptableForAttestors: ("acceptable", "  would be accepted")
             }
         let (record, energy) = (read.record, read.wattHours.rawValue)
@@ -105,6 +106,8 @@ struct ReadPrinter: RowPrinter {
                 "refused": .integer(Int64(totals.refused)),
                 "blank": .integer(Int64(file.blankRows)),
                 "held": held > 0 ? .integer(Int64(held)) : .none,
+                "waitingWattHours": totals.waitingWattHours > 0
+                    ? .unsigned(totals.waitingWattHours) : .none,
                 "knownHeld": waiting > 0 ? .integer(Int64(waiting)) : .none,
             ])
     }
@@ -115,6 +118,7 @@ struct ReadPrinter: RowPrinter {
             + "\(totals.known) already recorded, \(totals.refused) refused"
         for (count, check) in [
             (totals.heldForReview, "a review"), (totals.heldForAttestors, "attestors"),
+            (totals.waitingForApproval, "an approval"),
         ] where count > 0 {
             text += ", \(count.counted("waits", "wait")) for \(check)"
         }
@@ -128,6 +132,11 @@ struct ReadPrinter: RowPrinter {
                     "\n  \(count): "
                     + (title?.description ?? "cannot be read, or of an unknown meter")
             }
+        }
+        if totals.waitingForApproval > 0 {
+            text +=
+                "\n\(totals.waitingWattHours) Wh are issued once a reviewer approves the devices. "
+                + "Send their papers with: drec document send"
         }
         if !replaces, totals.hasReplaceable {
             text += "\n--replace records rows in place of others of the same time"

@@ -5,8 +5,8 @@ import Primitives
 
 struct ReviewCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "review", abstract: "List readings that were held for a review.",
-        subcommands: [List.self])
+        commandName: "review", abstract: "List held readings, and approve devices.",
+        subcommands: [List.self, ProcedureCommand<Procedures.Approve>.self])
 
     struct List: ListCommand {
         typealias Item = ReviewRecord

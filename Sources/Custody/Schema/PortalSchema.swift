@@ -44,6 +44,11 @@ package enum PortalSchema {
                 try db.execute(sql: change)
             }
         }
+        addLater(to: &migrator)
+        return migrator
+    }
+
+    private static func addLater(to migrator: inout DatabaseMigrator) {
         migrator.registerMigration("14: papers, reports, basket") { db in
             for change in paperTables + [reportTable, basketTable] { try db.execute(sql: change) }
         }
@@ -58,6 +63,8 @@ package enum PortalSchema {
         migrator.registerMigration("17: inboxes, samples, payments") { db in
             for change in inboxTables { try db.execute(sql: change) }
         }
-        return migrator
+        migrator.registerMigration("18: uploaded readings that wait for an approval") { db in
+            try db.execute(sql: "ALTER TABLE job ADD COLUMN waiting INTEGER NOT NULL DEFAULT 0")
+        }
     }
 }

@@ -158,8 +158,7 @@ extension PlatformRequest {
     {
         try await chain.read { pages in
             let (reads, total) = try pages.reads(of: device.record.id, ending: period, rows: rows)
-            let issued: Set<LogIndex> = try Set(reads.map(\.entry)).filter(pages.isIssued)
-            let items: [PlatformJSON] = reads.map { read in
+            let items: [PlatformJSON] = try reads.map { read in
                 let start: PlatformJSON = .time(read.window.start)
                 let end: PlatformJSON = .time(read.window.end)
                 return [
@@ -167,7 +166,7 @@ extension PlatformRequest {
                     "type": .string(device.type(of: read.window)),
                     "value": .number(read.window.energy.rawValue), "unit": "Wh",
                     "startDate": start, "startdate": start, "endDate": end, "enddate": end,
-                    "timestamp": end, "certified": .flag(issued.contains(read.entry)),
+                    "timestamp": end, "certified": .flag(try pages.isIssued(read)),
                 ]
             }
             return (items, total)

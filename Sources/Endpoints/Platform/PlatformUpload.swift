@@ -146,6 +146,7 @@ struct PlatformUpload {
                 counts.recorded += 1
                 if status == .heldForReview { counts.held += 1 }
                 if status == .heldForAttestors { counts.unattested += 1 }
+                if status == .waitingForApproval { counts.waiting += 1 }
             case .refused(let problem):
                 refused.add(RefusedRow(line: row.line, device: row["externalId"], problem: problem))
             }

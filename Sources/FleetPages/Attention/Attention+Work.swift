@@ -28,6 +28,14 @@ extension Attention {
                     plural: "{count} submissions need a review before certificates are issued.",
                     count: count),
                 Phrase("View reviews"), to: .reviews.with("status", "held"))
+        case .waitingReadings:
+            Attention(
+                .scales, .waiting, Phrase("Some energy waits for an approval"),
+                Phrase(
+                    "{count} submission has readings that no approval covers.",
+                    plural: "{count} submissions have readings that no approval covers.",
+                    count: count),
+                Phrase("Send papers to a reviewer"), to: .papers)
         case .releasedReviews:
             Attention(
                 .check, .good, Phrase("Readings were released"),

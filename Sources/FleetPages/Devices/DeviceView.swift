@@ -25,7 +25,7 @@ struct DeviceView {
         // Without the forms, their problems would go unseen.
         let refusals = hasForms ? [] : problems.values.sorted().map { HTML.notice(HTML($0), .bad) }
         let sections: [HTML] = [
-            notice, "\(refusals)", suspension,
+            notice, "\(refusals)", suspension, waiting,
             isActive ? .empty : .notice(tr("This device is closed."), .neutral),
             scheduled, "\(model.promises.map(promise))", weakMonths,
             model.months.isEmpty ? facts : .split(chart, aside: facts),
@@ -49,6 +49,16 @@ struct DeviceView {
                 """,
                 ["day": CivilDay(suspension.time), "reason": suspension.reason.phrase]), .bad)
             + (model.roles.contains(.admin) ? .paragraph(.link(.cases, tr("Cases"))) : .empty)
+    }
+
+    private var waiting: HTML {
+        let energy: WaitingEnergy? = WaitingEnergy(
+            device.waitingWattHours ?? 0,
+            coverage: device.coverage.map { ($0.firstDay, $0.capacityWatts) })
+        guard let energy else { return .empty }
+        let papers: HTML = .link(.papers, tr("Send papers to a reviewer"))
+        return .notice(HTML(energy.sentence), .waiting)
+            + (model.roles.contains(.devices) ? .paragraph(papers) : .empty)
     }
 
     private var facts: HTML {

@@ -114,20 +114,36 @@ struct JobView {
                     """,
                     link: .attestations))
         }
-        if counts.recorded > counts.held + counts.unattested {
-            lines.append(
-                job.choices.servesClients == true
-                    ? tr(
+        return lines + issuance
+    }
+
+    private var issuance: [HTML] {
+        let counts = job.counts
+        guard counts.waiting == 0 else {
+            return [
+                tr(
+                    "{count} reading is issued once a reviewer <a>approves its device</a>.",
+                    plural:
                         """
-                        Each accepted kWh becomes a certificate of the device's owner: see \
-                        <a>your clients</a>.
+                        {count} readings are issued once a reviewer \
+                        <a>approves their devices</a>.
                         """,
-                        link: .clients)
-                    : tr(
-                        "Each accepted kWh becomes a certificate: see <a>what you hold</a>.",
-                        link: .certificates))
+                    count: counts.waiting, link: .papers)
+            ]
         }
-        return lines
+        guard counts.recorded > counts.held + counts.unattested else { return [] }
+        return [
+            job.choices.servesClients == true
+                ? tr(
+                    """
+                    Each accepted kWh becomes a certificate of the device's owner: see \
+                    <a>your clients</a>.
+                    """,
+                    link: .clients)
+                : tr(
+                    "Each accepted kWh becomes a certificate: see <a>what you hold</a>.",
+                    link: .certificates)
+        ]
     }
 
     private var refused: HTML {

@@ -14,7 +14,7 @@ struct IssuanceView {
     /// Withdrawals, reservations and unchecked rows each move the number that is finally issued.
     private var isExact: Bool {
         found.counts[.unchecked] == nil && found.corrections.before == 0
-            && !found.issuance.hasReservations
+            && !found.issuance.hasReservations && found.issuance.dependsOnApprovals != true
     }
 
     var html: HTML {
@@ -38,8 +38,14 @@ struct IssuanceView {
         let size = tr(
             "{energy} MWh. Each D-REC is 1 kWh.",
             ["energy": PhraseValue.number(found.issuance.drecs.thousandth)])
-        return found.issuance.hasReservations
-            ? size + " " + tr("Reserved energy is issued to its buyer.") : size
+        var sentences: [HTML] = [size]
+        if found.issuance.hasReservations {
+            sentences.append(tr("Reserved energy is issued to its buyer."))
+        }
+        if found.issuance.dependsOnApprovals == true {
+            sentences.append(tr("The devices’ approvals decide what is issued, and its grade."))
+        }
+        return .sentences(sentences)
     }
 
     private var facts: [(name: HTML, value: HTML)] {

@@ -1,35 +1,78 @@
 import Foundation
 import Merkle
 import Primitives
-import Wire
+package import Wire
 
 extension BlockExecution {
-    /// Mints evidence that was submitted with its mint deferred; the reads travel again.
+    /// Issues the rows of a submission that are deferred or wait; the reads travel again (L5, L49).
     mutating func mint(_ action: ProtoMint, of id: AccountID) throws {
-        try authorise(.metering, for: id)
+        let owner: AccountID = try authoriseMint(action, by: id)
         guard let transaction else { return }
         let entry = LogIndex(action.evidence)
-        guard var evidence = try state.message(ProtoEvidenceValue.self, for: .evidence(entry)),
-            evidence.account == id.rawValue
+        var evidence: ProtoEvidenceValue = try openEvidence(action, of: owner, in: transaction)
+        if !hasRules9 { try requireNoneSuspended(transaction.reads) }
+        let isFirst: Bool = evidence.mintedAt == 0
+        let evidenced: [ReadWindow] = transaction.reads.map { ReadWindow($0) }
+        var intake: ReadIntake = ReadIntake(owner: owner, network: context.network)
+        let grades: RowGrades = try grade(
+            evidenced, waited: isFirst ? nil : RowMarks(evidence.waiting),
+            action.owner == 0 ? .byOwner : .byOther, intake: &intake)
+        if grades.placed.isEmpty, !grades.waiting.isEmpty {
+            if let refusal = grades.suspension { throw refusal }
+            // The owner's first mint ends the deferral, so that an approval issues the rows.
+            guard isFirst, action.owner == 0 else { throw Refusal(.approvalMissing, "evidence") }
+        }
+        write(intake)
+        if isFirst {
+            evidence.mintedAt = indexAfter
+        } else {
+            var later: ProtoLaterMint = ProtoLaterMint()
+            later.entry = nextIndex.rawValue
+            later.rows = grades.placed.runs
+            evidence.laterMints.append(later)
+        }
+        evidence.waiting = grades.waiting.data
+        evidence.waitingWattHours = grades.waitingWattHours
+        set(evidence, for: .evidence(entry))
+        if isFirst, hasRules7, evidence.review == .released {
+            try learn(from: evidenced, owner: owner)
+        }
+        try place(
+            evidenced, grades, owner: owner, evidence: entry,
+            submitted: evidence.time > 0 ? Timestamp(evidence.time) : context.time, intake: nil)
+    }
+
+    /// - Returns: the owner of the readings.
+    private mutating func authoriseMint(_ action: ProtoMint, by id: AccountID) throws -> AccountID {
+        guard action.owner > 0 else {
+            try authorise(.metering, for: id)
+            return id
+        }
+        try requireRules(9, "owner")
+        try authoriseAny(id)
+        _ = try requireActiveAccount(AccountID(action.owner), "owner")
+        return AccountID(action.owner)
+    }
+
+    private func openEvidence(
+        _ action: ProtoMint, of owner: AccountID, in transaction: Transaction
+    ) throws -> ProtoEvidenceValue {
+        let key: StateKey = .evidence(LogIndex(action.evidence))
+        guard let evidence = try state.message(ProtoEvidenceValue.self, for: key),
+            evidence.account == owner.rawValue
         else { throw Refusal(.evidenceUnknown, "evidence") }
         guard evidence.review != .held else { throw Refusal(.evidenceHeld, "evidence") }
         guard evidence.review != .freed else { throw Refusal(.evidenceUnknown, "evidence") }
-        guard evidence.mintedAt == 0 else { throw Refusal(.evidenceMinted, "evidence") }
+        guard evidence.mintedAt == 0 || !evidence.waiting.isEmpty else {
+            throw Refusal(.evidenceMinted, "evidence")
+        }
+        guard action.owner == 0 || evidence.isOpenToOthers else {
+            throw Refusal(.notAuthorised, "owner", "Only \(owner) can issue these readings.")
+        }
         guard evidence.readsRoot == transaction.body.readsRoot,
             evidence.count == transaction.body.readsCount
         else { throw Refusal(.readsNotBound, "reads_root") }
-        try requireNoneSuspended(transaction.reads)
-        evidence.mintedAt = indexAfter
-        set(evidence, for: .evidence(entry))
-        let evidenced = transaction.reads.map { row in
-            ReadWindow(
-                device: row.device, start: row.start, end: row.end, energy: row.energy,
-                kind: row.kind)
-        }
-        if hasRules7, evidence.review == .released { try learn(from: evidenced, owner: id) }
-        try place(
-            evidenced, owner: id, evidence: entry,
-            submitted: evidence.time > 0 ? Timestamp(evidence.time) : context.time, intake: nil)
+        return evidence
     }
 
     /// Appends windows' energy to their series' axes in row order and creates one lot for the
@@ -39,15 +82,16 @@ extension BlockExecution {
     ///   - submitted: when the readings came.
     ///   - intake: knows the devices where they were loaded for this submission.
     mutating func place(
-        _ windows: [ReadWindow], owner: AccountID, evidence: LogIndex?, submitted: Timestamp,
-        intake: ReadIntake?
+        _ windows: [ReadWindow], _ grades: RowGrades, owner: AccountID, evidence: LogIndex?,
+        submitted: Timestamp, intake: ReadIntake?
     ) throws {
         var book = EnergyBook(owner: owner, submitted: submitted)
         var projects = DefaultProjects()
         var latest: (device: DeviceID, project: ProjectID, assignments: [Assignment])?
-        let vintages = try vintages(of: windows)
+        let vintages = try vintages(of: windows, skipping: grades.unplaced)
         placements.reserveCapacity(windows.count)
-        for (row, window) in windows.enumerated() where window.energy > .zero {
+        for (row, window) in windows.enumerated()
+        where window.energy > .zero && !grades.unplaced.contains(row) {
             if latest?.device != window.device {
                 latest = (
                     window.device,
@@ -58,19 +102,19 @@ extension BlockExecution {
             }
             guard let device = latest else { continue }
             let assignments = try localized(device.assignments, for: window)
+            book.grade = grades[row]
             try window.forEachYear(wholeIn: vintages[row]) { part in
                 guard assignments.isEmpty else {
                     return try divide(
                         part, of: row, lasting: window.end.rawValue - window.start.rawValue,
                         own: device.project, assignments, &book)
                 }
-                try turn(
-                    to: SeriesID(project: device.project, vintage: part.vintage), &book,
-                    reservedBy: nil)
+                let own = try pool(like: device.project, &book)
+                try turn(to: SeriesID(project: own, vintage: part.vintage), &book, reservedBy: nil)
                 try append(
                     part.energy, of: row, from: Timestamp(part.start), to: Timestamp(part.end),
                     &book)
-                book.routes.note(nil, row: row, from: part.start)
+                book.routes.note(own == device.project ? nil : own, row: row, from: part.start)
             }
         }
         var event = ProtoEnergyPlaced()
@@ -78,6 +122,8 @@ extension BlockExecution {
         event.placementsCount = UInt32(truncatingIfNeeded: placements.count)
         event.evidence = evidence.map { $0.rawValue + 1 } ?? 0
         event.vintages = vintages.runs
+        event.waiting = grades.waiting.runs
+        event.waitingWattHours = grades.waitingWattHours
         for (series, axis) in book.grown { event.issues.append(issue(axis, series)) }
         record(.energyPlaced(event))
         for (entry, open) in book.reservations.sorted(by: { $0.key < $1.key })
@@ -85,8 +131,8 @@ extension BlockExecution {
             set(open.value, for: .reservation(entry))
         }
         keepIntake(
-            of: windows, placed: event.issues, routes: book.routes, vintages: vintages, owner: owner
-        )
+            of: windows, placed: event.issues, routes: book.routes, vintages: vintages,
+            owner: owner, unplaced: grades.unplaced, submission: evidence ?? nextIndex)
     }
 
     /// Whether a device was ever reserved.
@@ -96,7 +142,7 @@ extension BlockExecution {
         return baseline?.assignedUntil ?? 0 > 0
     }
 
-    /// Takes a series' axis in hand.
+    /// Makes a series the current one of the book.
     mutating func turn(
         to series: SeriesID, _ book: inout EnergyBook, reservedBy entry: LogIndex?
     ) throws {
@@ -203,5 +249,13 @@ extension BlockExecution {
         }
         known.projects[name] = ProjectID(reference.number)
         return ProjectID(reference.number)
+    }
+}
+
+extension ProtoEvidenceValue {
+    /// Whether any account may issue it: rows wait, or a reviewer has released them. What the owner
+    /// deferred by choice is the owner's to issue.
+    package var isOpenToOthers: Bool {
+        shared && (mintedAt > 0 ? !waiting.isEmpty : review == .released)
     }
 }

@@ -161,6 +161,7 @@ extension BlockExecution {
             throw Refusal(.deviceUnknown, "device")
         }
         try requireNotSuspended(device, "device")
+        try reviseApproval(of: device, from: last.value.details, to: value.details)
         var value = value
         value.entry = nextIndex.rawValue
         if try !hasReads(device), value.details.commissioned != last.value.details.commissioned {
@@ -261,7 +262,7 @@ extension BlockExecution {
     /// - Parameter reservation: whose energy the project takes.
     mutating func createProject(
         of owner: AccountID, in country: String, kind: ProtoProjectKind,
-        for reservation: LogIndex? = nil
+        for reservation: LogIndex? = nil, grade: ProtoGrade = .unspecified
     ) throws -> ProjectID {
         let project = ProjectID(try take(\.nextProject))
         var value = ProtoProjectValue()
@@ -269,12 +270,14 @@ extension BlockExecution {
         value.country = country
         value.entry = nextIndex.rawValue
         value.kind = kind
+        value.grade = grade
         value.reservation = reservation.map { $0.rawValue + 1 } ?? 0
         set(value, for: .project(project))
         var event = ProtoProjectCreated()
         event.project = project.rawValue
         event.owner = owner.rawValue
         event.country = country
+        event.grade = grade
         record(.projectCreated(event))
         return project
     }

@@ -63,7 +63,10 @@ extension GenesisDocument {
 
     /// Parameters that older documents do not have.
     private nonisolated static var later: Set<WritableKeyPath<ProtoParameters, UInt64>> {
-        [\.rules, \.expectationSigmasPpm]
+        [
+            \.rules, \.expectationSigmasPpm, \.approvalsFrom, \.accountAllowanceWh,
+            \.sponsorAllowanceWh, \.reviewerWatts,
+        ]
     }
 
     private nonisolated static var parameterFields:
@@ -85,6 +88,8 @@ extension GenesisDocument {
             ("minimumBlockIntervalMilliseconds", \.minimumBlockIntervalMilliseconds),
             ("heartbeatMilliseconds", \.heartbeatMilliseconds),
             ("rules", \.rules), ("expectationSigmasPpm", \.expectationSigmasPpm),
+            ("approvalsFrom", \.approvalsFrom), ("accountAllowanceWh", \.accountAllowanceWh),
+            ("sponsorAllowanceWh", \.sponsorAllowanceWh), ("reviewerWatts", \.reviewerWatts),
         ]
     }
 

@@ -16,6 +16,9 @@ package enum ParameterBounds {
 
     package static let sigmasPpm: ClosedRange<UInt64> = 0...10_000_000
 
+    /// Of an allowance in Wh, and of a reviewer's watts. JSON carries such a number exactly.
+    private static let largestLimit: UInt64 = 1_000_000_000_000_000
+
     /// Up to which number this program knows the rules.
     package static let rules: ClosedRange<UInt64> = 0...9
 
@@ -45,7 +48,17 @@ package enum ParameterBounds {
                 value.rules < ActionName.reviewEvidence.firstRules ? 0...0 : sigmasPpm
             ),
         ]
-        return checks.first { !$0.2.contains($0.1) }?.0
+        return checks.first { !$0.2.contains($0.1) }?.0 ?? approvalViolation(in: value)
+    }
+
+    private static func approvalViolation(in value: ProtoParameters) -> String? {
+        let checks: [(name: String, value: UInt64, most: UInt64)] = [
+            ("approvals_from", value.approvalsFrom, Timestamp.maximum.rawValue),
+            ("account_allowance_wh", value.accountAllowanceWh, largestLimit),
+            ("sponsor_allowance_wh", value.sponsorAllowanceWh, largestLimit),
+            ("reviewer_watts", value.reviewerWatts, largestLimit),
+        ]
+        return checks.first { $0.value > (value.rules < 9 ? 0 : $0.most) }?.name
     }
 
     /// What is wrong with a yield, or nil.
@@ -85,6 +98,7 @@ extension BlockExecution {
         let key = try freeKey(action.effective) { StateKey.parameters(effective: $0) }
         let effective = key.word0
         try checkRules(action.parameters.rules, from: effective)
+        try checkApprovals(action.parameters.approvalsFrom, from: effective)
         set(action.parameters, for: key)
         recordGovernance("", effective)
     }
@@ -92,14 +106,35 @@ extension BlockExecution {
     /// What rules have made stays, so none is ever switched off (L13).
     private func checkRules(_ rules: UInt64, from effective: UInt64) throws {
         let before = try state.parameters(at: Timestamp(effective))?.rules ?? 0
-        let later = try state.first(
-            atOrAfter: .parameters(effective: effective), upTo: .parameters(effective: .max)
-        ).map { try state.decode(ProtoParameters.self, $0.value, $0.key).rules }
+        let later = try parameters(after: effective)?.value.rules
         guard rules >= before, rules <= later ?? rules else {
             throw Refusal(
                 .parametersInvalid, "parameters.rules", "Rules are never switched off.",
                 limit: before)
         }
+    }
+
+    /// Once approvals are announced they come, and once they are required they stay (L48).
+    private func checkApprovals(_ start: UInt64, from effective: UInt64) throws {
+        func keeps(_ old: UInt64, _ new: UInt64, at time: UInt64) -> Bool {
+            old == 0 || new > 0 && (old > time || new <= time)
+        }
+        let before: UInt64 = try state.parameters(at: Timestamp(effective))?.approvalsFrom ?? 0
+        let later = try parameters(after: effective)
+        guard keeps(before, start, at: effective),
+            later.map({ keeps(start, $0.value.approvalsFrom, at: $0.effective) }) ?? true
+        else {
+            throw Refusal(
+                .parametersInvalid, "parameters.approvals_from",
+                "Approvals are never switched off, by this change or by a pending one.")
+        }
+    }
+
+    private func parameters(after time: UInt64) throws -> (
+        effective: UInt64, value: ProtoParameters
+    )? {
+        try state.first(atOrAfter: .parameters(effective: time), upTo: .parameters(effective: .max))
+            .map { ($0.key.word0, try state.decode(ProtoParameters.self, $0.value, $0.key)) }
     }
 
     mutating func setYield(_ action: ProtoSetYield, by id: AccountID) throws {

@@ -12,6 +12,7 @@ extension BlockExecution {
                 .documentInvalid, "account",
                 "A review names either an account or devices, and a commitment unless it revokes.")
         }
+        try checkTerms(of: action)
         let devices: [DeviceID] =
             try action.devices.isEmpty
             ? []
@@ -37,6 +38,7 @@ extension BlockExecution {
             review.entry = nextIndex.rawValue
             review.time = context.time.rawValue
             for subject in subjects { set(review, for: .review(subject)) }
+            if hasRules9, !devices.isEmpty { try approve(devices, on: action, by: id) }
         }
         var event: ProtoDocumentReviewed = ProtoDocumentReviewed()
         event.document = action.document
@@ -96,6 +98,7 @@ extension BlockExecution {
             else { throw Refusal(.alreadySo, "document", "There is no such review.") }
             if review.reviewer != id.rawValue { try requireInitiative(id) }
             state.set(nil, for: .review(subject))
+            if case .device(let device) = subject { try endApproval(of: device) }
         }
     }
 }

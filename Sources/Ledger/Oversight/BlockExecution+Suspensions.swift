@@ -58,13 +58,18 @@ extension BlockExecution {
     }
 
     mutating func requireNotSuspended(_ device: DeviceID, _ field: String) throws {
+        if let refusal = try suspension(of: device, field) { throw refusal }
+    }
+
+    /// The refusal that a suspended device gets; nil for any other.
+    mutating func suspension(of device: DeviceID, _ field: String) throws -> Refusal? {
         // One look-up for each block, instead of one for each reading.
         if hasSuspendedDevices == nil {
             hasSuspendedDevices = try hasRules8 && state.hasSuspendedDevices()
         }
         guard hasSuspendedDevices == true, let value = try state.suspension(of: .device(device))
-        else { return }
-        throw Refusal(.deviceSuspended, field, "\(device): \(value.reason.name).")
+        else { return nil }
+        return Refusal(.deviceSuspended, field, "\(device): \(value.reason.name).")
     }
 
     /// Refuses to issue energy that was recorded before its device was suspended.

@@ -50,19 +50,20 @@ extension StateReader {
             upTo: .suspension(.device(DeviceID(.max)))) != nil
     }
 
-    /// The latest review, unless it has lapsed: the device was revised since, or the reviewer is
-    /// suspended or banned.
+    /// The latest review, unless it has lapsed: the device is no longer the one that was reviewed,
+    /// or the reviewer is suspended or banned.
     package func validReview(of subject: OversightSubject) throws -> ProtoReviewValue? {
         guard let review = try message(ProtoReviewValue.self, for: .review(subject)) else {
             return nil
         }
-        if case .device(let id) = subject,
-            try lastRevision(of: id)?.value.entry ?? .max > review.entry
-        {
-            return nil
+        if case .device(let id) = subject {
+            guard let device = try lastRevision(of: id)?.value else { return nil }
+            // Under rules 9 an approval outlasts most revisions (L47).
+            guard
+                try device.entry <= review.entry
+                    || device.details.capacityWatts <= baseline(of: id).approval.watts
+            else { return nil }
         }
-        let reviewer: AccountID = AccountID(review.reviewer)
-        let ban: UInt64? = try message(ProtoAttestorValue.self, for: .attestor(reviewer))?.bannedAt
-        return try account(reviewer)?.status == .active && ban ?? 0 == 0 ? review : nil
+        return try standing(ofReviewer: AccountID(review.reviewer)) == .active ? review : nil
     }
 }

@@ -32,7 +32,7 @@ extension BlockExecution {
                     revision.details, month.month, seconds: count * Timestamp.secondsPerDay, yield,
                     context.parameters),
                 own: month.own ?? .init(), latitude: revision.details.latitudeE2, days: count,
-                sigmasPpm: sigmas)
+                sigmasPpm: sigmas, method: .init(context.parameters))
             if line > 0 { month.limits?.lines.append((count, line)) }
         }
         let total = month.total - min(month.total, month.reviewed) + added
@@ -80,7 +80,7 @@ extension BlockExecution {
             energy: last.total - min(last.total, last.reviewed),
             expected: try expected(
                 last.month, seconds: days * Timestamp.secondsPerDay, revision, &intake),
-            days: days)
+            days: days, method: .init(context.parameters))
     }
 
     /// Payments tell that a device was used, not how much.

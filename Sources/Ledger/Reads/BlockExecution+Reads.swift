@@ -25,8 +25,7 @@ extension BlockExecution {
             owner: id, network: context.network,
             explicitWindowsOnly: action.deferMint && !keepsWindows, isDeferred: action.deferMint)
         if !action.replaces.isEmpty || !action.counters.isEmpty {
-            try withdraw(replacedBy: action, of: id)
-            intake.isCorrection = true
+            intake.replace(try withdraw(replacedBy: action, of: id))
         }
         for (index, row) in transaction.reads.enumerated() {
             do {
@@ -36,30 +35,53 @@ extension BlockExecution {
             }
         }
         if intake.isHeld { intake.leaveToReview() }
-        write(intake)
         windows = intake.windows
+        let grades: RowGrades? =
+            action.deferMint ? nil : try grade(windows, waited: nil, .onArrival, intake: &intake)
+        write(intake)
         var accepted = ProtoReadsAccepted()
         accepted.readsRoot = transaction.body.readsRoot
         accepted.count = transaction.body.readsCount
         accepted.wattHours = try totalEnergy(of: windows)
         accepted.deferred = action.deferMint
-        record(.readsAccepted(accepted))
-        if action.deferMint {
-            var evidence = ProtoEvidenceValue()
-            evidence.readsRoot = transaction.body.readsRoot
-            evidence.count = transaction.body.readsCount
-            evidence.account = id.rawValue
-            if keepsWindows {
-                evidence.readsRoot = root(of: windows, in: transaction)
-                evidence.time = context.time.rawValue
+        var evidence: ProtoEvidenceValue?
+        if grades?.waiting.isEmpty != true {
+            let kept = keepEvidence(of: transaction, intake, grades, keepsWindows: keepsWindows)
+            if kept.shared, kept.readsRoot != accepted.readsRoot {
+                accepted.windowsRoot = kept.readsRoot
             }
-            if intake.isHeld { evidence.review = .held }
-            set(evidence, for: .evidence(nextIndex))
-            if intake.isHeld { recordReview(nextIndex, evidence) }
-        } else {
-            try place(
-                windows, owner: id, evidence: nil, submitted: context.time, intake: intake)
+            evidence = kept
         }
+        record(.readsAccepted(accepted))
+        if let evidence, intake.isHeld { recordReview(nextIndex, evidence) }
+        guard let grades else { return }
+        try place(
+            windows, grades, owner: id, evidence: nil, submitted: context.time, intake: intake)
+    }
+
+    /// Notes a submission that a later entry will place, whole or in part.
+    ///
+    /// - Parameter grades: nil if its mint is deferred.
+    private mutating func keepEvidence(
+        of transaction: Transaction, _ intake: ReadIntake, _ grades: RowGrades?, keepsWindows: Bool
+    ) -> ProtoEvidenceValue {
+        var evidence = ProtoEvidenceValue()
+        evidence.readsRoot = transaction.body.readsRoot
+        evidence.count = transaction.body.readsCount
+        evidence.account = intake.owner.rawValue
+        evidence.shared = hasRules9
+        if keepsWindows {
+            evidence.readsRoot = root(of: windows, in: transaction)
+            evidence.time = context.time.rawValue
+        }
+        if intake.isHeld { evidence.review = .held }
+        if let grades {
+            evidence.mintedAt = indexAfter
+            evidence.waiting = grades.waiting.data
+            evidence.waitingWattHours = grades.waitingWattHours
+        }
+        set(evidence, for: .evidence(nextIndex))
+        return evidence
     }
 
     func totalEnergy(of windows: [ReadWindow]) throws -> UInt64 {
@@ -81,8 +103,7 @@ extension BlockExecution {
         if hasRules7, !replaced.isEmpty {
             var action = ProtoSubmitReads()
             action.replaces = replaced
-            try withdraw(replacedBy: action, of: id)
-            intake.isCorrection = true
+            intake.replace(try withdraw(replacedBy: action, of: id))
         } else {
             try withdrawOneByOne(replaced, of: id)
         }
@@ -115,6 +136,7 @@ extension BlockExecution {
         }
         if intake.isEvidence { try requireMeasured(revision.details, "device") }
         try checkMeterSignature(of: row, device: revision, intake: intake)
+        let isUnsigned = try requireSignature(of: row, device, revision, intake: &intake)
         guard window.start < window.end else {
             // Only a baseline has no window of its own.
             intake.accept(window, of: device, parts: [], counter: row.energy)
@@ -124,6 +146,7 @@ extension BlockExecution {
             try checkAssignment(of: window, device, &intake)
         }
         let parts = try shares(of: window, device: device, revision: revision, intake: &intake)
+        if isUnsigned { intake.countUnsigned(window) }
         intake.accept(
             window, of: device, parts: parts,
             counter: row.kind == .aggregate ? row.energy : nil)

@@ -60,6 +60,7 @@ extension BlockExecution {
             guard var baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device)),
                 baseline.counterAt == counter.at
             else { continue }
+            try requireUnchecked(baseline, "counters[\(index)]")
             // The old meter's late counters may go on after a hand-over. The baseline is then the
             // corrected value itself, and the next counter would repeat the difference.
             let isCorrected =

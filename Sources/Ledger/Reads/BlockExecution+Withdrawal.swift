@@ -7,7 +7,7 @@ extension BlockExecution {
     /// Notes what a submission placed, so that rows of it can be withdrawn.
     mutating func keepIntake(
         of windows: [ReadWindow], placed issues: [ProtoSeriesIssue], routes: IntakeRoutes,
-        vintages: RowVintages, owner: AccountID
+        vintages: RowVintages, owner: AccountID, unplaced: RowMarks, submission: LogIndex
     ) {
         guard context.parameters.rules >= ActionName.withdrawReads.firstRules, let transaction
         else { return }
@@ -24,6 +24,8 @@ extension BlockExecution {
         }
         intake.routes = routes.all
         intake.vintages = vintages.runs
+        intake.unplaced = unplaced.data
+        if !unplaced.isEmpty { intake.evidence = submission.rawValue + 1 }
         set(intake, for: .intake(nextIndex))
     }
 
@@ -45,7 +47,11 @@ extension BlockExecution {
     }
 
     /// The first half of a replacement: withdraws the rows that the transaction's own replace.
-    mutating func withdraw(replacedBy action: ProtoSubmitReads, of id: AccountID) throws {
+    ///
+    /// - Returns: their windows.
+    mutating func withdraw(replacedBy action: ProtoSubmitReads, of id: AccountID) throws
+        -> [ReadWindow]
+    {
         try requireRules(7, "replaces")
         guard (1...LedgerLimits.replacedEntries).contains(action.replaces.count),
             zip(action.replaces, action.replaces.dropFirst()).allSatisfy({ $0.entry < $1.entry })
@@ -63,8 +69,10 @@ extension BlockExecution {
                 throw refusal.within("replaces[\(index)]")
             }
         }
-        try correct(action.counters, of: taken.flatMap(\.windows).map(\.window))
+        let withdrawn = taken.flatMap(\.windows).map(\.window)
+        try correct(action.counters, of: withdrawn)
         try retire(taken, owner: id)
+        return withdrawn
     }
 
     /// What the separate withdrawals of rules before 7 would do, for a dry run. It also refuses
@@ -113,6 +121,9 @@ extension BlockExecution {
         set(intake, for: .intake(entry))
         let all = recorded.map { ReadWindow($0) }
         let taken = rows.map { (row: $0, window: all[$0]) }
+        let unplaced = RowMarks(intake.unplaced)
+        let waiting = taken.filter { unplaced.contains($0.row) }
+        if !waiting.isEmpty { try stopWaiting(waiting, of: LogIndex(intake.evidence - 1)) }
         let isTaken = Set(rows)
         let placed = try placements(of: all, from: intake, owner: owner)
             .filter { isTaken.contains(Int($0.readIndex)) }
@@ -135,7 +146,9 @@ extension BlockExecution {
         var routes = intake.routes[...]
         var reserved: UInt64 = 0
         let vintages = RowVintages(intake.vintages)
-        for (index, window) in windows.enumerated() where window.energy > .zero {
+        let unplaced = RowMarks(intake.unplaced)
+        for (index, window) in windows.enumerated()
+        where window.energy > .zero && !unplaced.contains(index) {
             let own = try project(of: window.device, owner: owner, nil, known: &projects)
             try window.forEachYear(wholeIn: vintages[index]) { part in
                 func add(_ from: UInt64, _ to: UInt64) throws {

@@ -157,6 +157,9 @@ struct ReadIntake {
     var project: ProjectID?
     /// Whether the rows replace others, and so must state their windows and energy (L33).
     var isCorrection = false
+    /// The time and the energy of the replaced rows, less that of unsigned replacements so far.
+    private(set) var replaced: [DeviceID: (time: RangeSet<Timestamp>, wattHours: UInt64)] = [:]
+    var reviewers: [AccountID: ReviewerStanding] = [:]
     /// Whether a reviewer must look at it first.
     var isHeld = false
     private var devices: [DeviceID: Device] = [:]
@@ -196,6 +199,21 @@ struct ReadIntake {
         devices[device.id] = device
         loaded.append(device)
         latest = device
+    }
+
+    /// Makes the submission a replacement of these windows.
+    mutating func replace(_ withdrawn: [ReadWindow]) {
+        isCorrection = true
+        for window in withdrawn where window.start < window.end {
+            var old = replaced[window.device] ?? (RangeSet(), 0)
+            old.time.insert(contentsOf: window.start..<window.end)
+            old.wattHours += window.energy.rawValue
+            replaced[window.device] = old
+        }
+    }
+
+    mutating func countUnsigned(_ window: ReadWindow) {
+        replaced[window.device]?.wattHours -= window.energy.rawValue
     }
 
     /// Leaves what the submission added to reviewers.

@@ -27,6 +27,14 @@ package struct RowMarks: Equatable, Sendable {
         bytes[row / 8] |= 1 << UInt8(row % 8)
     }
 
+    package mutating func remove(_ row: Int) {
+        guard contains(row) else { return }
+        bytes[row / 8] &= ~(1 << UInt8(row % 8))
+        while bytes.last == 0 { bytes.removeLast() }
+    }
+
+    package var isEmpty: Bool { bytes.isEmpty }
+
     /// The form that a leaf stores.
     package var data: Data { Data(bytes) }
 

@@ -13,7 +13,6 @@ extension BlockExecution {
         let inner = assignments.flatMap { [$0.start, $0.end] }
             .filter { part.start < $0 && $0 < part.end }
         let bounds = ([part.start, part.end] + inner).sorted()
-        let series = SeriesID(project: own, vintage: part.vintage)
         // A piece begins where the one before ended, over moments without energy too.
         var begin = part.start
         for (from, to) in zip(bounds, bounds.dropFirst()) where from < to {
@@ -24,11 +23,12 @@ extension BlockExecution {
                 try self.lacking($0, part.vintage, lasting: seconds, &book)
             }
             guard let assignment, let lacking, lacking > 0 else {
+                let series = try series(like: own, part.vintage, &book)
                 try append(energy, of: row, from: begin, to: to, on: series, &book)
                 begin = to
                 continue
             }
-            let reserved = SeriesID(project: assignment.project, vintage: part.vintage)
+            let reserved = try series(like: assignment.project, part.vintage, &book)
             var stop = to
             if energy > lacking {
                 // The first second by whose end the last watt-hour is there.
@@ -41,10 +41,17 @@ extension BlockExecution {
             try append(taken, of: row, from: begin, to: stop, on: reserved, &book)
             begin = stop
             guard energy > taken else { continue }
-            try append(energy - taken, of: row, from: stop, to: to, on: series, &book)
+            let rest = try series(like: own, part.vintage, &book)
+            try append(energy - taken, of: row, from: stop, to: to, on: rest, &book)
             begin = to
         }
         if begin < part.end { extendLastPlacement(to: Timestamp(part.end)) }
+    }
+
+    private mutating func series(
+        like declared: ProjectID, _ vintage: UInt32, _ book: inout EnergyBook
+    ) throws -> SeriesID {
+        SeriesID(project: try pool(like: declared, &book), vintage: vintage)
     }
 
     /// The assignments with their bounds as they apply to one window (L38).
@@ -88,7 +95,7 @@ extension BlockExecution {
         else { return 0 }
         guard open.value.terms.target > 0 else { return .max }
         guard !open.value.isMet else { return 0 }
-        let series = SeriesID(project: assignment.project, vintage: vintage)
+        let series = try series(like: assignment.project, vintage, &book)
         try turn(to: series, &book, reservedBy: entry)
         let missing = open.value.terms.target - open.value.completed
         return missing * WattHours.perDREC - (book.axis?.issued ?? 0) % WattHours.perDREC
@@ -103,7 +110,8 @@ extension BlockExecution {
         try turn(to: series, &book, reservedBy: entry)
         let before = book.axis?.issued ?? 0
         try append(energy, of: row, from: Timestamp(from), to: Timestamp(to), &book)
-        book.routes.note(entry == nil ? nil : series.project, row: row, from: from)
+        let isUsual = entry == nil && book.grade == .declared
+        book.routes.note(isUsual ? nil : series.project, row: row, from: from)
         if let entry {
             let after = book.axis?.issued ?? 0
             book.reservations[entry]?.complete(

@@ -143,7 +143,7 @@ extension BlockExecution {
         for number in reservation.projects {
             let project = ProjectID(number)
             let value = try state.message(ProtoProjectValue.self, for: .project(project))
-            if let value { known[value.country] = project }
+            if let value, value.grade == .unspecified { known[value.country] = project }
         }
         if let project = known[country] { return project }
         let project = try createProject(

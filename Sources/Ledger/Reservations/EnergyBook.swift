@@ -14,10 +14,20 @@ struct EnergyBook {
             isChanged = isChanged || count > 0
         }
 
+        mutating func add(_ pool: ProjectID) {
+            value.projects.append(pool.rawValue)
+            isChanged = true
+        }
+
         init(value: ProtoReservationValue, takes: Bool) {
             self.value = value
             self.takes = takes
         }
+    }
+
+    struct GradedPool: Hashable {
+        let like: ProjectID
+        let grade: ProtoGrade
     }
 
     let owner: AccountID
@@ -29,6 +39,9 @@ struct EnergyBook {
     var axis: BlockExecution.AxisGrowth?
     var reservations: [LogIndex: Open] = [:]
     var routes = IntakeRoutes()
+    /// Of the row that is being placed.
+    var grade: ProtoGrade = .declared
+    var pools: [GradedPool: ProjectID] = [:]
 
     init(owner: AccountID, submitted: Timestamp) {
         self.owner = owner
@@ -61,7 +74,7 @@ struct EnergyBook {
 struct IntakeRoutes {
     private(set) var all: [ProtoIntakeRoute] = []
 
-    /// - Parameter project: nil for the owner's own.
+    /// - Parameter project: nil for the owner's declared pool.
     mutating func note(_ project: ProjectID?, row: Int, from: UInt64) {
         let number = project?.rawValue ?? 0
         guard all.last?.project ?? 0 != number else { return }

@@ -46,6 +46,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case review = 48
     case suspension = 49
     case recovery = 50
+    case limit = 51
     case claim = 53
     case rate = 60
     // Others up to 63 by later rules.
@@ -97,6 +98,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .review: "review"
         case .suspension: "suspension"
         case .recovery: "recovery"
+        case .limit: "limit"
         case .claim: "claim"
         }
     }
@@ -111,7 +113,7 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
             .verification, .offer, .balance, .document, .sale, .recovery:
             1
         case .delegation, .device, .deviceMonth, .defaultProject, .series, .yield, .assignment,
-            .pending, .doubleVote, .programme, .review, .suspension:
+            .pending, .doubleVote, .programme, .review, .suspension, .limit:
             2
         case .segment, .lot, .frozen, .certificate, .registryRetirement: 3
         case .key, .externalID, .meterSerial, .registryNumber, .facility, .claim: 4

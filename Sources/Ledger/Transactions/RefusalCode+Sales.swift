@@ -12,6 +12,8 @@ extension RefusalCode {
         case .stepNotAllowed: "This account cannot take this step of the sale now."
         case .deviceSuspended: "The device is suspended."
         case .recoveryRefused: "The takeover key cannot be replaced this way now."
+        case .reviewerLimitReached: "The reviewer would approve more than its limit for a year."
+        case .approvalMissing: "No approval covers the readings that wait."
         default: "The new keys' consent is invalid or has expired."
         }
     }

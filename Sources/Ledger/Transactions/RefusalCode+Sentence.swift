@@ -109,6 +109,7 @@ extension RefusalCode {
         case .startMissing: "There is no earlier delta whose end could be the start."
         case .claimedElsewhere: "The energy of this time belongs to another device or registry."
         case .correctionInvalid: "The correction does not fit the readings that it replaces."
+        case .meterSignatureMissing: "The meter is checked, so it must sign its readings."
         case .tooManyIntervals: "The device's month has reached its limit of separate intervals."
         default: "A deferred read must state its own window."
         }

@@ -91,6 +91,7 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case claimedElsewhere = 420
     case aboveYearLimit = 421
     case correctionInvalid = 422
+    case meterSignatureMissing = 423
 
     // Certificates.
     case rangeInvalid = 500
@@ -208,6 +209,8 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case deviceSuspended = 808
     case recoveryRefused = 809
     case consentInvalid = 810
+    case reviewerLimitReached = 811
+    case approvalMissing = 812
 
     /// The case's name, as the interface and the documentation show it.
     package var name: String { String(describing: self) }

@@ -60,7 +60,7 @@ extension BlockExecution {
         set(value, for: .verification(entry))
     }
 
-    private func authoriseAny(_ id: AccountID) throws {
+    func authoriseAny(_ id: AccountID) throws {
         _ = try requireActiveAccount(id, "account")
         for signer in transaction?.signers ?? [] {
             if let key = try state.keyValue(signer.key), key.account == id.rawValue,

@@ -34,7 +34,8 @@ struct ProjectPage: Sendable {
         return Page(
             title: title,
             body: """
-                \(HTML.lead(lead))\(HTML.stats(figures))\
+                \(HTML.lead(lead, HTML(record.value.effectiveGrade.explanation)))\
+                \(HTML.stats(figures))\
                 <div class="grid"><section class="w7"><h2>\(tr("By year"))</h2>
                 \(seriesTable(record))</section>
                 <section class="w5"><h2>\(tr("Where its devices are"))</h2>

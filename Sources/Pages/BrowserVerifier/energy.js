@@ -6,6 +6,7 @@ import {
 import { needLeavesUsed } from "./lineage.js";
 import { isMint, mintOf, runWithRow, useReservation, withdrawalOf, withdraws } from "./mints.js";
 import { RETIRED } from "./movements.js";
+import { isPart } from "./proof-file.js";
 import { bySpan, clamped, isSameSeries, liesIn, spanOf, spansMeeting } from "./ranges.js";
 import { provenSharedReads } from "./shared-reads.js";
 import { isInLog } from "./trees.js";
@@ -187,7 +188,7 @@ export async function addEnergy(file, replay) {
     `readings in a file of depth ${depth}`);
   const withdrawals = [...replay.entries.values()].filter(withdraws)
     .map((entry) => ({ index: entry.index, ...withdrawalOf(entry) }));
-  const placed = file.version === 8
+  const placed = isPart(file.subject)
     ? provenSharedReads(replay, file.reads).map((part) => issuedRead(replay, part, withdrawals))
       .sort(bySpan)
     : await Promise.all(file.reads.map((part) => provenRead(replay, part, withdrawals)));

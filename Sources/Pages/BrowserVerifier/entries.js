@@ -3,7 +3,7 @@ import { H, ZERO, bigAt, hex, isEqual, isSignedAs, joined, need, order, u64 }
   from "./bytes.js";
 import { ATTESTING, NO_ROLE, ROLES, roleOf } from "./kinds.js";
 import {
-  ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, consentPayload, decode, hasSixthField, onlyEvent,
+  ACTIONS, BODY, DELEGATION, KEY, LOT, RECEIPT, consentPayload, decode, hasFieldOf, onlyEvent,
   versionOf,
 } from "./messages.js";
 import { rangeOf } from "./proof-file.js";
@@ -41,8 +41,8 @@ export async function readEntries(file, head) {
     lastHeight = receipt.height;
     entries.push(entry);
   }
-  // One file for one proof: the oldest programs that can know it shall. The sixth version may be
-  // needed for leaves instead, which the lineage step checks, and later ones for a subject.
+  // One file for one proof: the oldest programs that can know it shall. The sixth and the ninth
+  // version may be needed for leaves, which the lineage step checks, and the eighth for a subject.
   need([6, 8, 9].includes(file.version) || Math.max(1, ...entries.map(versionOf)) === file.version,
     "an older version of the format can express all of this");
   await Promise.all(entries.map(async (entry) => {
@@ -129,7 +129,7 @@ export function leafOf(state, key, schema) {
   state.unused.delete(hex(key));
   need(found.value.length <= LEAF_LIMIT, "a leaf too large");
   const value = decode(schema, found.value);
-  need(state.version >= 6 || !hasSixthField(schema, value),
+  need([6, 9].every((since) => state.version >= since || !hasFieldOf(since, schema, value)),
     `a leaf (${found.name}) has fields unknown to this format`);
   return value;
 }

@@ -78,7 +78,7 @@ export const MESSAGES = {
   ProjectValue: {
     1: ["owner", "u64"], 2: ["country", "text"], 3: ["entry", "u64"], 4: ["kind", "enum"],
     5: ["programme", "u64"], 6: ["region", "text"], 7: ["facility", "text"],
-    8: ["reservation", "u64"],
+    8: ["reservation", "u64"], 9: ["grade", "enum"],
   },
   FrozenValue: {
     1: ["length", "u64"], 2: ["entry", "u64"], 3: ["awaited", "bool"],
@@ -214,7 +214,8 @@ export const MESSAGES = {
   },
   ReviewDocument: {
     1: ["document", "u64"], 2: ["commitment", "bytes"], 3: ["account", "u64"],
-    4: ["devices", ["DeviceRange"]], 5: ["revoke", "bool"],
+    4: ["devices", ["DeviceRange"]], 5: ["revoke", "bool"], 6: ["firstDay", "u64"],
+    7: ["checkedMeters", "bool"],
   },
   ReplaceTakeoverKey: {
     1: ["account", "u64"], 2: ["key", "bytes"], 3: ["allowsRecovery", "bool"],
@@ -240,7 +241,7 @@ export const MESSAGES = {
     1: ["entry", "u64"], 2: ["rows", "packed32"],
   },
   Mint: {
-    1: ["evidence", "u64"],
+    1: ["evidence", "u64"], 2: ["owner", "u64"],
   },
   Trade: {
     1: ["ranges", ["Range"]], 2: ["to", "u64"],
@@ -347,6 +348,8 @@ export const MESSAGES = {
     9: ["blockSignatures", "u64"], 10: ["blockLeaves", "u64"], 11: ["blockLots", "u64"],
     12: ["blockReads", "u64"], 13: ["minimumBlockIntervalMilliseconds", "u64"],
     14: ["heartbeatMilliseconds", "u64"], 15: ["rules", "u64"], 16: ["expectationSigmasPpm", "u64"],
+    17: ["approvalsFrom", "u64"], 18: ["accountAllowanceWh", "u64"],
+    19: ["sponsorAllowanceWh", "u64"], 20: ["reviewerWatts", "u64"],
   },
   Yield: {
     1: ["kwhPerKwp", "u64"], 2: ["monthFactorsPpm", "packed"], 3: ["source", "text"],
@@ -427,7 +430,7 @@ export const MESSAGES = {
     1: ["first", "u64"], 2: ["count", "u32"],
   },
   ProjectCreated: {
-    1: ["project", "u64"], 2: ["owner", "u64"], 3: ["country", "text"],
+    1: ["project", "u64"], 2: ["owner", "u64"], 3: ["country", "text"], 4: ["grade", "enum"],
   },
   DeviceChanged: {
     1: ["device", "u64"], 2: ["effective", "u64"], 3: ["status", "enum"],
@@ -437,11 +440,12 @@ export const MESSAGES = {
   },
   ReadsAccepted: {
     1: ["readsRoot", "bytes"], 2: ["count", "u32"], 3: ["wattHours", "u64"],
-    4: ["deferred", "bool"],
+    4: ["deferred", "bool"], 5: ["windowsRoot", "bytes"],
   },
   EnergyPlaced: {
     1: ["placementsRoot", "bytes"], 2: ["placementsCount", "u32"], 3: ["issues", ["SeriesIssue"]],
-    4: ["evidence", "u64"], 5: ["vintages", ["VintageRun"]],
+    4: ["evidence", "u64"], 5: ["vintages", ["VintageRun"]], 6: ["waiting", ["RowRun"]],
+    7: ["waitingWattHours", "u64"],
   },
   LotsMoved: {
     1: ["action", "enum"], 2: ["consumed", ["LotRecord"]], 3: ["created", ["LotRecord"]],

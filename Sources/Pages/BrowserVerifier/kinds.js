@@ -34,6 +34,11 @@ export const SIXTH_FIELDS = {
   VerificationValue: [12, 13, 14],
 };
 
+/** The same for the ninth version. */
+export const NINTH_FIELDS = {
+  Mint: [2], ProjectCreated: [4], ReadsAccepted: [5], EnergyPlaced: [6, 7], ProjectValue: [9],
+};
+
 export const INITIATIVE = 1n;
 const [ADMIN, DEVICES, METERING, TRADING] = [1, 2, 4, 8];
 export const [NO_ROLE, ATTESTING] = [0, 16];
@@ -52,6 +57,7 @@ export const ROLES = {
 
 export function roleOf({ action, body }) {
   if (action === "commit_profile" && body.commit_profile.device === 0n) return ADMIN;
+  if (action === "mint" && body.mint.owner > 0n) return NO_ROLE;
   if (action === "settle_sale" && body.account === INITIATIVE) return ADMIN;
   if (action === "revoke_attestation" && body.revoke_attestation.attestor === body.account) {
     return ATTESTING;

@@ -1,7 +1,9 @@
 // From the lots of today back to their mints: step 9.
 import { need } from "./bytes.js";
 import { proveCertificates } from "./certificates.js";
-import { isMint, issueOf, projectsOf, useReservation, withdraws } from "./mints.js";
+import {
+  isMint, issueOf, needVersionOfGrades, projectsOf, useReservation, useSubmissions, withdraws,
+} from "./mints.js";
 import { ACTIVE, REDEEMED, RETIRED, hasMoved, movementBehind } from "./movements.js";
 import {
   needVersionOfOrigin, proveAccount, proveDevice, provenClaims, provenRevisions,
@@ -32,6 +34,8 @@ export function replayLineage({ subject, version, depth }, entries, state) {
   if (subject.kind === "device") proveDevice(replay, state);
   if (replay.ranges.length === 0) needVersionOfOrigin(replay);
   if (version >= 6) projectsOf(replay);
+  if (replay.ranges.length > 0) needVersionOfGrades(replay);
+  useSubmissions(replay);
   for (const range of replay.ranges) begin(replay, range, state);
   while (replay.pending.length > 0) {
     const index = replay.pending.reduce((most, { entry }) => (entry > most ? entry : most), 0n);

@@ -1,7 +1,7 @@
 // Protobuf messages of the network, in their canonical encoding alone.
 import { need, joined, textOf } from "./bytes.js";
 import { MESSAGES } from "./fields.js";
-import { FORMATS, SIXTH_FIELDS } from "./kinds.js";
+import { FORMATS, NINTH_FIELDS, SIXTH_FIELDS } from "./kinds.js";
 
 /** The version that brought a field, by message and name. */
 const BROUGHT = {};
@@ -16,8 +16,10 @@ for (const message of Object.keys(FORMATS[0])) {
   }
   MESSAGES[message] = known;
 }
-for (const [message, numbers] of Object.entries(SIXTH_FIELDS)) {
-  for (const number of numbers) MESSAGES[message][number].push(true);
+for (const [version, fields] of [[6, SIXTH_FIELDS], [9, NINTH_FIELDS]]) {
+  for (const [message, numbers] of Object.entries(fields)) {
+    for (const number of numbers) MESSAGES[message][number].push(version);
+  }
 }
 // A message's name becomes its fields.
 const linked = (kind) => (Array.isArray(kind) ? [linked(kind[0])] : MESSAGES[kind] ?? kind);
@@ -115,14 +117,14 @@ function varint(reader) {
   }
 }
 
-/** Whether a decoded message, or one within it, has a field of the sixth version. */
-export function hasSixthField(schema, message) {
-  return Object.values(schema).some(([name, kind, isSixth]) => {
+/** Whether a decoded message, or one within it, has a field that this version added. */
+export function hasFieldOf(version, schema, message) {
+  return Object.values(schema).some(([name, kind, since]) => {
     const value = message[name];
-    if (isSixth) return (value.length ?? Number(value)) > 0;
+    if (since === version) return (value.length ?? Number(value)) > 0;
     const inner = Array.isArray(kind) ? kind[0] : kind;
     return typeof inner === "object"
-      && [value ?? []].flat().some((one) => hasSixthField(inner, one));
+      && [value ?? []].flat().some((one) => hasFieldOf(version, inner, one));
   });
 }
 
@@ -131,10 +133,11 @@ const CANCELLED = 5;
 /** The first version of proof files that knows all of an entry. */
 export function versionOf({ action, body, receipt }) {
   const versions = [1, BROUGHT.TransactionBody[action] ?? 1];
-  if (hasSixthField(BODY, body) || hasSixthField(RECEIPT, receipt)
+  if (hasFieldOf(6, BODY, body) || hasFieldOf(6, RECEIPT, receipt)
     || receipt.events.some((event) => event.certificatesMoved?.status === CANCELLED)) {
     versions.push(6);
   }
+  if (hasFieldOf(9, BODY, body) || hasFieldOf(9, RECEIPT, receipt)) versions.push(9);
   if (body[action]?.consent || body.register_account?.allowsRecovery
     || body.suspend_account?.reason) versions.push(7);
   const { rules, expectationSigmasPpm } = body.set_parameters?.parameters ?? {};

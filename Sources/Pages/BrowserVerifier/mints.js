@@ -1,10 +1,14 @@
 // The energy that entries appended to series: a part of steps 9 and 10.
 import { U64_LIMIT, isEqual, joined, need, u64 } from "./bytes.js";
 import { leafOf } from "./entries.js";
-import { PROJECT, numbersOf, onlyEvent } from "./messages.js";
+import { PROJECT, numbersOf, onlyEvent, versionOf } from "./messages.js";
 import { bySpan, isSameSeries, joinedSpans, spanIn } from "./ranges.js";
 
 const ATTESTED = 3;
+/** From the weakest to the strongest. */
+const GRADES = ["declared", "reviewed", "signed", "attested"];
+/** By the number that a project's leaf states. */
+const STATED_GRADES = { 0: "declared", 2: "reviewed", 3: "signed" };
 
 /** The leaf of a project whose energy is attested; null where none is there. */
 export function attestedProject(replay, project) {
@@ -25,9 +29,41 @@ export function projectsOf(replay) {
   return [...new Set(replay.ranges.map(({ project }) => project))].flatMap((project) => {
     const leaf = projectLeaf(replay, project);
     need(leaf !== null || replay.version < 6, `no leaf of project P${project}`);
-    return leaf === null ? []
-      : [{ id: `P${project}`, country: leaf.country, attested: leaf.kind === ATTESTED }];
+    if (leaf === null) return [];
+    need(Object.hasOwn(STATED_GRADES, leaf.grade), `project P${project} has an unknown grade`);
+    const attested = leaf.kind === ATTESTED;
+    const grade = attested ? "attested" : STATED_GRADES[leaf.grade];
+    return [{ id: `P${project}`, country: leaf.country, attested, grade }];
   });
+}
+
+/** The weakest grade among the subject's D-RECs, or null. A pool without a leaf is declared. */
+export function gradeOf(replay) {
+  const projects = projectsOf(replay);
+  const found = replay.ranges.map(({ project }) =>
+    projects.find(({ id }) => id === `P${project}`)?.grade ?? "declared");
+  return GRADES.find((grade) => found.includes(grade)) ?? null;
+}
+
+/** A proof of energy is of the ninth version only if it has a field of that version. */
+export function needVersionOfGrades(replay) {
+  need(replay.version < 9 || [...replay.entries.values()].some((entry) => versionOf(entry) === 9)
+    || projectsOf(replay).some(({ grade }) => grade === "reviewed" || grade === "signed"),
+  "an older version of the format can express all of this");
+}
+
+/** The owner has not signed another account's mint, so the file shows its own submission. */
+export function useSubmissions(replay) {
+  for (const { index, body } of replay.entries.values()) {
+    if (!(body.mint?.owner > 0n)) continue;
+    const source = replay.entries.get(body.mint.evidence);
+    need(source?.action === "submit_reads" && source.index < index
+      && source.body.account === body.mint.owner && source.body.readsCount === body.readsCount
+      && [source.body.readsRoot, onlyEvent(source, "readsAccepted")?.windowsRoot]
+        .some((root) => root !== undefined && isEqual(root, body.readsRoot)),
+    `entry #${index} minted readings that their owner had not submitted`);
+    replay.used.add(source.index);
+  }
 }
 
 /** What an entry says of energy that it appended to series: to plain ones, or to attested ones. */
@@ -67,10 +103,11 @@ export function mintOf(replay, entry) {
   need(placed === null ? body.issue?.verification === issued.verification
     : isOfBody(entry, placed),
   `entry #${index}: the receipt does not match the signed action`);
+  const producer = body.mint?.owner > 0n ? body.mint.owner : body.account;
   const isFor = placed === null
     ? ({ project, owner, reservation }) =>
       reservation === 0n && attestedProject(replay, project)?.owner === owner
-    : ({ owner, reservation }) => reservation > 0n || owner === body.account;
+    : ({ owner, reservation }) => reservation > 0n || owner === producer;
   const mint = {
     issues: issuesIn(event.issues, entry, isFor), filled: filledIn(issued?.filled ?? [], entry),
     placementsRoot: event.placementsRoot, placementsCount: event.placementsCount,

@@ -2,7 +2,7 @@
 import { fromHex, hex, isEqual, joined, need, u64 } from "./bytes.js";
 import { keysOf, leafOf } from "./entries.js";
 import {
-  ACCOUNT, CLAIM, DEVICE, detailsOf, hasSixthField, onlyEvent, numbersOf, versionOf,
+  ACCOUNT, CLAIM, DEVICE, detailsOf, hasFieldOf, onlyEvent, numbersOf, versionOf,
 } from "./messages.js";
 import { shortHash } from "./sha256.js";
 
@@ -65,7 +65,7 @@ export function provenClaims({ account, claims }, state) {
 /** The proof of an account or a device is of the sixth version only if it has a field of it. */
 export function needVersionOfOrigin({ version, entries, device }) {
   need(version !== 6 || [...entries.values()].some((entry) => versionOf(entry) === 6)
-    || (device !== undefined && hasSixthField(DEVICE, device)),
+    || (device !== undefined && hasFieldOf(6, DEVICE, device)),
   "an older version of the format can express all of this");
 }
 

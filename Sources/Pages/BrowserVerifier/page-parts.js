@@ -97,6 +97,15 @@ function originSentence({ kilowattHours, sources, projects }) {
   return countries === "" ? `${origin}.` : `${origin} (${countries}).`;
 }
 
+function gradeSentence(grade) {
+  return {
+    declared: tr("Declared: the energy rests on its owner’s word."),
+    reviewed: tr("Reviewed: an independent reviewer had approved the device."),
+    signed: tr("Signed: the checked meter of an approved device signed the readings."),
+    attested: tr("Attested: independent attestors confirmed the readings."),
+  }[grade];
+}
+
 function redemptionSentence({ account, beneficiary, start, end }) {
   const values = { account, beneficiary: written(beneficiary), during: days([start], [end]) };
   return beneficiary === ""
@@ -151,6 +160,7 @@ export function sentence(statement) {
   if (standingParts.some(({ notes }) => notes.includes("estimated"))) {
     rest.push(tr("It includes energy derived from payments, not measured."));
   }
+  rest.push(gradeSentence(statement.grade));
   return [originSentence(statement), ...rest.flatMap((one) => [" ", one])];
 }
 

@@ -46,7 +46,7 @@ export async function readProof(bytes) {
       rawReceipt: fromBase64(receipt), path: hashes(path),
     };
   });
-  file.reads = items(reads).map(version === 8 ? sharedPart : readPart);
+  file.reads = items(reads).map(isPart(file.subject) ? sharedPart : readPart);
   file.state = items(state).map((item) => {
     const [key, value, bitmap, siblings] = members(item, "key", "value", "bitmap", "siblings");
     return {
@@ -99,7 +99,7 @@ function partSubject(kind, id) {
 }
 
 /**
- * The subject of version 9: an account's claims.
+ * A subject of version 9: an account's claims.
  * @type {(kind: unknown, id: unknown) => {subject: object, depth: string}}
  */
 function claimsSubject(kind, id) {
@@ -111,9 +111,19 @@ function claimsSubject(kind, id) {
   return { subject: { kind, id, account: BigInt(account), claims }, depth: "readings" };
 }
 
+/** Whether the reads of a file with this subject share their paths. */
+export function isPart({ kind }) {
+  return kind === "energy" || kind === "devices";
+}
+
 function subjectAndDepth(value, version) {
-  if (version === 9) return claimsSubject(...members(value, "kind", "id"));
-  if (version === 8) return partSubject(...members(value, "kind", "id"));
+  const named = value instanceof Map ? value.get("kind") : null;
+  if (version === 8 || (version === 9 && named === "energy")) {
+    return partSubject(...members(value, "kind", "id"));
+  }
+  if (version === 9 && named !== "drecs" && named !== "redemption") {
+    return claimsSubject(...members(value, "kind", "id"));
+  }
   if (version < 6 || !(value instanceof Map) || !value.has("depth")) {
     return { subject: subjectOf(...members(value, "kind", "id")), depth: "readings" };
   }

@@ -1,5 +1,5 @@
 // What a file proves, in the words of `drec verify --json`.
-import { projectsOf } from "./mints.js";
+import { gradeOf, projectsOf } from "./mints.js";
 import { count, isSameSeries } from "./ranges.js";
 import { isEstimated, standingOf, verifiedOf } from "./verified.js";
 import { Phrase } from "./words.js";
@@ -101,6 +101,7 @@ export function statementOf(replay) {
     ...verifiedOf(replay),
     depth: replay.depth,
     projects: projectsOf(replay),
+    grade: gradeOf(replay),
     ...standingOf(replay),
     limits: replay.ranges.length > 0 ? limitsOf(replay) : [],
   };

@@ -102,6 +102,7 @@ struct DRECPage: Sendable {
             (tr("Year"), HTML(String(range.series.vintage))),
             (tr("Device"), devices.isEmpty ? .empty : device),
             (tr("Pool"), HTML.link(range.series.project)), (tr("Owner"), owner),
+            (tr("Grade"), project.map { HTML($0.value.effectiveGrade.explanation) } ?? .empty),
             (tr("Evidence"), try await DRECPage.evidence(record, &names)),
             (tr("Notes"), HTML.lines(HTML.notes(record.standing.parts))),
             (tr("Registry certificate"), isOfficial ? DRECPage.officialName(of: range) : .empty),

@@ -75,10 +75,14 @@ struct DevicePage: Sendable {
                     "Part of <a>{name}</a>.", ["name": HTML(user: $0.presentation.name)],
                     link: $0.path))
         }
+        let waiting: WaitingEnergy? = WaitingEnergy(
+            record.oversight.waitingWattHours,
+            coverage: record.oversight.coverage.map { (Timestamp($0.firstDay), $0.watts) })
         let parts: [HTML] = [
             try await names.suspension(of: record),
             try await names.suspension(of: gateway.account(AccountID(record.value.owner))),
             project ?? .empty, try await names.review(record.oversight.review),
+            waiting.map { .paragraph(HTML($0.sentence)) } ?? .empty,
         ]
         return "\(parts)"
     }
@@ -193,6 +197,8 @@ struct DevicePage: Sendable {
         let value = record.value
         let details = value.details
         let fuel = details.fuelCode == 100 ? tr("Solar (ES100)") : "ES\(details.fuelCode)"
+        let isChecked = record.oversight.coverage?.meterChecked ?? 0 > 0
+        let signs = isChecked ? tr("Yes") : tr("Meter key not checked")
         let did = DeviceDID(record.id, network: gateway.network.hash)
         return HTML.facts([
             (
@@ -203,7 +209,7 @@ struct DevicePage: Sendable {
             (tr("Fuel and technology"), "\(fuel), TC\(details.typeCode)"),
             (tr("Registered"), HTML.time(seconds: value.registered)),
             (tr("Unchanged since"), HTML.time(record.effective)),
-            (tr("Meter signs its readings"), details.meterKey.isEmpty ? tr("No") : tr("Yes")),
+            (tr("Meter signs its readings"), details.meterKey.isEmpty ? tr("No") : signs),
             (tr("Submitted with"), HTML(value.channel.label)),
             (tr("Ledger entry"), HTML.link(entry: LogIndex(value.entry))),
             (tr("Hash of the owner’s id for it"), HTML.hex(value.externalIDHash)),

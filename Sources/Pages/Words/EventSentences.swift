@@ -51,7 +51,7 @@ struct EventSentences {
                 {view}.
                 """,
                 ["name": HTML(user: vote.name), "epoch": vote.epoch, "view": vote.view])
-        case .energyPlaced(let placed): try await placement(placed.issues)
+        case .energyPlaced(let placed): try await placement(placed.issues) + waiting(after: placed)
         case .energyIssued(let issued): try await placement(issued.issues)
         case .lotsMoved(let moved): try await lots(moved)
         case .readsAccepted(let accepted): readings(accepted)
@@ -258,6 +258,12 @@ struct EventSentences {
             parts.append(.sentences([placed, issued]))
         }
         return HTML.lines(parts)
+    }
+
+    private func waiting(after placed: ProtoEnergyPlaced) -> HTML {
+        guard placed.waitingWattHours > 0 else { return .empty }
+        let energy = Words.energy(placed.waitingWattHours)
+        return (placed.issues.isEmpty ? "" : "<br>") + tr("Waiting: {energy}.", ["energy": energy])
     }
 
     private mutating func lots(_ moved: ProtoLotsMoved) async throws -> HTML {

@@ -18,8 +18,9 @@ extension HTML {
 
     /// `Kenya, 2026`
     package static func origin(of series: SeriesID, _ project: V1.Project?) -> HTML {
-        project.map { "\(HTML(value: $0.country.phraseValue)), \(series.vintage)" }
-            ?? "\(series.vintage)"
+        guard let project else { return "\(series.vintage)" }
+        let grade: HTML = project.grade.map { .small(HTML($0.phrase)) } ?? .empty
+        return "\(HTML(value: project.country.phraseValue)), \(series.vintage)\(grade)"
     }
 
     package static func edm(_ micro: UInt64) -> HTML { "\(decimal: micro.millionth) EDM" }

@@ -44,10 +44,12 @@ package struct Job: Sendable {
         package var unattested: Int
         /// Known rows that an earlier upload had left pending a review.
         package var stillHeld: Int
+        /// Recorded rows that no approval covered.
+        package var waiting: Int
 
         package init(
             recorded: Int = 0, known: Int = 0, refused: Int = 0, held: Int = 0, unattested: Int = 0,
-            stillHeld: Int = 0
+            stillHeld: Int = 0, waiting: Int = 0
         ) {
             self.recorded = recorded
             self.known = known
@@ -55,6 +57,7 @@ package struct Job: Sendable {
             self.held = held
             self.unattested = unattested
             self.stillHeld = stillHeld
+            self.waiting = waiting
         }
     }
 

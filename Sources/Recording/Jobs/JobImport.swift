@@ -150,6 +150,7 @@ extension Job.Counts {
             recorded: totals.accepted, known: totals.known, refused: totals.refused,
             held: totals.heldForReview,
             unattested: totals.heldForAttestors + totals.stillUnattested,
-            stillHeld: totals.stillHeld.values.reduce(0) { $0 + $1.rows })
+            stillHeld: totals.stillHeld.values.reduce(0) { $0 + $1.rows },
+            waiting: totals.waitingForApproval)
     }
 }

@@ -35,7 +35,7 @@ extension PortalStore {
                     INSERT INTO job VALUES (NULL, \(account), \(key), NULL, \(kind.rawValue),
                         \(name), \(try choices.text()), 0, 0, \(size), 0, 0, 0, '', \(now), NULL, 0,
                         \(evidence.map { Int64(bitPattern: $0.rawValue) }), NULL,
-                        \(channel.rawValue), 0, 0, 0)
+                        \(channel.rawValue), 0, 0, 0, 0)
                     """)
             return db.lastInsertedRowID
         }
@@ -85,7 +85,8 @@ extension PortalStore {
                 size: row["size"],
                 counts: Job.Counts(
                     recorded: row["recorded"], known: row["known"], refused: row["refused"],
-                    held: row["held"], unattested: row["unattested"], stillHeld: row["still_held"]),
+                    held: row["held"], unattested: row["unattested"], stillHeld: row["still_held"],
+                    waiting: row["waiting"]),
                 problem: ImportProblem(stored: row["problem"], reason: row["reason"]),
                 channel: (row["channel"] as Int?).flatMap { ProtoChannel(rawValue: $0) } ?? .csv,
                 made: row.unsigned("made"), replaces: row["replaces"],
@@ -98,7 +99,8 @@ extension PortalStore {
             """
             UPDATE job SET done = \(done), recorded = \(counts.recorded), known = \(counts.known),
                 refused = \(counts.refused), held = \(counts.held),
-                unattested = \(counts.unattested), still_held = \(counts.stillHeld)
+                unattested = \(counts.unattested), still_held = \(counts.stillHeld),
+                waiting = \(counts.waiting)
             WHERE id = \(id)
             """)
     }

@@ -105,11 +105,17 @@ extension ChainAccess: NumberedPages {
         )
     }
 
-    package func isIssued(_ entry: LogIndex) throws -> Bool {
+    package func isIssued(_ read: ReadRecord) throws -> Bool {
+        try unissuedRows(of: read.entry)?.contains(Int(read.row)) == false
+    }
+
+    /// Nil if no row is issued.
+    private func unissuedRows(of entry: LogIndex) throws -> RowMarks? {
         if let value = try message(ProtoVerificationValue.self, for: .verification(entry)) {
-            return !value.standing.isEmpty
+            return value.standing.isEmpty ? nil : RowMarks()
         }
-        return try evidence(entry)?.value.mintedAt != 0
+        guard let value = try evidence(entry)?.value else { return RowMarks() }
+        return value.mintedAt == 0 ? nil : RowMarks(value.waiting)
     }
 
     package func unissuedEnergy(of scope: TotalsQuery) throws -> [DeviceID: UInt64] {
@@ -121,9 +127,12 @@ extension ChainAccess: NumberedPages {
             }
         }
         var energy: [DeviceID: UInt64] = [:]
-        for entry in Set(entries).map({ LogIndex($0) }) where try !isIssued(entry) {
+        for entry in Set(entries).map({ LogIndex($0) }) {
+            let rows: RowMarks? = try unissuedRows(of: entry)
+            if rows?.isEmpty == true { continue }
             let recorded: [ReadRecord]? = try reads(
-                by: entry, from: 0, limit: LedgerLimits.readsPerTransaction)
+                by: entry, from: 0, limit: LedgerLimits.readsPerTransaction
+            )?.filter { rows?.contains(Int($0.row)) ?? true }
             // Withdrawn and corrected readings are not in the device's total either.
             for window in recorded?.map(\.window) ?? []
             where try reading(of: window.device, at: window.start.rawValue)?.entry == entry {

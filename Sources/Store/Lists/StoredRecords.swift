@@ -27,6 +27,14 @@ package struct StoredRecords: RecordReader {
         var oversight: Oversight = Oversight()
         oversight.review = try access.validReview(of: subject)
         oversight.suspension = try access.suspension(of: subject)
+        guard case .device(let id) = subject else { return oversight }
+        let baseline: ProtoBaselineValue = try access.baseline(of: id)
+        oversight.waitingWattHours = baseline.waitingWattHours
+        if baseline.hasApproval,
+            try access.standing(ofReviewer: AccountID(baseline.approval.reviewer)) == .active
+        {
+            oversight.coverage = baseline.approval
+        }
         return oversight
     }
 

@@ -102,6 +102,7 @@ extension ChainAccess {
         var ranges: [DRECRange] = []
         var withCountry = withCountry
         if let version = subject.partVersion { draft.version = version }
+        draft.isPart = subject.isPart
         switch subject {
         case .energy(let all):
             for range in all where try !collect(range, &draft) { return false }
@@ -133,14 +134,25 @@ extension ChainAccess {
             }
         }
         if draft.depth.hasHistory { try collectReservations(of: ranges, &draft) }
+        try collectSubmissions(&draft)
         try collectKeys(&draft)
-        if draft.version >= .sixth || withCountry == true {
-            for range in ranges {
-                draft.version = max(draft.version, .sixth)
-                try addLeaf(.project(range.series.project), &draft)
-            }
-        }
+        try collectProjects(of: ranges, withCountry: withCountry, &draft)
         return true
+    }
+
+    /// A project's leaf has its country and its grade. Without it the energy counts as declared.
+    private func collectProjects(
+        of ranges: [DRECRange], withCountry: Bool?, _ draft: inout ProofDraft
+    ) throws {
+        let keys: Set<StateKey> = Set(ranges.map { .project($0.series.project) })
+        let isGraded: Bool = try keys.contains {
+            try message(ProtoProjectValue.self, for: $0)?.grade ?? .unspecified != .unspecified
+        }
+        guard draft.version >= .sixth || withCountry ?? isGraded else { return }
+        for key in keys {
+            draft.version = max(draft.version, isGraded ? .ninth : .sixth)
+            try addLeaf(key, &draft)
+        }
     }
 
     /// A file with the parts that do not depend on its subject.

@@ -14,7 +14,7 @@ extension ChainAccess {
     func collect(_ range: DRECRange, _ draft: inout ProofDraft) throws -> Bool {
         guard let lots = try lots(holding: range, limit: ProofDraft.itemLimit) else { return false }
         for lot in lots { try addLeaf(.lot(lot.range.series, first: lot.range.first), &draft) }
-        if draft.version == .eighth {
+        if draft.isPart {
             // Only the history explains energy that a withdrawal added to complete a D-REC.
             guard !lots.contains(where: { $0.status == .retired }) else { return false }
             for lot in lots where lot.status == .redeemed { try addEntry(lot.entry, &draft) }
@@ -160,6 +160,13 @@ extension ChainAccess {
             where issue.series == range.series {
                 next = max(next, issue.offset + issue.length)
             }
+        }
+    }
+
+    /// An owner has not signed another account's mint, but the submission of its rows.
+    func collectSubmissions(_ draft: inout ProofDraft) throws {
+        for mint in draft.entries.values.map(\.body.mint) where mint.owner > 0 {
+            try addEntry(LogIndex(mint.evidence), &draft)
         }
     }
 

@@ -35,6 +35,8 @@ struct ProofDraft {
     let depth: ProofDepth
     /// The oldest version that can express the content.
     var version: ProofFile.Version
+    /// Whether it is a part of a report, which has no history.
+    var isPart: Bool = false
     private(set) var entries: [LogIndex: Entry] = [:]
     /// By the entry that placed them.
     private(set) var placements: [LogIndex: Set<PlacementKey>] = [:]

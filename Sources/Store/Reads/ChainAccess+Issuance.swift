@@ -53,7 +53,7 @@ extension ChainAccess {
         let parts: [(series: SeriesID, offset: UInt64, length: UInt64)]
     }
 
-    /// What an entry placed, or the mint of its deferred reads; nil while they are not minted. Of
+    /// What an entry placed, and the mints of its reads; nil while they are not minted. Of
     /// verified energy what stands.
     func energyPlaced(by entry: LogIndex, isComplete: inout Bool) throws -> PlacedReads? {
         if let value = try message(ProtoVerificationValue.self, for: .verification(entry)) {
@@ -64,28 +64,33 @@ extension ChainAccess {
                     (SeriesID(project: project, vintage: $0.vintage), $0.offset, $0.length)
                 })
         }
-        var placing = entry
-        if let evidence = try evidence(entry) {
-            guard evidence.value.mintedAt > 0 else { return nil }
-            placing = LogIndex(evidence.value.mintedAt - 1)
+        var placing: [LogIndex] = [entry]
+        if let evidence = try evidence(entry)?.value {
+            guard evidence.mintedAt > 0 else { return nil }
+            placing = ([evidence.mintedAt - 1] + evidence.laterMints.map(\.entry)).map {
+                LogIndex($0)
+            }
         }
-        guard let transaction = try transaction(at: placing) else {
-            // From before the blocks that are here.
-            isComplete = false
-            return nil
+        var events: [ProtoEnergyPlaced] = []
+        for index in placing {
+            guard let transaction = try transaction(at: index) else {
+                // From before the blocks that are here.
+                isComplete = false
+                continue
+            }
+            for case .energyPlaced(let placed)? in transaction.receipt.events.map(\.event) {
+                events.append(placed)
+            }
         }
-        for event in transaction.receipt.events {
-            guard case .energyPlaced(let placed) = event.event else { continue }
-            return PlacedReads(
-                count: UInt64(placed.placementsCount),
-                parts: placed.issues.map {
-                    (
-                        SeriesID(project: ProjectID($0.project), vintage: $0.vintage), $0.offset,
-                        $0.length
-                    )
-                })
-        }
-        return nil
+        guard !events.isEmpty else { return nil }
+        return PlacedReads(
+            count: events.reduce(0) { $0 + UInt64($1.placementsCount) },
+            parts: events.flatMap(\.issues).map {
+                (
+                    SeriesID(project: ProjectID($0.project), vintage: $0.vintage), $0.offset,
+                    $0.length
+                )
+            })
     }
 
     private func add(

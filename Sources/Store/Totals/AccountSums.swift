@@ -34,6 +34,7 @@ enum WorkCounter: UInt64 {
     /// Attestations of open or frozen submissions.
     case pendingAttestations = 7
     case pendingAccounts = 8
+    case waitingReadings = 9
 }
 
 /// Changes of the table `account_sum`, collected so that a block writes each row once.

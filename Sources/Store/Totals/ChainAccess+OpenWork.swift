@@ -10,6 +10,7 @@ extension ChainAccess {
         let count = try counters(of: account)
         return [
             .heldReviews: count(.heldReviews), .releasedReviews: count(.releasedReviews),
+            .waitingReadings: count(.waitingReadings),
             .rejectedReviews: try rejectedReviews(of: account),
             .openVerifications: count(.openVerifications),
             .attestedVerifications: count(.attestedVerifications),

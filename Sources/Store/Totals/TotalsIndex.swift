@@ -106,6 +106,8 @@ struct TotalsIndex {
                 count(.heldReviews, [evidence.account, AccountSums.network], sign)
             } else if evidence.review == .released, evidence.mintedAt == 0 {
                 count(.releasedReviews, [evidence.account], sign)
+            } else if !evidence.waiting.isEmpty {
+                count(.waitingReadings, [evidence.account], sign)
             }
         case .verification:
             let value = try access.decode(ProtoVerificationValue.self, data, key)

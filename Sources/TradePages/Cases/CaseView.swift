@@ -18,7 +18,8 @@ struct CaseView {
     let visitor: Visitor
     let form: FormState
     let now: Timestamp
-    var devices: (approved: Int, total: Int)?
+    /// The devices that papers are about.
+    var devices: [V1.Device]?
     var warnings: [Phrase] = []
     /// Whether the D-RECs of the enclosed sale are doubted.
     var isDoubted: Bool = false
@@ -53,36 +54,57 @@ struct CaseView {
             visitor.isReviewer && other.flatMap { accounts[visitor.account]?.mayReview($0) } == true
         let isSponsor: Bool = header.kind == .case && other?.sponsor == visitor.account
         let isApproved: Bool =
-            devices.map { $0.approved > 0 }
+            devices?.contains { $0.review?.document == thread.number }
             ?? accounts.values.contains { $0.review?.document == thread.number }
         var body: HTML =
-            devices.map {
-                .paragraph(
-                    tr(
-                        "Independently reviewed devices: {reviewed} of {total}.",
-                        ["reviewed": $0.approved, "total": $0.total]))
-            }
+            devices.map(summary)
             ?? (isApproved ? .paragraph(.status(tr("Verified company"), .good)) : .empty)
-        if isReviewer || isSponsor, isApproved || thread.first.contents != nil, let other {
-            let approve: ProcedureForm = ProcedureForm(
-                .approve, at: path, form,
-                fixed: [
-                    .document: thread.number.urlText, .commitment: header.commitment.hex,
-                    .revoke: isApproved ? "yes" : "no",
-                ])
-            let label: HTML =
-                header.kind == .case
-                ? tr("Confirm the identity of {name}", ["name": HTML(user: other.name)])
-                : tr("Approve the devices")
-            body +=
-                isApproved
-                ? approve.html(tr("Revoke the approval"), isGrave: true)
-                : approve.html(
-                    label, isPrimary: true,
-                    .paragraph(
-                        tr("An approval is public, with your name. To reject, write a message.")))
+        if isReviewer || isSponsor, let other {
+            if thread.first.contents != nil { body += approval(of: other, isRepeated: isApproved) }
+            if isApproved {
+                body += decision(revokes: true).html(tr("Revoke the approval"), isGrave: true)
+            }
         }
         return body.isEmpty ? .empty : .card(tr("Review of papers"), body)
+    }
+
+    /// What an approval of the devices would vouch for.
+    private func summary(of devices: [V1.Device]) -> HTML {
+        let reviewed: Int = devices.count { $0.review?.document == thread.number }
+        let watts: UInt64 = devices.reduce(0) { $0 + $1.capacityWatts }
+        let waiting: UInt64 = devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
+        let count: HTML = tr(
+            "Independently reviewed devices: {reviewed} of {total}.",
+            ["reviewed": reviewed, "total": devices.count])
+        let rows: [(name: HTML, value: HTML)] = [
+            (tr("Capacity"), "\(decimal: watts.thousandth) kW"),
+            (tr("Waiting"), "\(decimal: waiting.thousandth) kWh"),
+        ]
+        return .paragraph(count) + .amounts(rows)
+    }
+
+    /// Devices can be approved again: with an earlier first day, or after an interruption.
+    private func approval(of owner: V1.Account, isRepeated: Bool) -> HTML {
+        let approve: ProcedureForm = decision(revokes: false)
+        let note: HTML = .paragraph(
+            tr("An approval is public, with your name. To reject, write a message."))
+        guard devices != nil else {
+            let label: HTML = tr("Confirm the identity of {name}", ["name": HTML(user: owner.name)])
+            return isRepeated ? .empty : approve.html(label, isPrimary: true, note)
+        }
+        let terms: HTML = approve.optional(.from, .meters)
+        return isRepeated
+            ? approve.folded(tr("Approve again"), tr("Approve the devices"), terms)
+            : approve.html(tr("Approve the devices"), isPrimary: true, terms + note)
+    }
+
+    private func decision(revokes: Bool) -> ProcedureForm {
+        ProcedureForm(
+            .approve, at: path, form,
+            fixed: [
+                .document: thread.number.urlText, .commitment: header.commitment.hex,
+                .revoke: revokes ? "yes" : "no",
+            ])
     }
 
     private func dispute(_ deal: Deal) -> HTML {

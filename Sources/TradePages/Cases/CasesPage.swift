@@ -78,10 +78,7 @@ package struct CasesPage: VisitorPage {
             view.isDoubted = warnings.stopsSale
         }
         if let devices = DeviceRanges(thread.first.fields["devices"] ?? "") {
-            let found: [DeviceID: V1.Device] = try await client.devices(devices.devices)
-            view.devices = (
-                found.values.count { $0.review?.document == thread.number }, found.count
-            )
+            view.devices = Array(try await client.devices(devices.devices).values)
         }
         return .page(view.page)
     }

@@ -96,15 +96,18 @@ extension Business {
         let seen: Digest? = input.optional(.commitment, Phrase("Enter 64 hexadecimal digits.")) {
             Digest(hex: $0)
         }
+        if input.text(.from) != nil { review.firstDay = input.day(.from)?.rawValue ?? 0 }
+        review.checkedMeters = input.flag(.meters) ?? false
         try input.invalid.check()
         if !review.revoke { review.commitment = Data((seen ?? header.commitment).bytes) }
+        var results: [Phrase] = []
         if header.kind == .evidence {
-            for batch in try await devices(toReview: header, revokes: review.revoke).batched(
-                upTo: LedgerLimits.devicesPerTransaction)
-            {
+            let devices: [DeviceID] = try await devices(toReview: header, revokes: review.revoke)
+            for batch in devices.batched(upTo: LedgerLimits.devicesPerTransaction) {
                 review.devices = DeviceRanges(batch).messages
                 try await submit(.reviewDocument(review))
             }
+            if !review.revoke { results = try await issueWaiting(of: devices, header.author) }
         } else {
             var parties: [AccountID] = ([header.author] + header.readers).filter { $0 != account }
             if review.revoke {
@@ -116,10 +119,46 @@ extension Business {
             review.account = (parties.first ?? account).rawValue
             try await submit(.reviewDocument(review))
         }
-        return Outcome(
-            number: header.number,
-            message: review.revoke
-                ? Phrase("The approval is revoked.") : Phrase("The papers are approved."))
+        let decision: Phrase =
+            review.revoke ? Phrase("The approval is revoked.") : Phrase("The papers are approved.")
+        return Outcome(number: header.number, message: Phrase(sentences: [decision] + results))
+    }
+
+    /// Issues the rows that the approval covers. The ledger lists what is left, so an interrupted
+    /// approval can be repeated.
+    private func issueWaiting(of devices: [DeviceID], _ owner: AccountID) async throws -> [Phrase] {
+        let entries: [V1.DeferredEvidence] = try await client.readingsToMint(of: owner).ready
+            .filter { $0.openToOthers == true }
+        guard !entries.isEmpty else { return [] }
+        var issued: UInt64 = 0
+        var failure: FailureReason?
+        try await signer.mint(entries, of: Set(devices), channel: channel) { _, result in
+            switch result {
+            case .done(let receipt):
+                let issues: [V1.SeriesIssue]? = receipt.events.first(V1.EnergyPlaced.self)?.issues
+                issued += issues?.reduce(0) { $0 + $1.wattHours } ?? 0
+            case .refused(let reason):
+                // Such rows go on waiting, or another user was faster.
+                let usual: [RefusalCode?] = [.approvalMissing, .deviceSuspended, .evidenceMinted]
+                if !usual.contains(reason.code) { failure = reason }
+            }
+        }
+        let left: UInt64 = try await client.devices(devices).values.reduce(0) {
+            $0 + ($1.waitingWattHours ?? 0)
+        }
+        let sentences: [Phrase?] = [
+            issued == 0
+                ? nil
+                : Phrase(
+                    "{energy} kWh that waited are issued.",
+                    ["energy": PhraseValue.number(issued.thousandth)]),
+            left == 0
+                ? nil
+                : Phrase(
+                    "{energy} kWh still wait, for instance because they precede the first day.",
+                    ["energy": PhraseValue.number(left.thousandth)]), failure?.phrase,
+        ]
+        return sentences.compactMap(\.self)
     }
 
     /// A revocation reads the ledger only, since the papers may be erased or another's.

@@ -293,7 +293,7 @@ class ReviewTests(RunningNetwork):
         lines = []
         for number in range(count):
             self.device(owner, f"r{number}")
-            lines += reads(f"r{number}", range(62), 30_000) + reads(f"r{number}", range(62, 68), 45_000)
+            lines += reads(f"r{number}", range(62), 30_000) + reads(f"r{number}", range(62, 68), 165_000)
             lines += reads(f"r{number}", [68], 150_000)
         rows = self.rows("reads", "submit", self.write("days.csv", "device,start,end,wh\n" + "".join(lines)), *owner)
         self.assertEqual(len(rows["held"]), count)

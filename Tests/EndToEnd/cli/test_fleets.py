@@ -153,8 +153,8 @@ class FleetTests(RunningNetwork):
 
     def test_readings_that_wait_for_a_review_share_a_request(self):
         self.fleet(5, attested=False)
-        # Two months as usual, six better days, and one that nobody believes.
-        for days, energy in ((range(62), 30_000), (range(62, 68), 45_000), ([68], 150_000)):
+        # Two months as usual, and then a week that nobody believes, which is judged on its last day.
+        for days, energy in ((range(62), 30_000), (range(62, 68), 175_000), ([68], 150_000)):
             rows, requests = self.submit("".join(row for name in self.names for row in reads(name, days, energy)))
         self.assertEqual(requests, [0, 1])
         self.assertEachHas(rows["held"], [150_000])

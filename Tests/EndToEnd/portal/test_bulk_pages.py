@@ -63,7 +63,7 @@ class BulkPageTests(PortalNetwork):
 
         def hold(name):
             self.device(developer, name)
-            lines = reads(name, range(62), 30_000) + reads(name, range(62, 68), 45_000) + reads(name, [68], 150_000)
+            lines = reads(name, range(62), 30_000) + reads(name, range(62, 68), 165_000) + reads(name, [68], 150_000)
             self.drec("reads", "submit", self.write("days.csv", HEADER + "".join(lines)), *developer)
 
         hold("a")

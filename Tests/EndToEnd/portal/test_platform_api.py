@@ -252,14 +252,14 @@ class PlatformAPI(PortalNetwork):
         self.api.send("bright", "History", *((day(n), day(n + 1), 40) for n in range(-90, 0)))
         entries = set()
         for _ in range(2):
-            self.api.send("bright", "History", (day(0), day(30), 4700))
+            self.api.send("bright", "History", (day(0), day(14), 3100))
             entries.add(self.api.headers["Drec-Held"])
         self.assertHas(self.api.get(f"meter-reads/new/bright?start={day(1)}")["historyread"][0], certified=False)
-        self.assertEqual(self.totals("bright"), (8_300_000, 3_600_000))
+        self.assertEqual(self.totals("bright"), (6_700_000, 3_600_000))
         (entry,) = entries
         self.drec("readings", "review", entry, "--release", *self.register("auditor")[1])
         poll("it is issued", lambda: json.loads(self.network.get(f"/v1/reviews/{entry}")[1])["mintedByEntry"])
-        self.assertEqual(self.totals("bright"), (8_300_000, 8_300_000))
+        self.assertEqual(self.totals("bright"), (6_700_000, 6_700_000))
 
     def test_single_readings_share_transactions_and_create_no_jobs(self):
         names = [f"home-{number}" for number in range(16)]

@@ -25,7 +25,7 @@ class ReviewWalkTests(PortalWalk):
         for mark, page in self.small_and_large():
             home, owner = self.register("developer")
             device = self.device(owner, "ROOF")
-            energy = [30_000] * 62 + [45_000] * 6 + [150_000]
+            energy = [30_000] * 62 + [165_000] * 6 + [150_000]
             path = self.write("days.csv", "device,start,end,wh\n" + "".join(
                 f"ROOF,{FIRST + datetime.timedelta(day)},{FIRST + datetime.timedelta(day + 1)},{wh}\n"
                 for day, wh in enumerate(energy)))

@@ -20,14 +20,14 @@ class PortalReviewTests(PortalNetwork):
         _, auditor = self.register("auditor")
         self.device(developer, "ROOF")
         owner, judge = self.member("owner", developer), self.member("judge", auditor)
-        # Two months as usual, six better days, and one that nobody believes.
-        usual = reads("ROOF", range(62), 30_000) + reads("ROOF", range(62, 68), 45_000)
+        # Two months as usual, and then a week that nobody believes, which is judged on its last day.
+        usual = reads("ROOF", range(62), 30_000) + reads("ROOF", range(62, 68), 165_000)
         text = "".join(["device,start,end,wh\n", *usual, *reads("ROOF", [68], 150_000)])
         job = owner.upload(text, kind="reads")[1]
         # The preview tells the portal the name of a device from the command line.
         self.assertIn("ROOF", owner.ask("GET", job)[2])
         self.assertEqual(owner.ask("POST", job, {})[0], 303)
-        processes.poll("the file is recorded", lambda: self.active(account) == 62 * 30 + 6 * 45)
+        processes.poll("the file is recorded", lambda: self.active(account) == 62 * 30 + 6 * 165)
         processes.poll("its owner is told what waits",
                        lambda: "Some readings exceed" in owner.ask("GET", "/my")[2])
         place = re.search(r'/my/reviews/\d+', owner.ask("GET", "/my/reviews")[2]).group(0)
@@ -45,10 +45,10 @@ class PortalReviewTests(PortalNetwork):
         self.assertNotIn(place, judge.ask("GET", "/my/reviews?owner=A3")[2])
         self.assertIn("on the ledger", judge.ask("POST", place, {"do": "release"})[2])
         processes.poll("its certificates come by themselves",
-                       lambda: self.active(account) == 62 * 30 + 6 * 45 + 150)
+                       lambda: self.active(account) == 62 * 30 + 6 * 165 + 150)
         self.assertIn("become certificates", owner.ask("GET", place)[2])
 
-        # By the command line, and taken back this time. The released day has raised the line.
+        # By the command line, and taken back this time.
         more = self.write("more.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 180_000)]))
         row = self.rows("reads", "submit", more, *developer)["held"][0]
         self.assertIn(str(row["entry"]), self.drec("reads", "review").stdout)
@@ -58,7 +58,7 @@ class PortalReviewTests(PortalNetwork):
         self.assertIn("are held again", owner.ask("GET", f"/my/reviews/{row['entry']}")[2])
         self.drec("mint", str(row["entry"]), *developer, code=1, says="no readings in this entry that await")
         self.assertEqual(self.json("reads", "deferred", "--account", account)["items"], [])
-        right = self.write("right.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 10_000)]))
+        right = self.write("right.csv", "".join(["device,start,end,wh\n", *reads("ROOF", [69], 90_000)]))
         self.assertEqual(len(self.rows("reads", "submit", right, *developer)["accepted"]), 1)
 
         # A reviewer says no: the owner is told, until other readings are there.
@@ -76,7 +76,7 @@ class PortalReviewTests(PortalNetwork):
         account, developer = self.register("developer")
         _, auditor = self.register("auditor")
         self.device(developer, "SHED")
-        usual = reads("SHED", range(62), 30_000) + reads("SHED", range(62, 68), 45_000)
+        usual = reads("SHED", range(62), 30_000) + reads("SHED", range(62, 68), 165_000)
         text = "".join(["device,start,end,wh\n", *usual, *reads("SHED", [68], 150_000)])
         entry = self.rows("reads", "submit", self.write("shed.csv", text), *developer)["held"][0]["entry"]
         owner = self.member("shed", developer)
@@ -85,14 +85,14 @@ class PortalReviewTests(PortalNetwork):
         processes.poll("the job is done", lambda: "processing continues" not in owner.ask("GET", job)[2])
         self.drec("reads", "review", str(entry), "--release", *auditor)
         processes.poll("its certificates come by themselves",
-                       lambda: self.active(account) == 62 * 30 + 6 * 45 + 20 + 150)
+                       lambda: self.active(account) == 62 * 30 + 6 * 165 + 20 + 150)
 
     def test_a_month_is_judged_as_a_whole(self):
         account, developer = self.register("developer")
         self.device(developer, "BARN")
-        # Three days that would wait if they were the last ones; with the whole month they are as expected.
+        # A week that would wait if it were all; with the whole month they are as expected.
         days = [30_000] * 92
-        days[77:80] = [150_000] * 3
+        days[62:69] = [170_000] * 7
         text = "".join(reads("BARN", [day], energy)[0] for day, energy in enumerate(days))
         path = self.write("month.csv", "device,start,end,wh\n" + text)
         rows = self.rows("reads", "submit", path, *developer)

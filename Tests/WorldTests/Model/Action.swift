@@ -19,7 +19,7 @@ enum Action: CaseIterable, Sendable {
     case connectVendor, connectLogger, moveCounter, disconnect, payIntoInbox
     case orderRedemption, orderTransfer, endOrder
     case passDays, passMonth, passDeadline, cancelLateSale
-    case switchRules, restore
+    case switchRules, restore, requireApprovals, approveDevice
 
     /// The actions that should be refused, and that a tour tries only once.
     static let forbidden: [Action] = [
@@ -35,7 +35,8 @@ enum Action: CaseIterable, Sendable {
         case .switchRules: 0
         case .sendDelta, .sendCounter, .moveCounter: 7
         case .connectVendor, .connectLogger: 10
-        case .passDays: 7
+        case .passDays, .approveDevice: 7
+        case .requireApprovals: 4
         case .passMonth, .passDeadline, .cancelLateSale, .orderRedemption, .orderTransfer: 3
         case .disconnect, .endOrder: 1
         case .attestAndIssue, .anchor, .takeOver: 14
@@ -152,6 +153,8 @@ enum Action: CaseIterable, Sendable {
         case .orderTransfer: try world.placeOrder(redeeming: false)
         case .endOrder: try world.endOrder()
         case .restore: try world.restore()
+        case .requireApprovals: try world.requireApprovals()
+        case .approveDevice: try world.approveDevice()
         case .passDays: try world.pass(days: 2 + world.below(10))
         case .passMonth: try world.pass(days: 31)
         case .passDeadline: try world.passDeadline()

@@ -136,6 +136,8 @@ final class Device {
     /// The meters that its owner named for it, oldest first.
     var meters: [(meter: Meter, from: Date)]
     var isAttested = false
+    /// The earliest day that any auditor has vouched for.
+    var approvedFrom = Date.distantFuture
     var closed: Date?
     /// The account that bought it and has not taken it over yet.
     var buyer: String?

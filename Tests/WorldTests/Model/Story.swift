@@ -37,7 +37,7 @@ struct Story: Sendable {
         .invoiceForward, .transferMoney, .giveDiscount, .correctInvoice, .refund, .askDeposit,
     ]
 
-    /// Four stories that have every action between them.
+    /// Stories that have every action between them.
     static let tours = [
         Story(
             seed: 100,
@@ -76,6 +76,12 @@ struct Story: Sendable {
                 .sendDelta,
                 .sendCounter, .sendCounter, .catchUp, .connectLogger, .passDays, .moveCounter,
                 .sendDelta, .sendCounter,
+            ], isTour: true),
+        Story(
+            seed: 126,
+            actions: [
+                .submit, .requireApprovals, .reserve, .submit, .submit, .submitDeferred, .mint,
+                .replace, .approveDevice, .submit, .withdraw, .approveDevice, .openSale, .redeem,
             ], isTour: true),
     ]
 

@@ -7,6 +7,8 @@ enum Invariant: CaseIterable, Sendable {
     case backing
     /// True reports credit no plant with more than it generated, by any mix of ways in.
     case credit
+    /// Beyond the allowance, energy is issued only if somebody vouched for it, and then it is.
+    case evidence
     /// After any refusal, gap or suspension all true energy can still be recorded.
     case completeness
     /// Serials and redemptions take no more than a reading has, and rest on energy that is either

@@ -93,6 +93,8 @@ final class World {
     var remembered: Set<Observation.Place> = []
     /// The energy of every reading that was ever recorded.
     var measured: [Reading.ID: Int] = [:]
+    /// The first entry whose energy needs an approval.
+    var approvalsEntry: Int?
     var everRecorded: Set<Row> = []
     var lastOutcome = Outcome()
     var report = Report()

@@ -94,7 +94,7 @@ extension RoutineTests {
     ) async throws {
         try await TestMember.runWithVendor { member, cloud in
             let site = try await member.addPlant(to: cloud, days: 130)
-            for days in 0..<24 { site.energy[member.ago(days)] = 33_000 }
+            for days in 0..<24 { site.energy[member.ago(days)] = 37_000 }
             let source = try await member.connect().link(site, days: 130)
             let reviews = try await member.numbers("entry", in: "/v1/reviews")
             try #require(reviews.count == 1)

@@ -29,13 +29,13 @@ extension TestMember {
         return id
     }
 
-    /// Three months of 900 kWh, and then one of 3,700 kWh, which is held for a review.
+    /// Three months of 900 kWh, and then ten days of 1,800 kWh, which are held for a review.
     static let implausibleMonth = """
         device,start,end,wh
         roof,2027-03-01,2027-04-01,900000
         roof,2027-04-01,2027-05-01,900000
         roof,2027-05-01,2027-06-01,900000
-        roof,2027-06-01,2027-07-01,3700000
+        roof,2027-06-01,2027-06-11,1800000
         """
 
     func release(_ review: Int) async throws {
@@ -116,11 +116,11 @@ extension RoutineTests {
                 for review in reviews { try await member.release(review) }
                 try await member.runUntilIdle()
                 #expect(try await waiting() == 1)
-                #expect(try await member.balance(of: .neighbour) == 6_400)
+                #expect(try await member.balance(of: .neighbour) == 4_500)
             }
             try await member.retry()
             #expect(try await waiting() == 0)
-            #expect(try await member.balance(of: .owner) == 6_400)
+            #expect(try await member.balance(of: .owner) == 4_500)
         }
     }
 }

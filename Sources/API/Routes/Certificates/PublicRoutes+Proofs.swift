@@ -41,7 +41,7 @@ extension PublicRoutes {
         OpenAPI.Operation(
             summary: "A proof that can be verified offline.", id: id,
             queries: hasForm ? ["after", "depth", "withCountry"] : ["after"],
-            answer: .either(ProofFile.Version.allCases.filter { $0 < .eighth }.map(\.mediaType)))
+            answer: .either(ProofFile.Version.allCases.filter { $0 != .eighth }.map(\.mediaType)))
     }
 
     /// What proves a subject offline, as of the head.

@@ -62,5 +62,7 @@ extension V1 {
     package struct RowRun: Response {
         package let count: Int
         package let first: Int
+
+        package var rows: Range<Int> { first..<first + count }
     }
 }

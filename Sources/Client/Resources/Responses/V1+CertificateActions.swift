@@ -10,6 +10,7 @@ extension V1 {
     /// Issues the D-RECs of deferred readings.
     package struct Mint: Response {
         package let evidence: LogIndex
+        package let owner: AccountID?
     }
 
     /// Transfers D-RECs.

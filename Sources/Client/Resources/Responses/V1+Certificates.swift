@@ -14,6 +14,8 @@ extension V1 {
         package let programme: UInt64?
         package let region: String?
         package let series: [Series]
+        /// Nil from a node before rules 9.
+        package var grade: ProtoGrade?
     }
 
     /// The totals of one project and vintage.

@@ -36,6 +36,8 @@ extension V1 {
         package let wattHours: UInt64
         package var review: Approval?
         package var suspension: Suspension?
+        package var coverage: Coverage?
+        package var waitingWattHours: UInt64?
     }
 
     /// A device's generation and limits in one month.
@@ -70,6 +72,16 @@ extension V1 {
         package let mintedByEntry: LogIndex?
         package let readsCount: Int
         package let readsRoot: Digest
+        package var waitingRows: [RowRun]?
+        package var waitingWattHours: UInt64?
+        package var laterMints: [LaterMint]?
+        package var openToOthers: Bool?
+    }
+
+    /// An entry that issued rows which had waited.
+    package struct LaterMint: Response {
+        package let entry: LogIndex
+        package let rows: [RowRun]?
     }
 
     /// Readings that were held for a review.

@@ -27,6 +27,7 @@ extension V1 {
         package let country: CountryCode
         package let owner: AccountID
         package let project: ProjectID
+        package let grade: ProtoGrade?
     }
 
     /// Readings were recorded.
@@ -35,6 +36,7 @@ extension V1 {
         package let deferred: Bool
         package let readsRoot: Digest
         package let wattHours: UInt64
+        package let windowsRoot: Digest?
     }
 
     /// Recorded readings were withdrawn.
@@ -53,6 +55,8 @@ extension V1 {
         package let issues: [SeriesIssue]
         package let placementsCount: Int
         package let vintages: [VintageRun]?
+        package let waitingRows: [RowRun]?
+        package let waitingWattHours: UInt64?
     }
 
     /// The energy of attested readings was added to series.

@@ -9,6 +9,13 @@ extension V1 {
         package let time: Timestamp
     }
 
+    /// The readings of a device that its approval covers.
+    package struct Coverage: Response {
+        package let firstDay: Timestamp
+        package let capacityWatts: UInt64
+        package let meterChecked: Timestamp?
+    }
+
     /// The suspension of an account or a device.
     package struct Suspension: Response {
         package let by: AccountID
@@ -33,6 +40,8 @@ extension V1 {
         package let account: AccountID?
         package let devices: [ProtoDeviceRange]
         package let revoke: Bool
+        package let firstDay: Timestamp?
+        package let checkedMeters: Bool?
     }
 
     /// Suspends a device, or reinstates it if there is no reason.

@@ -86,15 +86,20 @@ extension AccountTotals: Decodable {
 /// An enumeration whose cases each name a member with an amount.
 private protocol AmountName: CaseIterable, Hashable, RawRepresentable<String> {
     var field: String { get }
+    /// Whether an older node leaves it out.
+    var isLater: Bool { get }
 }
 
 extension AmountName {
     fileprivate var field: String { rawValue }
+    fileprivate var isLater: Bool { false }
 }
 
 extension DeviceActivity: AmountName {}
 extension HoldingState: AmountName {}
-extension OpenWork: AmountName {}
+extension OpenWork: AmountName {
+    fileprivate var isLater: Bool { self == .waitingReadings }
+}
 
 private struct MemberName: CodingKey {
     let stringValue: String
@@ -113,7 +118,9 @@ private struct Amounts<Name: AmountName, Rest: Decodable>: Decodable {
         rest = try Rest(from: decoder)
         let members = try decoder.container(keyedBy: MemberName.self)
         for name in Name.allCases {
-            let amount = try members.decode(UInt64.self, forKey: .init(stringValue: name.field))
+            let key = MemberName(stringValue: name.field)
+            if name.isLater, !members.contains(key) { continue }
+            let amount = try members.decode(UInt64.self, forKey: key)
             if amount > 0 { amounts[name] = amount }
         }
     }

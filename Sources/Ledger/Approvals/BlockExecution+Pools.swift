@@ -1,0 +1,61 @@
+import Primitives
+import Wire
+
+extension StateKey {
+    /// An owner's pool for reviewed or signed energy. The grade stands above the country's letters.
+    static func pool(of owner: AccountID, in country: CountryCode, grade: ProtoGrade) -> StateKey {
+        StateKey(.defaultProject, owner.rawValue, UInt64(grade.rawValue) << 24 | country.word)
+    }
+}
+
+/// Each pool has one grade, so that no D-REC mixes grades (L50).
+extension BlockExecution {
+    /// The pool with the owner, country and reservation of a declared one, for the book's grade.
+    /// It is created by its first energy.
+    mutating func pool(like declared: ProjectID, _ book: inout EnergyBook) throws -> ProjectID {
+        guard book.grade != .declared else { return declared }
+        let key: EnergyBook.GradedPool = EnergyBook.GradedPool(like: declared, grade: book.grade)
+        if let known = book.pools[key] { return known }
+        guard let value = try state.message(ProtoProjectValue.self, for: .project(declared)) else {
+            throw CorruptStateError(key: .project(declared))
+        }
+        let pool: ProjectID =
+            try value.reservation == 0
+            ? ownPool(like: value, grade: book.grade) : reservedPool(like: value, &book)
+        book.pools[key] = pool
+        return pool
+    }
+
+    private mutating func ownPool(like value: ProtoProjectValue, grade: ProtoGrade) throws
+        -> ProjectID
+    {
+        let owner: AccountID = AccountID(value.owner)
+        let key: StateKey = .pool(
+            of: owner, in: try country(value.country, "country"), grade: grade)
+        if let known = try state.message(ProtoReferenceValue.self, for: key) {
+            return ProjectID(known.number)
+        }
+        let pool: ProjectID = try createProject(
+            of: owner, in: value.country, kind: .default, grade: grade)
+        set(reference(to: pool.rawValue), for: key)
+        return pool
+    }
+
+    private mutating func reservedPool(like value: ProtoProjectValue, _ book: inout EnergyBook)
+        throws -> ProjectID
+    {
+        let entry: LogIndex = LogIndex(value.reservation - 1)
+        for number in book.reservations[entry]?.value.projects ?? [] {
+            let other: ProtoProjectValue? = try state.message(
+                ProtoProjectValue.self, for: .project(ProjectID(number)))
+            if other?.country == value.country, other?.grade == book.grade {
+                return ProjectID(number)
+            }
+        }
+        let pool: ProjectID = try createProject(
+            of: AccountID(value.owner), in: value.country, kind: .reservation, for: entry,
+            grade: book.grade)
+        book.reservations[entry]?.add(pool)
+        return pool
+    }
+}

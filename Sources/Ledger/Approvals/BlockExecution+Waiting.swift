@@ -1,0 +1,177 @@
+import Foundation
+import Primitives
+import Wire
+
+/// The decision on each row of a submission: its grade, or that this entry does not place it.
+struct RowGrades {
+    /// By row. Empty if every row is declared.
+    fileprivate var grades: [ProtoGrade] = []
+    /// The rows that wait after this entry.
+    fileprivate(set) var waiting: RowMarks = RowMarks()
+    fileprivate(set) var waitingWattHours: UInt64 = 0
+    /// The rows with energy that this entry places.
+    fileprivate(set) var placed: RowMarks = RowMarks()
+    /// The waiting rows, and those that an earlier entry has placed or withdrawn.
+    fileprivate(set) var unplaced: RowMarks = RowMarks()
+    /// The reason why a row of a suspended device waits.
+    fileprivate(set) var suspension: Refusal?
+
+    subscript(row: Int) -> ProtoGrade { grades.isEmpty ? .declared : grades[row] }
+}
+
+/// The energy that an owner may still have issued without an approval.
+private struct Allowance {
+    let ownKey: StateKey
+    let sponsorKey: StateKey
+    var left: UInt64
+    var spent: UInt64 = 0
+}
+
+/// Energy is issued if an approval covers it or an allowance has room, and waits otherwise (L48).
+extension BlockExecution {
+    /// The occasion on which rows are graded.
+    enum Issuance {
+        /// The owner's submission. Only then is energy signed.
+        case onArrival
+        /// A mint by the owner's side, which may spend allowance.
+        case byOwner
+        case byOther
+    }
+
+    /// Also keeps the allowances, and the waiting energy of the intake's devices.
+    ///
+    /// - Parameter waited: the rows that wait; nil if no entry has placed the submission yet.
+    mutating func grade(
+        _ windows: [ReadWindow], waited: RowMarks?, _ issuance: Issuance,
+        intake: inout ReadIntake
+    ) throws -> RowGrades {
+        var result: RowGrades = RowGrades()
+        guard hasRules9 else { return result }
+        result.grades = Array(repeating: .declared, count: windows.count)
+        var allowance: Allowance? = try allowance(of: intake.owner, issuance)
+        for (row, window) in windows.enumerated() {
+            guard waited?.contains(row) ?? true else {
+                result.unplaced.insert(row)
+                continue
+            }
+            guard window.energy > .zero else { continue }
+            let device: ReadIntake.Device = try intakeDevice(window.device, intake: &intake)
+            var grade: ProtoGrade?
+            if issuance != .onArrival, let refusal = try suspension(of: device.id, "reads") {
+                result.suspension = refusal
+            } else if try covers(window, of: device, &intake) {
+                let checked: UInt64 = device.baseline.approval.meterChecked
+                let isSigned: Bool =
+                    issuance == .onArrival && !intake.isCorrection && checked > 0
+                    && window.start.rawValue > checked
+                    && transaction?.reads[row].meterSignature != nil
+                grade = isSigned ? .signed : .reviewed
+            } else if allowance?.take(window.energy.rawValue) ?? true {
+                grade = .declared
+            }
+            try note(grade, of: row, window, device, hasWaited: waited != nil, in: &result)
+        }
+        if let allowance { try spend(allowance) }
+        return result
+    }
+
+    /// - Parameter grade: nil for a row that waits.
+    private func note(
+        _ grade: ProtoGrade?, of row: Int, _ window: ReadWindow, _ device: ReadIntake.Device,
+        hasWaited: Bool, in result: inout RowGrades
+    ) throws {
+        let energy: UInt64 = window.energy.rawValue
+        if let grade {
+            result.grades[row] = grade
+            result.placed.insert(row)
+            guard hasWaited else { return }
+            device.baseline.waitingWattHours -= min(energy, device.baseline.waitingWattHours)
+        } else {
+            result.waiting.insert(row)
+            result.unplaced.insert(row)
+            result.waitingWattHours = try checkedSum(result.waitingWattHours, energy, "reads")
+            guard !hasWaited else { return }
+            device.baseline.waitingWattHours = try checkedSum(
+                device.baseline.waitingWattHours, energy, "reads")
+        }
+        device.isBaselineChanged = true
+    }
+
+    private func covers(
+        _ window: ReadWindow, of device: ReadIntake.Device, _ intake: inout ReadIntake
+    ) throws -> Bool {
+        guard device.baseline.hasApproval,
+            window.start.rawValue >= device.baseline.approval.firstDay,
+            try standing(ofReviewerOf: device, &intake) == .active
+        else { return false }
+        let watts: UInt64? =
+            device.first === device.last
+            ? device.first.details.capacityWatts
+            : try state.device(device.id, at: window.start)?.value.details.capacityWatts
+        return watts ?? .max <= device.baseline.approval.watts
+    }
+
+    /// Nil if declared energy has no limit.
+    private func allowance(of owner: AccountID, _ issuance: Issuance) throws -> Allowance? {
+        guard context.parameters.requiresApprovals(at: context.time) else { return nil }
+        let number: UInt64 = try requireAccount(owner, "account").sponsor
+        let sponsor: AccountID = number == 0 ? .initiative : AccountID(number)
+        var allowance: Allowance = Allowance(
+            ownKey: .limit(of: owner, year: 0),
+            sponsorKey: .limit(of: sponsor, year: CivilDay(context.time).year), left: 0)
+        // Nobody has approved an intermediary, so anybody could make more of them.
+        guard issuance != .byOther, let giver = try state.account(sponsor),
+            giver.kind != .intermediary, giver.status == .active
+        else { return allowance }
+        let own: UInt64 = context.parameters.accountAllowanceWh
+        let shared: UInt64 = context.parameters.sponsorAllowanceWh
+        allowance.left = min(
+            own - min(own, try limit(allowance.ownKey).ownWattHours),
+            shared - min(shared, try limit(allowance.sponsorKey).sponsoredWattHours))
+        return allowance
+    }
+
+    private mutating func spend(_ allowance: Allowance) throws {
+        guard allowance.spent > 0 else { return }
+        var own: ProtoLimitValue = try limit(allowance.ownKey)
+        own.ownWattHours += allowance.spent
+        set(own, for: allowance.ownKey)
+        var shared: ProtoLimitValue = try limit(allowance.sponsorKey)
+        shared.sponsoredWattHours += allowance.spent
+        set(shared, for: allowance.sponsorKey)
+    }
+
+    /// Takes withdrawn rows off the waiting ones of their submission. No allowance returns.
+    mutating func stopWaiting(_ rows: [(row: Int, window: ReadWindow)], of entry: LogIndex) throws {
+        guard var evidence = try state.message(ProtoEvidenceValue.self, for: .evidence(entry))
+        else { throw CorruptStateError(key: .evidence(entry)) }
+        var waiting: RowMarks = RowMarks(evidence.waiting)
+        var energy: [DeviceID: UInt64] = [:]
+        for (row, window) in rows {
+            guard waiting.contains(row) else {
+                throw Refusal(
+                    .rowsInvalid, "rows", "Row \(row) was issued by another entry, or withdrawn.")
+            }
+            waiting.remove(row)
+            evidence.waitingWattHours -= min(window.energy.rawValue, evidence.waitingWattHours)
+            energy[window.device, default: 0] += window.energy.rawValue
+        }
+        evidence.waiting = waiting.data
+        set(evidence, for: .evidence(entry))
+        for (device, wattHours) in energy.sorted(by: { $0.key < $1.key }) {
+            var baseline: ProtoBaselineValue = try state.baseline(of: device)
+            baseline.waitingWattHours -= min(wattHours, baseline.waitingWattHours)
+            setUnlessEmpty(baseline, for: .baseline(device))
+        }
+    }
+}
+
+extension Allowance {
+    /// A row is issued whole or not at all.
+    fileprivate mutating func take(_ wattHours: UInt64) -> Bool {
+        guard wattHours <= left else { return false }
+        left -= wattHours
+        spent += wattHours
+        return true
+    }
+}

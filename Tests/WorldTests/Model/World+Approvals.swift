@@ -1,0 +1,109 @@
+import Foundation
+
+/// Auditors visit plants and approve them, and the initiative starts to require that.
+extension World {
+    /// The Wh that an owner gets issued without an approval. It is a few readings of a small plant.
+    private static let allowance = 3_000_000
+
+    private struct Pool: Decodable {
+        let grade: String
+        let series: [Project.Series]
+    }
+
+    private struct DeviceState: Decodable {
+        let waitingWattHours: Int?
+    }
+
+    func requireApprovals() throws -> Bool {
+        guard rules >= 9, approvalsEntry == nil else { return false }
+        let terms = "--approvals-from 1 --account-allowance-wh \(Self.allowance)"
+        return try run("parameters set --production \(terms)", as: Cast.initiative) {
+            approvalsEntry = try logSize()
+        }
+    }
+
+    func approveDevice() throws -> Bool {
+        guard rules >= 9, let device = pick(devices.filter { $0.closed == nil && !$0.isAttested }),
+            let auditor = pick(Cast.auditors), let time = pick(pastReadingTimes(of: device))
+        else { return false }
+        return try approve(
+            device, from: oneIn(2) ? time : device.plant.readingTimes[0], by: auditor)
+    }
+
+    /// The owner also asks an auditor whom it has brought in itself.
+    private func approve(_ device: Device, from time: Date, by auditor: String) throws -> Bool {
+        let papers = "--subject Plant --note Invoice --devices \(device.id) --json"
+        var number = ""
+        let isSent = try run(
+            "document send --to \(auditor);\(Cast.ownAuditor) \(papers)", as: device.owner
+        ) { number = lastOutcome.text.firstMatch(of: /"number":(\d+)/).map { "\($0.1)" } ?? "" }
+        guard isSent else { return false }
+        let line = "review approve \(number) --from \(time.dayText)"
+        if device.owner == Cast.owner, oneIn(4) {
+            let isAccepted = try run(line, as: Cast.ownAuditor)
+            require(!isAccepted, .evidence, "an owner's own auditor approved its plant")
+        }
+        let known = device.approvedFrom
+        device.approvedFrom = min(known, time.startOfDay)
+        let logSize = seen.logSize
+        if oneIn(3) { try interrupt(line, as: auditor) }
+        guard try run(line, as: auditor) else {
+            if seen.logSize == logSize { device.approvedFrom = known }
+            return false
+        }
+        try checkNothingWaits(of: device, from: time.startOfDay)
+        try checkGrades()
+        return true
+    }
+
+    /// Every plant gets its visit in the end, and then all its recorded energy is issued.
+    func approveAllDevices() throws {
+        guard approvalsEntry != nil else { return try checkGrades() }
+        for device in devices where device.closed == nil && !device.isAttested {
+            let first = device.plant.readingTimes[0] - 60 * .day
+            let isApproved = try approve(device, from: first, by: Cast.auditors[1])
+            require(isApproved, .recovery, "an honest plant cannot be approved", device.id)
+        }
+    }
+
+    private func checkNothingWaits(of device: Device, from day: Date) throws {
+        guard !suspendedDevices.contains(device.id), !suspended.contains(device.owner) else {
+            return
+        }
+        let waiting = (try get("/v1/devices/\(device.id)") as DeviceState).waitingWattHours ?? 0
+        let earlier = readings(of: device).filter { $0.start < day }.reduce(0) { $0 + $1.wattHours }
+        require(
+            waiting <= earlier, .evidence, "approved energy still waits",
+            "\(device.id): \(waiting) Wh")
+    }
+
+    private func checkGrades() throws {
+        guard rules >= 9 else { return }
+        var grades: [String: String] = [:]
+        for pool in try list("/v1/projects") as [Pool] {
+            for series in pool.series { grades[series.id] = pool.grade }
+        }
+        var declared: [String: Int] = [:]
+        for place in seen.places {
+            guard let reading = seen.readings.first(where: { $0.id == place.reading }),
+                let device = device(reading.device)
+            else { continue }
+            let grade = grades[place.series]
+            let isAsStated =
+                switch grade {
+                case "attested": seen.isAttested(reading)
+                case "reviewed": reading.start >= device.approvedFrom
+                default: grade == "declared"
+                }
+            require(
+                isAsStated, .evidence, "energy has a grade that nobody vouched for",
+                "\(reading.stated) is \(grade ?? "without a pool")")
+            if grade == "declared", reading.entry >= approvalsEntry ?? .max {
+                declared[device.owner, default: 0] += place.wattHours.count
+            }
+        }
+        require(
+            declared.values.allSatisfy { $0 <= Self.allowance }, .evidence,
+            "an owner's word alone gave more than the allowance", "\(declared)")
+    }
+}
