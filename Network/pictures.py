@@ -124,7 +124,7 @@ class Reader:
     def expect_holding(self, year: str, country: str, kilowatt_hours: str) -> None:
         row = self.section("Your lots").get_by_role("row").filter(has_text=f"{country}, {year}")
         expect(row.locator("th, td")).to_contain_text(
-            [re.compile(f"^{text}$") for text in (f"{country}, {year}", kilowatt_hours)]
+            [re.compile(f"^{text}$") for text in (f"{country}, {year} Declared", kilowatt_hours)]
         )
 
 

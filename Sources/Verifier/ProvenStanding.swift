@@ -122,9 +122,11 @@ struct ProvenStanding {
 }
 
 extension BackedEnergy {
-    /// Whether it was derived from payments. Anybody may issue attested readings, so their
-    /// submission decides.
+    /// Whether it was derived from payments. Anybody may issue attested or waiting readings, so
+    /// their submission decides.
     func isEstimated(by entries: [UInt64: ProvenEntry]) -> Bool {
-        entries[verification ?? entry]?.body.channel == .paymentEvent
+        var source = verification ?? entry
+        if let mint = entries[source]?.body.mint, mint.owner > 0 { source = mint.evidence }
+        return entries[source]?.body.channel == .paymentEvent
     }
 }

@@ -116,6 +116,15 @@ struct ApprovalTests {
         }
     }
 
+    @Test("The energy of a closed device can still be approved")
+    mutating func closedDevice() throws {
+        let submission = try ledger.submit(march(1...3, of: 1, 400_000))
+        try ledger.perform(.closeDevice(.with { $0.device = 1 }), by: .developer)
+        try ledger.approve(1...1)
+        try ledger.mint(submission)
+        #expect(try ledger.issued() == [.declared: 800_000, .reviewed: 400_000])
+    }
+
     @Test("Rows of a raised capacity wait, even after it is lowered again")
     func capacity() throws {
         var ledger = try LedgerHarness.production { $0.accountAllowanceWh = 0 }

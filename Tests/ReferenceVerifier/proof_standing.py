@@ -3,7 +3,7 @@
 import collections
 import itertools
 
-from proof_axes import common, event, missing, span_of, touched, withdraws
+from proof_axes import common, event, missing, owner_named_by, span_of, touched, withdraws
 from proof_verified import RETIRED, is_given_up, is_quorum, shown, span, watt_hours
 
 # In order of precedence: a D-REC gets the first verdict that applies.
@@ -59,6 +59,8 @@ class Standing:
 
     def is_from_payments(self, mint):
         issue = mint["body"]["issue"]
+        if owner_named_by(mint):
+            mint = self.by_index[mint["body"]["mint"]["evidence"]]
         return (self.by_index[issue["verification"]] if issue else mint)["body"]["channel"] == PAYMENT_EVENT
 
     def refills(self):

@@ -59,6 +59,15 @@ struct GradeProofTests {
         let file = try #require(try chain.proof(of: .drecs(range), form: .init(depth: .issuance)))
         let honest = try Forger(file)
         try chain.expect(nil, honest.file(), "a mint by a reviewer")
+        // Whoever sends the mint must not decide whether the energy counts as measured.
+        for (entry, isEstimated) in [(Self.submission, true), (Self.mint, false)] {
+            var forger = honest
+            forger[entry].body.channel = .paymentEvent
+            let bytes = try forger.file().bytes
+            let notes = chain.report(bytes).statement?.standing.flatMap(\.parts).flatMap(\.notes)
+            #expect(notes?.contains(.estimated) == isEstimated)
+            try chain.keep(bytes, as: "payments in entry \(entry)", in: "grades")
+        }
         let defects: [(String, (inout Forger) throws -> Void)] = [
             ("no submission", { $0.entries.removeAll { $0.index == Self.submission } }),
             ("a submission of other rows", { $0[Self.submission].accepted.windowsRoot[0] ^= 1 }),

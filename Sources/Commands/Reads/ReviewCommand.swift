@@ -6,7 +6,12 @@ import Primitives
 struct ReviewCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "review", abstract: "List held readings, and approve devices.",
-        subcommands: [List.self, ProcedureCommand<Procedures.Approve>.self])
+        subcommands: [List.self, ProcedureCommand<Approve>.self])
+
+    enum Approve: ProcedureName {
+        static let usage: Procedures.Usage = (.approve, "52 --from 2026-06-01")
+        static let group: String? = "review"
+    }
 
     struct List: ListCommand {
         typealias Item = ReviewRecord

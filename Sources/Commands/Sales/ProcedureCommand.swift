@@ -10,6 +10,12 @@ import Workflows
 /// Names the procedure of a ``ProcedureCommand``, since the parser identifies commands by type.
 protocol ProcedureName: Sendable {
     static var usage: (procedure: Procedure, example: String) { get }
+    /// The group of commands that it is in, if that is not the procedure's own.
+    static var group: String? { get }
+}
+
+extension ProcedureName {
+    static var group: String? { nil }
 }
 
 /// Runs a procedure, with an option for each of its fields.
@@ -18,9 +24,10 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
 
     static var configuration: CommandConfiguration {
         let words: [Substring] = procedure.rawValue.split(separator: "-")
+        let group: String = Name.group ?? String(words[0])
         return CommandConfiguration(
             commandName: String(words[1]), abstract: procedure.summary,
-            discussion: "Example: drec \(words.joined(separator: " ")) \(Name.usage.example)")
+            discussion: "Example: drec \(group) \(words[1]) \(Name.usage.example)")
     }
 
     static var described: [DescribedOption] {

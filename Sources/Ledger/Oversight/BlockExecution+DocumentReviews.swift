@@ -82,10 +82,19 @@ extension BlockExecution {
             throw Refusal(.documentStale, "commitment", "The document has a newer version.")
         }
         let owner: AccountID = AccountID(document.author)
-        for device in devices
-        where try requireDevice(device, of: owner, "devices").value.entry > document.entry {
+        for device in devices where try lastChange(of: device, owner) > document.entry {
             throw Refusal(.documentStale, "devices", "\(device) changed after the document.")
         }
+    }
+
+    /// From rules 9 on a closed device can be approved, or its energy would wait for ever.
+    private func lastChange(of device: DeviceID, _ owner: AccountID) throws -> UInt64 {
+        if hasRules9, let value = try state.lastRevision(of: device)?.value,
+            value.owner == owner.rawValue
+        {
+            return value.entry
+        }
+        return try requireDevice(device, of: owner, "devices").value.entry
     }
 
     private mutating func revokeReviews(

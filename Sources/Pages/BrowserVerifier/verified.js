@@ -52,7 +52,9 @@ function frozenPart({ entry, ...hole }, range) {
 
 /** Whether an entry's energy is from payments. For attested energy its submission decides. */
 export function isEstimated({ entries, verifications }, index) {
-  return (verifications.get(index)?.source ?? entries.get(index)).body.channel === PAYMENT_EVENT;
+  const { body } = verifications.get(index)?.source ?? entries.get(index);
+  const submission = body.mint?.owner > 0n ? entries.get(body.mint.evidence).body : body;
+  return submission.channel === PAYMENT_EVENT;
 }
 
 /**

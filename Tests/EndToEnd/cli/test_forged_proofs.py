@@ -90,15 +90,15 @@ class ForgedVerifiedEnergyTests(ForgedProofTests):
                     "Verified by The operator (A8) and A\ufffd[2J (A7, banned by entry 14): the readings of entry 2",
                     "EAC101-2021-1..2: number 501..502 of NJ-2021, issued 2021-03-31 00:00:00Z",
                     "EAC101-2021-1: retired by the registry 2021-04-01 00:00:00Z as R-77", "P101 is in USA",
-                    "DREC101-2021-1..1000: doubted, registryNumber",
+                    "Grade: attested", "DREC101-2021-1..1000: doubted, registryNumber",
                     "DREC101-2021-1001..2000: doubted, registryNumber", "DREC101-2021-2001..3000: doubted"]),
                 (of_refused, ["Verified by The operator (A8) and The auditor (A7): the readings of entry 2",
-                              "EAC101-2021-2: requested from the registry", "P101 is in USA",
+                              "EAC101-2021-2: requested from the registry", "P101 is in USA", "Grade: attested",
                               "DREC101-2021-1..1000: available", "DREC101-2021-1001..2000: requested",
                               "DREC101-2021-2001..3000: available"]),
                 (of_frozen, ["Verified by The operator (A8) and The auditor (A7): the readings of entry 6",
                              "Frozen since 2021-03-01 00:00:00Z by entry 14: DREC101-2021-2851..3500",
-                             "P101 is in USA", "DREC101-2021-1..2850: available, corrected",
+                             "P101 is in USA", "Grade: attested", "DREC101-2021-1..2850: available, corrected",
                              "DREC101-2021-2851..3500: frozen", "DREC101-2021-3501..4000: withdrawn",
                              "DREC101-2021-1..2850: was frozen, corrected by entry 9"])):
             maker, paths = forged_proofs.Maker(make()), []

@@ -300,7 +300,7 @@ class MarketTests(SalesNetwork):
             for path in paths:
                 self.assertNotIn("suspended", self.text(path))
 
-    def test_a_review_lapses_when_its_reviewer_is_suspended_or_the_device_is_revised(self):
+    def test_a_review_lapses_when_its_reviewer_is_suspended_or_the_device_grows(self):
         seller, device, _ = self.shop()
         account, auditor = self.register("auditor")
         deed = "ownership=" + self.file("deed.pdf", pdf())
@@ -311,7 +311,7 @@ class MarketTests(SalesNetwork):
             (("document", "approve", papers, *auditor), True),
             (("account", "suspend", account, "--reason", "other", *self.initiative), False),
             (("account", "approve", account, *self.initiative), True),
-            (("device", "update", device, "--capacity-kw", "40", *seller), False),
+            (("device", "update", device, "--capacity-kw", "240", *seller), False),
         ):
             self.drec(*command)
             self.assertEqual("Reviewed by" in self.text(f"/devices/{device}"), is_reviewed, command)

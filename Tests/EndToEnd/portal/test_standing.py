@@ -305,8 +305,8 @@ class StandingTests(PortalNetwork):
                     ("/my/statements", f"50 of 150 kWh {fault}"), ("/my/market", f"30 of 130 kWh {fault}")):
                 self.assertIn(text, words(seller.ask("GET", place)[2]), place)
         official = words(seller.ask("GET", "/my/official")[2])
-        self.assertIn(f"EAC{self.series}-9 frozen United States, 2023 1 502 EAC", official)
-        self.assertIn(f"EAC{self.series}-10 United States, 2023 1 503 Sell", official)
+        self.assertIn(f"EAC{self.series}-9 frozen United States, 2023 Attested 1 502 EAC", official)
+        self.assertIn(f"EAC{self.series}-10 United States, 2023 Attested 1 503 Sell", official)
         registrar = self.member("registrar", self.people["registry"][1])
         self.assertIn(f"EAC{self.series}-14 doubted", words(registrar.ask("GET", "/my/registry")[2]))
         self.assertIn("are frozen", registrar.ask("GET", f"/my/registry/EAC{self.series}-4")[2])

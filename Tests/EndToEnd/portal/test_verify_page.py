@@ -233,7 +233,7 @@ class VerificationPageTests(RunningNetwork):
             self.page.inner_text("#sentence"),
             "2 kWh from 1 device, generated on 2 May 2022 (Kenya). It was redeemed by A3 on behalf of "
             "A school – Nairobi for the use of electricity from 1 January 2022 to "
-            "31 December 2022.")
+            "31 December 2022. Declared: the energy rests on its owner’s word.")
         self.assertEqual(self.page.inner_text("#command"),
                          "drec verify chosen.json --genesis genesis.json")
         self.assertIn(self.page.inner_text("#genesis-hash"), self.network.get("/")[1].decode()
