@@ -138,8 +138,7 @@ extension BlockExecution {
     /// Whether a device was ever reserved.
     private func isAssigned(_ device: DeviceID, _ intake: ReadIntake?) throws -> Bool {
         if let intake { return intake.assignedUntil(device) > 0 }
-        let baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device))
-        return baseline?.assignedUntil ?? 0 > 0
+        return try state.baseline(of: device).assignedUntil > 0
     }
 
     /// Makes a series the current one of the book.

@@ -306,7 +306,7 @@ extension BlockExecution {
         }
         let device = ReadIntake.Device(
             id: id, first: first ?? last.value, last: first == nil ? nil : last.value,
-            baseline: try state.message(ProtoBaselineValue.self, for: .baseline(id)) ?? .init())
+            baseline: try state.baseline(of: id))
         intake.add(device)
         return device
     }

@@ -94,7 +94,7 @@ extension BlockExecution {
     private mutating func give(
         _ device: DeviceID, to project: ProjectID, _ terms: ProtoReserve
     ) throws {
-        var baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device)) ?? .init()
+        var baseline = try state.baseline(of: device)
         if baseline.assignedUntil > 0 {
             try makeRoom(on: device, from: terms.start, until: terms.end)
             if let other = try attestedAssignment(of: device, before: terms.end),

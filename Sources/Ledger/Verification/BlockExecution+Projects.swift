@@ -142,7 +142,7 @@ extension BlockExecution {
         guard project > 0 || before.map({ $0.end > from }) ?? false else {
             throw Refusal(.alreadySo, "")
         }
-        var baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device)) ?? .init()
+        var baseline = try state.baseline(of: device)
         if project > 0 {
             if baseline.assignedUntil > from {
                 try makeRoom(on: device, from: from, until: Timestamp.maximum.rawValue)
@@ -218,7 +218,7 @@ extension BlockExecution {
         else { throw Refusal(.commitmentInvalid, "meter_hash") }
         try changeMeter(
             of: device, &value, to: action.meterHash, key: action.meterKey, at: action.at)
-        var baseline = try state.message(ProtoBaselineValue.self, for: .baseline(device)) ?? .init()
+        var baseline = try state.baseline(of: device)
         baseline.counter = action.firstCounter
         baseline.counterAt = action.at
         set(baseline, for: .baseline(device))
