@@ -43,6 +43,8 @@ static const unsigned char *const verifier_modules[] = {
     }, (const unsigned char[]){
 #embed "../Pages/BrowserVerifier/ranges.js" suffix(, 0)
     }, (const unsigned char[]){
+#embed "../Pages/BrowserVerifier/recalls.js" suffix(, 0)
+    }, (const unsigned char[]){
 #embed "../Pages/BrowserVerifier/mints.js" suffix(, 0)
     }, (const unsigned char[]){
 #embed "../Pages/BrowserVerifier/movements.js" suffix(, 0)

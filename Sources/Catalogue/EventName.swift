@@ -34,6 +34,7 @@ package enum EventName: String, CaseIterable, Sendable {
     case documentReviewed
     case suspensionChanged
     case recoveryChanged
+    case recallChanged
 
     /// The fields of what happened.
     package var type: RecordType {
@@ -79,6 +80,7 @@ extension ProtoEvent.OneOf_Event {
         case .documentReviewed(let event): OversightActions.reviewed.of(event)
         case .suspensionChanged(let event): OversightActions.suspensionChanged.of(event)
         case .recoveryChanged(let event): OversightActions.recoveryChanged.of(event)
+        case .recallChanged(let event): RecallActions.changed.of(event)
         }
     }
 }

@@ -32,7 +32,7 @@ package struct FleetRoutes: Sendable {
         router.get(.clients.csv) { try await ClientsPage(visit: $0).export($0.values) }
         router.post(.clients) { try await ClientsPage(visit: $0).change($0.values) }
         router.get(.application.route) {
-            try await Admission(visit: $0).paper(of: $0.id, $0.values)
+            try await Admission(visit: $0).page(of: $0.id, $0.form)
         }
         router.loggedIn(.post, .switchAccount) { request, visit in
             try await AccountSwitch(visit: visit).perform(FormValues(request))
@@ -125,7 +125,7 @@ package struct FleetRoutes: Sendable {
     private func addReviews(to router: PageRouter) {
         router.get(.reviews) { try await reviewsPage($0).list($0.values) }
         router.post(.reviews) { try await reviewsPage($0).decideAll($0.values) }
-        router.get(.review.route) { try await reviewsPage($0).page(of: $0.id, $0.values) }
+        router.get(.review.route) { try await reviewsPage($0).page(of: $0.id, $0.form) }
         router.post(.review.route) { try await reviewsPage($0).decide($0.id, $0.values) }
         router.get(.attestations) { try await attestationsPage($0).list($0.values) }
         router.post(.attestations) { try await attestationsPage($0).issueAll() }

@@ -98,6 +98,12 @@ package protocol LedgerGateway: Sendable {
     /// buyer in escrow and registrar.
     func accountsAffected(by subject: OversightSubject, isLifted: Bool) async throws -> [AccountID:
         UInt64]
+    /// The same for any D-RECs.
+    func accounts(relyingOn ranges: [DRECRange]) async throws -> [AccountID: UInt64]
+    /// Nil if there is no such recall.
+    func scope(ofRecall entry: LogIndex) async throws -> RecallScope?
+    /// The D-RECs that a recall of some readings has to name.
+    func scope(of readings: FalseReadings) async throws -> RecallScope
     /// Nil where a part of the range was never minted.
     ///
     /// - Throws: ``Ledger/RangeTooWideError``.

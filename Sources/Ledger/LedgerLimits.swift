@@ -18,6 +18,9 @@ package enum LedgerLimits {
     /// How long after that its devices stay assigned, for readings that wait to be minted.
     package static let mintSeconds: UInt64 = 366 * 86_400
     package static let lotsConsumedPerTransaction = 1_024
+    /// The same when an offer, an escrow or a request ends: recalls may have cut their lots.
+    package static let lotsGivenBack: Int = 8 * lotsConsumedPerTransaction
+    package static let devicesPerRecall: UInt64 = 10_000
     /// Claims that one transaction replaces, and the longest line of a claim's predecessors.
     package static let restatements: Int = 20
     /// Earlier redemptions that one transaction binds to a claim.

@@ -8,7 +8,7 @@ package struct Standing: Hashable, Sendable {
     package enum Verdict: String, CaseIterable, Comparable, Sendable {
         /// Retired as a correction.
         case withdrawn
-        /// Touches energy without valid evidence, even if redeemed.
+        /// Is recalled, or touches energy without valid evidence, even if redeemed.
         case frozen
         /// Its device or producer is suspended for a reason that concerns the energy, its quorum
         /// needs a banned attestor, or its energy was claimed twice.
@@ -48,6 +48,13 @@ package struct Standing: Hashable, Sendable {
         /// Some of its energy is from a device that is suspended now.
         case deviceSuspended
         case producerSuspended
+        /// Marked by a recall that can still be dismissed.
+        case recallOpen
+        case recalled
+        /// Recalled, and its holder got another D-REC for it.
+        case recallReplaced
+        /// Has energy of a suspended device, whose false energy was recalled in other D-RECs.
+        case madeGood
     }
 
     /// A verdict or note that applies to some D-RECs. Facts may overlap, repeat and reach beyond

@@ -6,6 +6,7 @@ extension LineageReplay {
     /// A proof of energy is of the ninth version only if it has a field of that version.
     func requireVersionOfGrades() throws(ProofFailure) {
         guard leaves.version == .ninth, !entries.values.contains(where: { $0.version == .ninth }),
+            !leaves.hasMarks,
             !statement.projects.contains(where: { $0.grade == .reviewed || $0.grade == .signed })
         else { return }
         throw ProofFailure(.lineage, "an older version of the format can express all of this")

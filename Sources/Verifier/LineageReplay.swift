@@ -63,6 +63,7 @@ struct LineageReplay {
         }
         if statement.subject.hasEnergy { try requireVersionOfGrades() }
         try useSubmissions()
+        statement.marks = try leaves.recallFacts()
         while let index = pending.keys.max() {
             let parts = pending.removeValue(forKey: index) ?? []
             guard let entry = entries[index] else {
@@ -233,6 +234,7 @@ struct LineageReplay {
         } else {
             movement = try LotMovement(entry, events.prefix(through: place), among: entries)
             movements[[entry.index, UInt64(place)]] = movement
+            if case .recall(let replacement) = entry.body.action { use(replacement.recall) }
         }
         let lot = movement.created.first { $0.range.covers(part.range) }
         guard let lot, lot.owner == part.owner, lot.status == part.status,

@@ -20,10 +20,19 @@ struct LotMovement {
     /// What an entry did to lots, one after the other: what a registry retired ends offers first,
     /// and is then retired owner by owner.
     static func events(of entry: ProvenEntry) -> [ProtoLotsMoved] {
+        if case .recall = entry.body.action {
+            // Marking changes no owner, status or entry, and so is in no lot's history.
+            let others: [ProtoLotsMoved] = all(of: entry).filter { $0.action != .mark }
+            return others.count == 1 ? others : []
+        }
         guard case .anchorRetirement = entry.body.action else {
             return entry.moved.map { [$0] } ?? []
         }
-        return entry.receipt.events.compactMap {
+        return all(of: entry)
+    }
+
+    private static func all(of entry: ProvenEntry) -> [ProtoLotsMoved] {
+        entry.receipt.events.compactMap {
             if case .lotsMoved(let event) = $0.event { event } else { nil }
         }
     }
@@ -148,7 +157,7 @@ struct LotMovement {
     }
 
     /// Ascending ranges with those that touch made one.
-    private static func joined(_ ranges: [DRECRange]) -> [DRECRange] {
+    static func joined(_ ranges: [DRECRange]) -> [DRECRange] {
         var result: [DRECRange] = []
         for range in ranges {
             if let last = result.last, last.series == range.series,

@@ -44,9 +44,11 @@ struct OfferedLots {
     func rest(
         _ event: ProtoLotsMoved, _ entry: ProvenEntry
     ) throws(ProofFailure) -> DRECRange {
-        let left = event.created.filter { $0.entry == entry.index }
-        guard left.count == 1, let rest = DRECRange(proven: left[0].range), range.covers(rest)
-        else {
+        // A recall's marks may keep it in several lots.
+        let left: [DRECRange] = LotMovement.joined(
+            event.created.filter { $0.entry == entry.index }
+                .compactMap { DRECRange(proven: $0.range) })
+        guard left.count == 1, let rest = left.first, range.covers(rest) else {
             throw ProofFailure(
                 .lineage, "entry #\(entry.index) ended more than was offered for sale")
         }

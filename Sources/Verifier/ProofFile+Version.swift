@@ -24,7 +24,7 @@ extension ProofFile {
         case seventh
         /// The parts of a claim's report, and nothing else.
         case eighth
-        /// The ledger's record of claims; and grades, waiting rows and mints by other accounts.
+        /// Recorded claims, grades, waiting rows, mints by other accounts, and recalls.
         case ninth
 
         package static func < (left: Version, right: Version) -> Bool {
@@ -80,6 +80,7 @@ extension ProtoTransactionBody {
             .buy, .transferUnits:
             .fourth
         case .reduceOffer: .fifth
+        case .recall: .ninth
         case .extendOffer, .commitDocument, .reviewDocument, .suspendDevice, .replaceTakeoverKey,
             .recordClaim, .setRate:
             nil
@@ -112,6 +113,9 @@ extension ProtoTransactionBody {
             // The initiative takes back what a banned or suspended account had vouched for.
             action.attestor == account ? .ownRole(.attesting) : .role(.admin)
         case .issue: .ownKey
+        case .recall(let action):
+            action.step == .open
+                ? .ownRole(.attesting) : action.step == .replace ? .role(.trading) : nil
         case .setRate: nil
         case .setParameters, .setYield, .approveAccount, .suspendAccount, .cancelPending,
             .proposeAuthorityChange, .approveAuthorityChange, .withdrawAuthorityChange,
@@ -143,6 +147,7 @@ extension ProtoReceipt {
                     } ? .fourth : .first
                 case .offer, .withdrawOffer, .sell, .request, .release: .fourth
                 case .escrow, .deliver, .cancelSale: .seventh
+                case .mark, .replace: .ninth
                 }
             case .energyPlaced(let placed):
                 if placed.vintages.isEmpty {
@@ -158,6 +163,7 @@ extension ProtoReceipt {
             case .documentCommitted, .saleChanged, .documentReviewed, .suspensionChanged,
                 .recoveryChanged:
                 .seventh
+            case .recallChanged: .ninth
             case .reservationChanged, .evidenceReviewed: .third
             case .evidenceMoved, .energyFrozen, .sold, .unitsMoved, .devicesAssigned,
                 .routeChanged:

@@ -239,6 +239,8 @@ package struct ProofStatement: Sendable {
     package internal(set) var redemptions: [Redemption] = []
     package internal(set) var verifications: [Verification] = []
     package internal(set) var frozen: [Frozen] = []
+    /// The facts that recalls add to the standing.
+    var marks: [Standing.Fact] = []
     /// The frozen Wh of series whose holes the file does not show.
     var unlocated: [SeriesID: UInt64] = [:]
     package internal(set) var refills: [Refill] = []

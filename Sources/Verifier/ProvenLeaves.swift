@@ -19,6 +19,7 @@ enum LeafKind: UInt8 {
     case verification = 38
     case certificate = 39
     case registryRetirement = 41
+    case recall = 52
     case claim = 53
 
     var name: String {
@@ -36,6 +37,7 @@ enum LeafKind: UInt8 {
         case .verification: "verification"
         case .certificate: "certificate"
         case .registryRetirement: "registry-retirement"
+        case .recall: "recall"
         case .claim: "claim"
         }
     }
@@ -48,14 +50,14 @@ enum LeafKind: UInt8 {
             .registryRetirement:
             .fourth
         case .series: .sixth
-        case .claim: .ninth
+        case .recall, .claim: .ninth
         }
     }
 
     /// 8-byte words of the id.
     var wordCount: Int {
         switch self {
-        case .account, .project, .attestor, .verification: 1
+        case .account, .project, .attestor, .verification, .recall: 1
         case .delegation, .device, .programme, .series: 2
         case .lot, .frozen, .certificate, .registryRetirement: 3
         case .key, .claim: 4
@@ -95,6 +97,8 @@ struct ProvenLeaves {
 
     /// Of the file.
     let version: ProofFile.Version
+    /// Of the head.
+    let time: Timestamp
     private var values: [Key: Data] = [:]
     private var unused: Set<Key> = []
     /// Entries by which a delegate could act.
@@ -109,6 +113,7 @@ struct ProvenLeaves {
     /// - Throws: ``ProofFailure`` of the step ``ProofStep/state``.
     init(_ file: ProofFile, under head: ProvenHeader) throws(ProofFailure) {
         version = file.version
+        time = head.time
         var last: [UInt8] = []
         for leaf in file.state {
             let bytes = Array(leaf.key)
@@ -131,6 +136,9 @@ struct ProvenLeaves {
             values[key] = leaf.value
             unused.insert(key)
             if key.kind == .lot { lots.append(try ProvenLeaves.lot(key, leaf.value)) }
+        }
+        guard version >= .ninth || !hasMarks else {
+            throw ProofFailure(.state, "a leaf (lot) has fields unknown to this format")
         }
     }
 

@@ -20,6 +20,7 @@ struct ProvenStanding {
         where lot.status == .retired && entries[lot.entry]?.isCorrection == true {
             facts.append(.verdict(.withdrawn, range))
         }
+        facts += statement.marks
         facts += statement.frozen.map { .verdict(.frozen, $0.range) }
         // Anybody can reduce a file's depth, so what may be frozen must not look sound.
         facts += statement.ranges.filter { statement.unlocated[$0.series] != nil }

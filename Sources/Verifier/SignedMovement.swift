@@ -20,14 +20,14 @@ struct SignedMovement {
     }
 
     /// `trade`, `redeem`, `retire`, `offer`, `withdrawOffer`, `sell`, `request`, `release`,
-    /// `escrow`, `deliver` or `cancelSale`.
+    /// `escrow`, `deliver`, `cancelSale` or `replace`.
     let action: String
     let ranges: [DRECRange?]
     let terms: Terms
     /// D-RECs that the entry completed itself, and then took: only a withdrawal does.
     private(set) var completed: [DRECRange] = []
 
-    private init(_ action: String, _ ranges: [DRECRange?], _ terms: Terms) {
+    init(_ action: String, _ ranges: [DRECRange?], _ terms: Terms) {
         self.action = action
         self.ranges = ranges
         self.terms = terms
@@ -44,6 +44,8 @@ struct SignedMovement {
         } else if let movement = try SignedMovement.ofSale(entry, event, among: entries) {
             self = movement
         } else if let movement = try SignedMovement.ofRegistry(entry, event) {
+            self = movement
+        } else if let movement = try SignedMovement.ofRecall(entry, event, among: entries) {
             self = movement
         } else {
             throw ProofFailure(

@@ -14,7 +14,7 @@ SOURCES = ["vote.proto", "transaction.proto", "receipt.proto", "state.proto", "b
 # What a proof file has in it. Messages that these have in them follow.
 READ = ["TransactionBody", "Receipt", "Header", "Finalization", "AuthoritySetValue", "KeyValue", "DelegationValue",
         "AccountValue", "DeviceValue", "LotValue", "ProjectValue", "FrozenValue", "AttestorValue", "VerificationValue",
-        "CertificateValue", "RegistryRetirementValue", "SeriesValue", "ClaimValue"]
+        "CertificateValue", "RegistryRetirementValue", "SeriesValue", "ClaimValue", "RecallValue"]
 # Of signed numbers only equality is asked, so they are read as they are written.
 PLAIN = {"uint64": "u64", "uint32": "u32", "sint32": "u32", "bool": "bool", "bytes": "bytes", "string": "text"}
 NOTE = "Made by Sources/Wire/make-fields.py from the .proto files."

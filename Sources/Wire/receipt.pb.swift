@@ -43,6 +43,12 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
   case escrow // = 9
   case deliver // = 10
   case cancelSale // = 11
+
+  /// by a recall; owners, statuses and entries stay
+  case mark // = 12
+
+  /// a producer's D-RECs go to the holder of recalled ones
+  case replace // = 13
   case UNRECOGNIZED(Int)
 
   package init() {
@@ -63,6 +69,8 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
     case 9: self = .escrow
     case 10: self = .deliver
     case 11: self = .cancelSale
+    case 12: self = .mark
+    case 13: self = .replace
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -81,6 +89,8 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
     case .escrow: return 9
     case .deliver: return 10
     case .cancelSale: return 11
+    case .mark: return 12
+    case .replace: return 13
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -99,6 +109,8 @@ package nonisolated enum ProtoLotsAction: SwiftProtobuf.Enum, Swift.CaseIterable
     .escrow,
     .deliver,
     .cancelSale,
+    .mark,
+    .replace,
   ]
 
 }
@@ -429,7 +441,7 @@ package nonisolated struct ProtoEvent: Sendable {
     set {event = .routeChanged(newValue)}
   }
 
-  /// 18 to 23 and 38 to 40 by later rules.
+  /// 18 to 23, 39 and 40 by later rules.
   package var readsWithdrawn: ProtoReadsWithdrawn {
     get {
       if case .readsWithdrawn(let v)? = event {return v}
@@ -478,6 +490,14 @@ package nonisolated struct ProtoEvent: Sendable {
     set {event = .recoveryChanged(newValue)}
   }
 
+  package var recallChanged: ProtoRecallChanged {
+    get {
+      if case .recallChanged(let v)? = event {return v}
+      return ProtoRecallChanged()
+    }
+    set {event = .recallChanged(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Event: Equatable, Sendable {
@@ -506,13 +526,14 @@ package nonisolated struct ProtoEvent: Sendable {
     case unitsMoved(ProtoUnitsMoved)
     case devicesAssigned(ProtoDevicesAssigned)
     case routeChanged(ProtoRouteChanged)
-    /// 18 to 23 and 38 to 40 by later rules.
+    /// 18 to 23, 39 and 40 by later rules.
     case readsWithdrawn(ProtoReadsWithdrawn)
     case documentCommitted(ProtoDocumentCommitted)
     case saleChanged(ProtoSaleChanged)
     case documentReviewed(ProtoDocumentReviewed)
     case suspensionChanged(ProtoSuspensionChanged)
     case recoveryChanged(ProtoRecoveryChanged)
+    case recallChanged(ProtoRecallChanged)
 
   }
 
@@ -1214,12 +1235,34 @@ package nonisolated struct ProtoRecoveryChanged: Sendable {
   package init() {}
 }
 
+package nonisolated struct ProtoRecallChanged: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var recall: UInt64 = 0
+
+  package var producer: UInt64 = 0
+
+  package var step: ProtoRecallStep = .unspecified
+
+  /// the D-RECs that this entry marked or replaced; all for other steps
+  package var ranges: [ProtoRange] = []
+
+  /// D-RECs, after this entry
+  package var owed: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "drec.v1"
 
 nonisolated extension ProtoLotsAction: SwiftProtobuf._ProtoNameProviding {
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0LOTS_ACTION_UNSPECIFIED\0\u{1}LOTS_ACTION_TRADE\0\u{1}LOTS_ACTION_REDEEM\0\u{1}LOTS_ACTION_RETIRE\0\u{1}LOTS_ACTION_OFFER\0\u{1}LOTS_ACTION_WITHDRAW_OFFER\0\u{1}LOTS_ACTION_SELL\0\u{1}LOTS_ACTION_REQUEST\0\u{1}LOTS_ACTION_RELEASE\0\u{1}LOTS_ACTION_ESCROW\0\u{1}LOTS_ACTION_DELIVER\0\u{1}LOTS_ACTION_CANCEL_SALE\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0LOTS_ACTION_UNSPECIFIED\0\u{1}LOTS_ACTION_TRADE\0\u{1}LOTS_ACTION_REDEEM\0\u{1}LOTS_ACTION_RETIRE\0\u{1}LOTS_ACTION_OFFER\0\u{1}LOTS_ACTION_WITHDRAW_OFFER\0\u{1}LOTS_ACTION_SELL\0\u{1}LOTS_ACTION_REQUEST\0\u{1}LOTS_ACTION_RELEASE\0\u{1}LOTS_ACTION_ESCROW\0\u{1}LOTS_ACTION_DELIVER\0\u{1}LOTS_ACTION_CANCEL_SALE\0\u{1}LOTS_ACTION_MARK\0\u{1}LOTS_ACTION_REPLACE\0")
 }
 
 nonisolated extension ProtoEvidenceStep: SwiftProtobuf._ProtoNameProviding {
@@ -1277,7 +1320,7 @@ nonisolated extension ProtoReceipt: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Event"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0\u{3}document_committed\0\u{3}sale_changed\0\u{3}document_reviewed\0\u{3}suspension_changed\0\u{3}recovery_changed\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}account_registered\0\u{3}account_status_changed\0\u{3}key_changed\0\u{3}delegation_changed\0\u{3}profile_committed\0\u{3}devices_registered\0\u{3}project_created\0\u{3}device_changed\0\u{3}governance_changed\0\u{3}reads_accepted\0\u{3}energy_placed\0\u{3}lots_moved\0\u{3}authority_change_moved\0\u{3}authority_joined\0\u{3}double_vote_reported\0\u{3}reservation_changed\0\u{3}evidence_reviewed\0\u{4}\u{7}evidence_moved\0\u{3}energy_issued\0\u{3}energy_frozen\0\u{3}certificates_moved\0\u{1}sold\0\u{3}units_moved\0\u{3}devices_assigned\0\u{3}route_changed\0\u{3}reads_withdrawn\0\u{3}document_committed\0\u{3}sale_changed\0\u{3}document_reviewed\0\u{3}suspension_changed\0\u{3}recovery_changed\0\u{3}recall_changed\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1688,6 +1731,19 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
           self.event = .recoveryChanged(v)
         }
       }()
+      case 38: try {
+        var v: ProtoRecallChanged?
+        var hadOneofValue = false
+        if let current = self.event {
+          hadOneofValue = true
+          if case .recallChanged(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.event = .recallChanged(v)
+        }
+      }()
       default: break
       }
     }
@@ -1822,6 +1878,10 @@ nonisolated extension ProtoEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     case .recoveryChanged?: try {
       guard case .recoveryChanged(let v)? = self.event else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 37)
+    }()
+    case .recallChanged?: try {
+      guard case .recallChanged(let v)? = self.event else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 38)
     }()
     case nil: break
     }
@@ -3413,6 +3473,56 @@ nonisolated extension ProtoRecoveryChanged: SwiftProtobuf.Message, SwiftProtobuf
     if lhs.due != rhs.due {return false}
     if lhs.allowed != rhs.allowed {return false}
     if lhs.cancelled != rhs.cancelled {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRecallChanged: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RecallChanged"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}recall\0\u{1}producer\0\u{1}step\0\u{1}ranges\0\u{1}owed\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.recall) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.producer) }()
+      case 3: try { try decoder.decodeSingularEnumField(value: &self.step) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.ranges) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.owed) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.recall != 0 {
+      try visitor.visitSingularUInt64Field(value: self.recall, fieldNumber: 1)
+    }
+    if self.producer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.producer, fieldNumber: 2)
+    }
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 3)
+    }
+    if !self.ranges.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.ranges, fieldNumber: 4)
+    }
+    if self.owed != 0 {
+      try visitor.visitSingularUInt64Field(value: self.owed, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecallChanged, rhs: ProtoRecallChanged) -> Bool {
+    if lhs.recall != rhs.recall {return false}
+    if lhs.producer != rhs.producer {return false}
+    if lhs.step != rhs.step {return false}
+    if lhs.ranges != rhs.ranges {return false}
+    if lhs.owed != rhs.owed {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -246,6 +246,65 @@ package nonisolated enum ProtoProjectKind: SwiftProtobuf.Enum, Swift.CaseIterabl
 
 }
 
+/// It is not stored: it follows from a recall's times.
+package nonisolated enum ProtoRecallStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case `open` // = 1
+  case expired // = 2
+  case confirmed // = 3
+  case appealed // = 4
+  case final // = 5
+  case lapsed // = 6
+  case dismissed // = 7
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .open
+    case 2: self = .expired
+    case 3: self = .confirmed
+    case 4: self = .appealed
+    case 5: self = .final
+    case 6: self = .lapsed
+    case 7: self = .dismissed
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .open: return 1
+    case .expired: return 2
+    case .confirmed: return 3
+    case .appealed: return 4
+    case .final: return 5
+    case .lapsed: return 6
+    case .dismissed: return 7
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoRecallStatus] = [
+    .unspecified,
+    .open,
+    .expired,
+    .confirmed,
+    .appealed,
+    .final,
+    .lapsed,
+    .dismissed,
+  ]
+
+}
+
 package nonisolated enum ProtoReviewStatus: SwiftProtobuf.Enum, Swift.CaseIterable {
   package typealias RawValue = Int
 
@@ -767,9 +826,107 @@ package nonisolated struct ProtoLotValue: Sendable {
   /// log index of the entry by which the owner got or spent it
   package var entry: UInt64 = 0
 
+  /// From rules 9 on:
+  package var recall: UInt64 = 0
+
+  /// log index of the entry that replaced it; 0: none
+  package var replacedBy: UInt64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+}
+
+/// By the log index of the entry that opened it. Times are seconds, and 0 until the step is taken.
+package nonisolated struct ProtoRecallValue: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var terms: ProtoRecallTerms {
+    get {_storage._terms ?? ProtoRecallTerms()}
+    set {_uniqueStorage()._terms = newValue}
+  }
+  /// Returns true if `terms` has been explicitly set.
+  package var hasTerms: Bool {_storage._terms != nil}
+  /// Clears the value of `terms`. Subsequent reads from it will return its default value.
+  package mutating func clearTerms() {_uniqueStorage()._terms = nil}
+
+  package var opener: UInt64 {
+    get {_storage._opener}
+    set {_uniqueStorage()._opener = newValue}
+  }
+
+  package var opened: UInt64 {
+    get {_storage._opened}
+    set {_uniqueStorage()._opened = newValue}
+  }
+
+  package var confirmer: UInt64 {
+    get {_storage._confirmer}
+    set {_uniqueStorage()._confirmer = newValue}
+  }
+
+  /// the latest marking
+  package var marked: UInt64 {
+    get {_storage._marked}
+    set {_uniqueStorage()._marked = newValue}
+  }
+
+  /// where marking continues; the number of ranges when it is done
+  package var nextRange: UInt32 {
+    get {_storage._nextRange}
+    set {_uniqueStorage()._nextRange = newValue}
+  }
+
+  /// 0: at that range's start
+  package var nextSerial: UInt64 {
+    get {_storage._nextSerial}
+    set {_uniqueStorage()._nextSerial = newValue}
+  }
+
+  package var appellant: UInt64 {
+    get {_storage._appellant}
+    set {_uniqueStorage()._appellant = newValue}
+  }
+
+  package var appealed: UInt64 {
+    get {_storage._appealed}
+    set {_uniqueStorage()._appealed = newValue}
+  }
+
+  package var upheld: UInt64 {
+    get {_storage._upheld}
+    set {_uniqueStorage()._upheld = newValue}
+  }
+
+  package var dismissed: UInt64 {
+    get {_storage._dismissed}
+    set {_uniqueStorage()._dismissed = newValue}
+  }
+
+  /// D-RECs that are marked
+  package var count: UInt64 {
+    get {_storage._count}
+    set {_uniqueStorage()._count = newValue}
+  }
+
+  /// of them: held by others, and not replaced
+  package var owed: UInt64 {
+    get {_storage._owed}
+    set {_uniqueStorage()._owed = newValue}
+  }
+
+  package var replaced: UInt64 {
+    get {_storage._replaced}
+    set {_uniqueStorage()._replaced = newValue}
+  }
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 package nonisolated struct ProtoRedemptionValue: Sendable {
@@ -1580,6 +1737,10 @@ nonisolated extension ProtoProjectKind: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PROJECT_KIND_UNSPECIFIED\0\u{1}PROJECT_KIND_DEFAULT\0\u{1}PROJECT_KIND_RESERVATION\0\u{1}PROJECT_KIND_ATTESTED\0")
 }
 
+nonisolated extension ProtoRecallStatus: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0RECALL_STATUS_UNSPECIFIED\0\u{1}RECALL_STATUS_OPEN\0\u{1}RECALL_STATUS_EXPIRED\0\u{1}RECALL_STATUS_CONFIRMED\0\u{1}RECALL_STATUS_APPEALED\0\u{1}RECALL_STATUS_FINAL\0\u{1}RECALL_STATUS_LAPSED\0\u{1}RECALL_STATUS_DISMISSED\0")
+}
+
 nonisolated extension ProtoReviewStatus: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0REVIEW_STATUS_UNSPECIFIED\0\u{1}REVIEW_STATUS_HELD\0\u{1}REVIEW_STATUS_RELEASED\0\u{1}REVIEW_STATUS_FREED\0")
 }
@@ -2323,7 +2484,7 @@ nonisolated extension ProtoSegmentValue: SwiftProtobuf.Message, SwiftProtobuf._M
 
 nonisolated extension ProtoLotValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".LotValue"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}last\0\u{1}owner\0\u{1}status\0\u{1}entry\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}last\0\u{1}owner\0\u{1}status\0\u{1}entry\0\u{1}recall\0\u{3}replaced_by\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2335,6 +2496,8 @@ nonisolated extension ProtoLotValue: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 2: try { try decoder.decodeSingularUInt64Field(value: &self.owner) }()
       case 3: try { try decoder.decodeSingularEnumField(value: &self.status) }()
       case 4: try { try decoder.decodeSingularUInt64Field(value: &self.entry) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.recall) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.replacedBy) }()
       default: break
       }
     }
@@ -2353,6 +2516,12 @@ nonisolated extension ProtoLotValue: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.entry != 0 {
       try visitor.visitSingularUInt64Field(value: self.entry, fieldNumber: 4)
     }
+    if self.recall != 0 {
+      try visitor.visitSingularUInt64Field(value: self.recall, fieldNumber: 5)
+    }
+    if self.replacedBy != 0 {
+      try visitor.visitSingularUInt64Field(value: self.replacedBy, fieldNumber: 6)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2361,6 +2530,169 @@ nonisolated extension ProtoLotValue: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.owner != rhs.owner {return false}
     if lhs.status != rhs.status {return false}
     if lhs.entry != rhs.entry {return false}
+    if lhs.recall != rhs.recall {return false}
+    if lhs.replacedBy != rhs.replacedBy {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRecallValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RecallValue"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}terms\0\u{1}opener\0\u{1}opened\0\u{1}confirmer\0\u{1}marked\0\u{3}next_range\0\u{3}next_serial\0\u{1}appellant\0\u{1}appealed\0\u{1}upheld\0\u{1}dismissed\0\u{1}count\0\u{1}owed\0\u{1}replaced\0")
+
+  fileprivate class _StorageClass {
+    var _terms: ProtoRecallTerms? = nil
+    var _opener: UInt64 = 0
+    var _opened: UInt64 = 0
+    var _confirmer: UInt64 = 0
+    var _marked: UInt64 = 0
+    var _nextRange: UInt32 = 0
+    var _nextSerial: UInt64 = 0
+    var _appellant: UInt64 = 0
+    var _appealed: UInt64 = 0
+    var _upheld: UInt64 = 0
+    var _dismissed: UInt64 = 0
+    var _count: UInt64 = 0
+    var _owed: UInt64 = 0
+    var _replaced: UInt64 = 0
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _terms = source._terms
+      _opener = source._opener
+      _opened = source._opened
+      _confirmer = source._confirmer
+      _marked = source._marked
+      _nextRange = source._nextRange
+      _nextSerial = source._nextSerial
+      _appellant = source._appellant
+      _appealed = source._appealed
+      _upheld = source._upheld
+      _dismissed = source._dismissed
+      _count = source._count
+      _owed = source._owed
+      _replaced = source._replaced
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._terms) }()
+        case 2: try { try decoder.decodeSingularUInt64Field(value: &_storage._opener) }()
+        case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._opened) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._confirmer) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._marked) }()
+        case 6: try { try decoder.decodeSingularUInt32Field(value: &_storage._nextRange) }()
+        case 7: try { try decoder.decodeSingularUInt64Field(value: &_storage._nextSerial) }()
+        case 8: try { try decoder.decodeSingularUInt64Field(value: &_storage._appellant) }()
+        case 9: try { try decoder.decodeSingularUInt64Field(value: &_storage._appealed) }()
+        case 10: try { try decoder.decodeSingularUInt64Field(value: &_storage._upheld) }()
+        case 11: try { try decoder.decodeSingularUInt64Field(value: &_storage._dismissed) }()
+        case 12: try { try decoder.decodeSingularUInt64Field(value: &_storage._count) }()
+        case 13: try { try decoder.decodeSingularUInt64Field(value: &_storage._owed) }()
+        case 14: try { try decoder.decodeSingularUInt64Field(value: &_storage._replaced) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._terms {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if _storage._opener != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._opener, fieldNumber: 2)
+      }
+      if _storage._opened != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._opened, fieldNumber: 3)
+      }
+      if _storage._confirmer != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._confirmer, fieldNumber: 4)
+      }
+      if _storage._marked != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._marked, fieldNumber: 5)
+      }
+      if _storage._nextRange != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._nextRange, fieldNumber: 6)
+      }
+      if _storage._nextSerial != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._nextSerial, fieldNumber: 7)
+      }
+      if _storage._appellant != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._appellant, fieldNumber: 8)
+      }
+      if _storage._appealed != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._appealed, fieldNumber: 9)
+      }
+      if _storage._upheld != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._upheld, fieldNumber: 10)
+      }
+      if _storage._dismissed != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._dismissed, fieldNumber: 11)
+      }
+      if _storage._count != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._count, fieldNumber: 12)
+      }
+      if _storage._owed != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._owed, fieldNumber: 13)
+      }
+      if _storage._replaced != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._replaced, fieldNumber: 14)
+      }
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecallValue, rhs: ProtoRecallValue) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._terms != rhs_storage._terms {return false}
+        if _storage._opener != rhs_storage._opener {return false}
+        if _storage._opened != rhs_storage._opened {return false}
+        if _storage._confirmer != rhs_storage._confirmer {return false}
+        if _storage._marked != rhs_storage._marked {return false}
+        if _storage._nextRange != rhs_storage._nextRange {return false}
+        if _storage._nextSerial != rhs_storage._nextSerial {return false}
+        if _storage._appellant != rhs_storage._appellant {return false}
+        if _storage._appealed != rhs_storage._appealed {return false}
+        if _storage._upheld != rhs_storage._upheld {return false}
+        if _storage._dismissed != rhs_storage._dismissed {return false}
+        if _storage._count != rhs_storage._count {return false}
+        if _storage._owed != rhs_storage._owed {return false}
+        if _storage._replaced != rhs_storage._replaced {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

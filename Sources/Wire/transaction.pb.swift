@@ -862,6 +862,60 @@ package nonisolated enum ProtoSaleStep: SwiftProtobuf.Enum, Swift.CaseIterable {
 
 }
 
+package nonisolated enum ProtoRecallStep: SwiftProtobuf.Enum, Swift.CaseIterable {
+  package typealias RawValue = Int
+  case unspecified // = 0
+  case `open` // = 1
+  case confirm // = 2
+  case appeal // = 3
+  case uphold // = 4
+  case dismiss // = 5
+  case replace // = 6
+  case UNRECOGNIZED(Int)
+
+  package init() {
+    self = .unspecified
+  }
+
+  package init?(rawValue: Int) {
+    switch rawValue {
+    case 0: self = .unspecified
+    case 1: self = .open
+    case 2: self = .confirm
+    case 3: self = .appeal
+    case 4: self = .uphold
+    case 5: self = .dismiss
+    case 6: self = .replace
+    default: self = .UNRECOGNIZED(rawValue)
+    }
+  }
+
+  package var rawValue: Int {
+    switch self {
+    case .unspecified: return 0
+    case .open: return 1
+    case .confirm: return 2
+    case .appeal: return 3
+    case .uphold: return 4
+    case .dismiss: return 5
+    case .replace: return 6
+    case .UNRECOGNIZED(let i): return i
+    }
+  }
+
+  // The compiler won't synthesize support with the UNRECOGNIZED case.
+  package static let allCases: [ProtoRecallStep] = [
+    .unspecified,
+    .open,
+    .confirm,
+    .appeal,
+    .uphold,
+    .dismiss,
+    .replace,
+  ]
+
+}
+
 /// One transaction as it travels. The signatures stand in the order of the body's signers.
 package nonisolated struct ProtoSignedTransaction: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -1328,6 +1382,14 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     set {_uniqueStorage()._action = .anchorRetirement(newValue)}
   }
 
+  package var recall: ProtoRecall {
+    get {
+      if case .recall(let v)? = _storage._action {return v}
+      return ProtoRecall()
+    }
+    set {_uniqueStorage()._action = .recall(newValue)}
+  }
+
   package var recordClaim: ProtoRecordClaim {
     get {
       if case .recordClaim(let v)? = _storage._action {return v}
@@ -1455,6 +1517,7 @@ package nonisolated struct ProtoTransactionBody: @unchecked Sendable {
     case requestCertificates(ProtoRequestCertificates)
     case anchorCertificates(ProtoAnchorCertificates)
     case anchorRetirement(ProtoAnchorRetirement)
+    case recall(ProtoRecall)
     case recordClaim(ProtoRecordClaim)
     /// Market, 110 to 129.
     case offer(ProtoOffer)
@@ -3191,6 +3254,69 @@ package nonisolated struct ProtoSettleSale: Sendable {
   package init() {}
 }
 
+/// The false energy that a recall is about, and the D-RECs that stand for it.
+package nonisolated struct ProtoRecallTerms: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var producer: UInt64 = 0
+
+  /// a case that the producer can read
+  package var document: UInt64 = 0
+
+  /// ascending, disjoint
+  package var ranges: [ProtoRange] = []
+
+  /// ascending, disjoint
+  package var devices: [ProtoDeviceRange] = []
+
+  /// seconds; readings that start from then on are false
+  package var start: UInt64 = 0
+
+  /// seconds; 0: open
+  package var end: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoRecall: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var step: ProtoRecallStep = .unspecified
+
+  /// log index of the entry that opened it; 0 to open one
+  package var recall: UInt64 = 0
+
+  /// to open one
+  package var terms: ProtoRecallTerms {
+    get {_terms ?? ProtoRecallTerms()}
+    set {_terms = newValue}
+  }
+  /// Returns true if `terms` has been explicitly set.
+  package var hasTerms: Bool {self._terms != nil}
+  /// Clears the value of `terms`. Subsequent reads from it will return its default value.
+  package mutating func clearTerms() {self._terms = nil}
+
+  /// the D-RECs to replace, of one series; or one that an appellant holds
+  package var ranges: [ProtoRange] = []
+
+  /// who gets the replacements
+  package var holder: UInt64 = 0
+
+  package var replacements: [ProtoRange] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _terms: ProtoRecallTerms? = nil
+}
+
 /// On their way from a client to its node, or from there to the authorities.
 package nonisolated struct ProtoTransactions: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -3273,6 +3399,10 @@ nonisolated extension ProtoSaleStep: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0SALE_STEP_UNSPECIFIED\0\u{1}SALE_STEP_PAID\0\u{1}SALE_STEP_DELIVER\0\u{1}SALE_STEP_CANCEL\0")
 }
 
+nonisolated extension ProtoRecallStep: SwiftProtobuf._ProtoNameProviding {
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0RECALL_STEP_UNSPECIFIED\0\u{1}RECALL_STEP_OPEN\0\u{1}RECALL_STEP_CONFIRM\0\u{1}RECALL_STEP_APPEAL\0\u{1}RECALL_STEP_UPHOLD\0\u{1}RECALL_STEP_DISMISS\0\u{1}RECALL_STEP_REPLACE\0")
+}
+
 nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SignedTransaction"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}body\0\u{1}signatures\0\u{1}reads\0")
@@ -3319,7 +3449,7 @@ nonisolated extension ProtoSignedTransaction: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".TransactionBody"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{4}\u{a}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{4}\u{d}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{4}\u{2}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}version\0\u{1}network\0\u{1}account\0\u{1}signers\0\u{3}not_after\0\u{1}channel\0\u{3}reads_root\0\u{3}reads_count\0\u{4}\u{8}set_parameters\0\u{3}set_yield\0\u{3}approve_account\0\u{3}suspend_account\0\u{3}cancel_pending\0\u{3}propose_authority_change\0\u{3}approve_authority_change\0\u{3}withdraw_authority_change\0\u{3}join_authorities\0\u{3}report_double_vote\0\u{3}set_route_policy\0\u{3}set_programme\0\u{3}set_attestor\0\u{3}suspend_device\0\u{3}set_rate\0\u{4}\u{a}register_account\0\u{3}change_keys\0\u{3}change_delegation\0\u{3}take_over\0\u{3}commit_profile\0\u{3}register_devices\0\u{3}update_device\0\u{3}close_device\0\u{3}hand_over_meter\0\u{3}answer_reservation\0\u{3}review_evidence\0\u{4}\u{2}open_project\0\u{3}assign_devices\0\u{3}replace_meter\0\u{3}commit_document\0\u{3}review_document\0\u{3}replace_takeover_key\0\u{4}\u{d}submit_reads\0\u{3}submit_evidence\0\u{1}attest\0\u{3}revoke_attestation\0\u{1}issue\0\u{3}withdraw_reads\0\u{2}\u{f}mint\0\u{1}trade\0\u{1}redeem\0\u{1}retire\0\u{1}reserve\0\u{3}change_reservation\0\u{3}request_certificates\0\u{3}anchor_certificates\0\u{3}anchor_retirement\0\u{1}recall\0\u{3}record_claim\0\u{2}\u{a}offer\0\u{3}withdraw_offer\0\u{1}buy\0\u{3}transfer_units\0\u{3}extend_offer\0\u{3}reduce_offer\0\u{3}open_sale\0\u{3}settle_sale\0")
 
   fileprivate class _StorageClass {
     var _version: UInt32 = 0
@@ -3987,6 +4117,19 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
             _storage._action = .anchorRetirement(v)
           }
         }()
+        case 99: try {
+          var v: ProtoRecall?
+          var hadOneofValue = false
+          if let current = _storage._action {
+            hadOneofValue = true
+            if case .recall(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._action = .recall(v)
+          }
+        }()
         case 100: try {
           var v: ProtoRecordClaim?
           var hadOneofValue = false
@@ -4328,6 +4471,10 @@ nonisolated extension ProtoTransactionBody: SwiftProtobuf.Message, SwiftProtobuf
       case .anchorRetirement?: try {
         guard case .anchorRetirement(let v)? = _storage._action else { preconditionFailure() }
         try visitor.visitSingularMessageField(value: v, fieldNumber: 98)
+      }()
+      case .recall?: try {
+        guard case .recall(let v)? = _storage._action else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 99)
       }()
       case .recordClaim?: try {
         guard case .recordClaim(let v)? = _storage._action else { preconditionFailure() }
@@ -7912,6 +8059,120 @@ nonisolated extension ProtoSettleSale: SwiftProtobuf.Message, SwiftProtobuf._Mes
   package static func ==(lhs: ProtoSettleSale, rhs: ProtoSettleSale) -> Bool {
     if lhs.sale != rhs.sale {return false}
     if lhs.step != rhs.step {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRecallTerms: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".RecallTerms"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}producer\0\u{1}document\0\u{1}ranges\0\u{1}devices\0\u{1}start\0\u{1}end\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.producer) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.document) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.ranges) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.devices) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.start) }()
+      case 6: try { try decoder.decodeSingularUInt64Field(value: &self.end) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.producer != 0 {
+      try visitor.visitSingularUInt64Field(value: self.producer, fieldNumber: 1)
+    }
+    if self.document != 0 {
+      try visitor.visitSingularUInt64Field(value: self.document, fieldNumber: 2)
+    }
+    if !self.ranges.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.ranges, fieldNumber: 3)
+    }
+    if !self.devices.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.devices, fieldNumber: 4)
+    }
+    if self.start != 0 {
+      try visitor.visitSingularUInt64Field(value: self.start, fieldNumber: 5)
+    }
+    if self.end != 0 {
+      try visitor.visitSingularUInt64Field(value: self.end, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecallTerms, rhs: ProtoRecallTerms) -> Bool {
+    if lhs.producer != rhs.producer {return false}
+    if lhs.document != rhs.document {return false}
+    if lhs.ranges != rhs.ranges {return false}
+    if lhs.devices != rhs.devices {return false}
+    if lhs.start != rhs.start {return false}
+    if lhs.end != rhs.end {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoRecall: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Recall"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}step\0\u{1}recall\0\u{1}terms\0\u{1}ranges\0\u{1}holder\0\u{1}replacements\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.step) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.recall) }()
+      case 3: try { try decoder.decodeSingularMessageField(value: &self._terms) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.ranges) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.holder) }()
+      case 6: try { try decoder.decodeRepeatedMessageField(value: &self.replacements) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.step != .unspecified {
+      try visitor.visitSingularEnumField(value: self.step, fieldNumber: 1)
+    }
+    if self.recall != 0 {
+      try visitor.visitSingularUInt64Field(value: self.recall, fieldNumber: 2)
+    }
+    try { if let v = self._terms {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+    } }()
+    if !self.ranges.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.ranges, fieldNumber: 4)
+    }
+    if self.holder != 0 {
+      try visitor.visitSingularUInt64Field(value: self.holder, fieldNumber: 5)
+    }
+    if !self.replacements.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.replacements, fieldNumber: 6)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecall, rhs: ProtoRecall) -> Bool {
+    if lhs.step != rhs.step {return false}
+    if lhs.recall != rhs.recall {return false}
+    if lhs._terms != rhs._terms {return false}
+    if lhs.ranges != rhs.ranges {return false}
+    if lhs.holder != rhs.holder {return false}
+    if lhs.replacements != rhs.replacements {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -69,8 +69,28 @@ package struct Business: Sendable {
         case .send: try await send(&input, files)
         case .withdraw: try await withdraw(header(input.subject(.document)))
         case .approve: try await approve(&input)
+        case .reject: try await reject(&input)
         case .suspend, .reinstate: try await suspend(&input, lifts: procedure == .reinstate)
         case .recover, .veto: try await recover(&input, cancels: procedure == .veto)
+        case .openRecall: try await openRecall(&input, files)
+        case .confirmRecall: try await confirmRecall(&input)
+        case .appeal: try await appeal(&input, files)
+        case .uphold: try await decideRecall(.uphold, &input)
+        case .dismiss: try await decideRecall(.dismiss, &input)
+        case .replace: try await replaceRecalled(&input)
+        }
+    }
+
+    /// The consequences that a user should read before a procedure is signed; nil if it has none
+    /// beyond its name.
+    package func consequences(of procedure: Procedure, _ text: @escaping RequestText) async throws
+        -> Phrase?
+    {
+        var input: RequestReader = RequestReader { text($0).flatMap { $0.isEmpty ? nil : $0 } }
+        return switch procedure {
+        case .confirmRecall: try await consequences(ofConfirming: recallCase(&input))
+        case .approve: try await consequences(ofApproving: &input)
+        default: nil
         }
     }
 

@@ -57,10 +57,13 @@ import Verifier
         table["/v1/accounts/{id}/balance"] = ("/v1/accounts/A2/balance", forAMoment)
         for list in [
             "verifications", "attestors", "offers", "eacs", "programmes", "policies", "doubles",
-            "market", "sales", "documents", "threads",
+            "market", "sales", "documents", "threads", "recalls",
         ] {
             table["/v1/\(list)"] = ("/v1/\(list)", forAMoment)
         }
+        table["/v1/recalls/{id}"] = ("/v1/recalls/14", forAMoment)
+        table["/v1/recalls/{id}/holders"] = ("/v1/recalls/14/holders", forAMoment)
+        table["/v1/recall-plan"] = ("/v1/recall-plan?devices=D1", forAMoment)
         table["/v1/reviews/{id}"] = ("/v1/reviews/8", forAMoment)
         for (kind, id) in [
             ("accounts", "A2"), ("devices", "D1"), ("projects", "P101"),

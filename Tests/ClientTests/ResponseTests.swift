@@ -92,6 +92,8 @@ struct ResponseTests {
             AnyResource(.supply(SupplyQuery(of: account, page: entry, OriginFilter()))),
             AnyResource(
                 list: .documents(party: account, author: account, kind: .case, starts: .case)),
+            AnyResource(.recall(entry)), AnyResource(.holders(ofRecall: entry)),
+            AnyResource(list: .recalls(producer: account)),
             AnyResource(list: .threads([entry])),
             AnyResource(list: .deliveries(to: entry, by: account)),
         ]

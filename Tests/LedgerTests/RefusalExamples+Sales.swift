@@ -47,6 +47,15 @@ extension RefusalExamples {
             ledger = try .production()
             try ledger.mint(try ledger.submit(march(1...3, of: 1, 400_000)))
         },
+        .recallInvalid: { ledger in
+            ledger = try .sold()
+            try ledger.perform(Sample.recall(.confirm, 1), by: .auditor)
+        },
+        .replacementsOwed: { ledger in
+            ledger = try .sold()
+            try ledger.recall([serials(1, 60)])
+            try ledger.perform(Sample.trade([serials(61, 70)], to: 5), by: .developer)
+        },
         .consentInvalid: requested { ledger, _ in
             try ledger.perform(
                 Sample.registration("new", .buyer) { $0.consent = .init() }, by: .initiative)

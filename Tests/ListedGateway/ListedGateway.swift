@@ -32,6 +32,12 @@ extension ListedGateway {
         UInt64]
     { [:] }
 
+    package func accounts(relyingOn ranges: [DRECRange]) -> [AccountID: UInt64] { [:] }
+    package func scope(ofRecall entry: LogIndex) -> RecallScope? {
+        entry == SampleMarket.recall.entry ? RecallScope() : nil
+    }
+    package func scope(of readings: FalseReadings) -> RecallScope { RecallScope() }
+
     package func openAssignments(of devices: [DeviceID]) async throws -> [OpenAssignment?] {
         devices.map { _ in nil }
     }
@@ -102,7 +108,7 @@ extension ListedGateway {
             listedRetirements, listedReservations, listedReviews, listedTransactions,
             listedVerifications, listedOffers, listedCertificates, listedAttestors,
             [PolicyRecord(effective: Timestamp(0), value: .initial)], [SampleMarket.document],
-            [SampleMarket.sale],
+            [SampleMarket.sale], [SampleMarket.recall],
         ]
         return lists.joined().compactMap { $0 as? Item }
     }

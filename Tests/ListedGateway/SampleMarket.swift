@@ -18,6 +18,15 @@ package struct SampleMarket: MarketGateway, DocumentGateway {
     static let sale = SaleRecord(
         entry: LogIndex(13), value: .with { ($0.seller, $0.buyer, $0.status) = (2, 3, .unpaid) })
 
+    static let recall = RecallRecord(
+        entry: LogIndex(14),
+        value: .with {
+            $0.terms.producer = 2
+            $0.terms.document = 12
+            $0.opener = 3
+            $0.opened = 1_640_000_000
+        }, at: Timestamp(1_640_000_000))
+
     package let node = Digest.zero
     private let seller: AccountRecord
 

@@ -20,6 +20,7 @@ private final class SwitchedLedger: HostLedger {
     func accountsAffected(by subject: OversightSubject, isLifted: Bool) -> [AccountID: UInt64] {
         [:]
     }
+    func accounts(relyingOn ranges: [DRECRange]) -> [AccountID: UInt64] { [:] }
     func members() -> Set<AccountID> { [AccountID(2)] }
     func search(_ query: MarketQuery) -> MarketResults { MarketResults() }
     func page(_ number: LogIndex) -> MarketListing? { nil }

@@ -28,9 +28,10 @@ MESSAGES = {
         92: ("redeem", "Redeem"), 93: ("retire", "Retire"), 94: ("reserve", "Reserve"),
         95: ("change_reservation", "ChangeReservation"), 96: ("request_certificates", "RequestCertificates"),
         97: ("anchor_certificates", "AnchorCertificates"), 98: ("anchor_retirement", "AnchorRetirement"),
-        100: ("record_claim", "RecordClaim"), 110: ("offer", "Offer"), 111: ("withdraw_offer", "WithdrawOffer"),
-        112: ("buy", "Buy"), 113: ("transfer_units", "TransferUnits"), 114: ("extend_offer", "ExtendOffer"),
-        115: ("reduce_offer", "ReduceOffer"), 116: ("open_sale", "OpenSale"), 117: ("settle_sale", "SettleSale"),
+        99: ("recall", "Recall"), 100: ("record_claim", "RecordClaim"), 110: ("offer", "Offer"),
+        111: ("withdraw_offer", "WithdrawOffer"), 112: ("buy", "Buy"), 113: ("transfer_units", "TransferUnits"),
+        114: ("extend_offer", "ExtendOffer"), 115: ("reduce_offer", "ReduceOffer"), 116: ("open_sale", "OpenSale"),
+        117: ("settle_sale", "SettleSale"),
     },
     "Receipt": {
         1: ("log_index", "u64"), 2: ("height", "u64"), 3: ("time", "u64"), 4: ("events", ["Event"]),
@@ -66,7 +67,8 @@ MESSAGES = {
         9: ("predecessor", "u64"), 10: ("buyer", "u64"), 11: ("successor", "u64"),
     },
     "LotValue": {
-        1: ("last", "u64"), 2: ("owner", "u64"), 3: ("status", "enum"), 4: ("entry", "u64"),
+        1: ("last", "u64"), 2: ("owner", "u64"), 3: ("status", "enum"), 4: ("entry", "u64"), 5: ("recall", "u64"),
+        6: ("replaced_by", "u64"),
     },
     "ProjectValue": {
         1: ("owner", "u64"), 2: ("country", "text"), 3: ("entry", "u64"), 4: ("kind", "enum"),
@@ -100,6 +102,12 @@ MESSAGES = {
     "ClaimValue": {
         1: ("account", "u64"), 2: ("claim", "bytes"), 3: ("redemptions", "packed"), 4: ("restatements", "u32"),
         5: ("successor", "bytes"), 6: ("replaced_by", "u64"), 7: ("replaced_at", "u64"),
+    },
+    "RecallValue": {
+        1: ("terms", "RecallTerms"), 2: ("opener", "u64"), 3: ("opened", "u64"), 4: ("confirmer", "u64"),
+        5: ("marked", "u64"), 6: ("next_range", "u32"), 7: ("next_serial", "u64"), 8: ("appellant", "u64"),
+        9: ("appealed", "u64"), 10: ("upheld", "u64"), 11: ("dismissed", "u64"), 12: ("count", "u64"),
+        13: ("owed", "u64"), 14: ("replaced", "u64"),
     },
     "Signer": {
         1: ("public_key", "bytes"), 2: ("nonce", "u64"),
@@ -258,6 +266,10 @@ MESSAGES = {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("first", "u64"), 4: ("last", "u64"), 5: ("id", "text"),
         6: ("retired", "u64"), 7: ("document", "bytes"),
     },
+    "Recall": {
+        1: ("step", "enum"), 2: ("recall", "u64"), 3: ("terms", "RecallTerms"), 4: ("ranges", ["Range"]),
+        5: ("holder", "u64"), 6: ("replacements", ["Range"]),
+    },
     "RecordClaim": {
         1: ("claim", "bytes"), 2: ("replaces", ["bytes"]), 3: ("redemptions", "packed"),
     },
@@ -301,6 +313,7 @@ MESSAGES = {
         32: ("reads_withdrawn", "ReadsWithdrawn"), 33: ("document_committed", "DocumentCommitted"),
         34: ("sale_changed", "SaleChanged"), 35: ("document_reviewed", "DocumentReviewed"),
         36: ("suspension_changed", "SuspensionChanged"), 37: ("recovery_changed", "RecoveryChanged"),
+        38: ("recall_changed", "RecallChanged"),
     },
     "AuthorityValue": {
         1: ("account", "u64"), 2: ("name", "text"), 3: ("vote_key", "bytes"), 4: ("tls_key", "bytes"),
@@ -320,6 +333,10 @@ MESSAGES = {
     },
     "VintageRun": {
         1: ("first", "u32"), 2: ("count", "u32"), 3: ("vintage", "u32"),
+    },
+    "RecallTerms": {
+        1: ("producer", "u64"), 2: ("document", "u64"), 3: ("ranges", ["Range"]), 4: ("devices", ["DeviceRange"]),
+        5: ("start", "u64"), 6: ("end", "u64"),
     },
     "Parameters": {
         1: ("minimum_delay_seconds", "u64"), 2: ("history_limit_seconds", "u64"), 3: ("window_factor_ppm", "u64"),
@@ -493,6 +510,10 @@ MESSAGES = {
     "RecoveryChanged": {
         1: ("account", "u64"), 2: ("key", "bytes"), 3: ("due", "u64"), 4: ("allowed", "bool"),
         5: ("cancelled", "bool"),
+    },
+    "RecallChanged": {
+        1: ("recall", "u64"), 2: ("producer", "u64"), 3: ("step", "enum"), 4: ("ranges", ["Range"]),
+        5: ("owed", "u64"),
     },
     "SeriesIssue": {
         1: ("project", "u64"), 2: ("vintage", "u32"), 3: ("offset", "u64"), 4: ("length", "u64"), 5: ("first", "u64"),

@@ -9,7 +9,7 @@ from proof_verified import RETIRED, is_given_up, is_quorum, shown, span, watt_ho
 # In order of precedence: a D-REC gets the first verdict that applies.
 FAULTS = ["withdrawn", "frozen", "doubted"]
 USES = ["redeemed", "retired", "requested", "offered", "available"]
-NOTES = ["estimated", "restored", "corrected", "replaced", "registryNumber"]
+NOTES = ["estimated", "restored", "corrected", "replaced", "registryNumber", "recallOpen", "recalled", "recallReplaced"]
 USE_OF_STATUS = {2: "offered", 4: "redeemed", 5: "retired"}
 PAYMENT_EVENT = 5
 LIMITS = {
@@ -45,6 +45,7 @@ class Standing:
             yield USE_OF_STATUS.get(lot["status"], "available"), lot["range"]
             if self.is_withdrawn(lot):
                 yield "withdrawn", lot["range"]
+        yield from self.marks
         yield from (("frozen", touched(place)) for place, _ in self.frozen)
         yield from (("doubted", wanted) for wanted in self.ranges if wanted[:2] in self.unlocated)
         yield from (("registryNumber" if leaf["issued"] else "requested", run) for run, leaf in self.certificates)

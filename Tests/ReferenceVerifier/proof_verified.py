@@ -9,6 +9,7 @@ from proof_axes import (
     EPOCH, LAST_SECOND, Movement, appended, check_moved, check_range, check_runs, common, created_as, event, joined,
     meeting, missing, movement, parts_of, ranges, run_with, sides_of, span_of, touched)
 from proof_pieces import ACCOUNT, MESSAGES, decode, need, numbers, u64
+from proof_recalls import MARKS, OPEN, REPLACE, replacement
 from proof_sales import INITIATIVE, sale_movement
 
 ATTESTING = 16
@@ -37,6 +38,8 @@ def role_for(entry):
     if action == "revoke_attestation":
         is_own = body[action]["attestor"] == body["account"]
         return (ATTESTING, True) if is_own else (1, False)
+    if action == "recall":
+        return {OPEN: (ATTESTING, True), REPLACE: (8, False)}.get(body[action]["step"], (0, False))
     if action == "settle_sale":
         return (1 if body["account"] == INITIATIVE else 8), False
     role = ROLES.get(action, 0)
@@ -79,6 +82,8 @@ class VerifiedEnergy:
     def origins(self, entry, part, owner, status, until=None):
         """The parts that a part was made of by an entry: by the last of its events that made it."""
         changes = [told["lots_moved"] for told in entry["receipt"]["events"] if told["lots_moved"]][:until]
+        if entry["actions"] == ["recall"]:
+            changes = [change for change in changes if change["action"] != MARKS]
         need(len(changes) <= 1 or entry["actions"] == ["anchor_retirement"], "moved more than once")
         while changes and not any(lot["range"] and common(tuple(lot["range"].values()), part)
                                   for lot in changes[-1]["created"]):
@@ -124,6 +129,9 @@ class VerifiedEnergy:
         body = entry["body"][name]
         if name in ("open_sale", "settle_sale"):
             return sale_movement(entry, change, self.by_index)
+        if name == "recall":
+            self.explaining.add(body["recall"])
+            return replacement(entry, self.by_index)
         if name == "offer":
             need(body["range"], "no range")
             before = {lot["status"] for lot in change["consumed"]}

@@ -21,6 +21,7 @@ import urllib.parse
 
 import proof_disclosed
 import proof_parts
+import proof_recalls
 import proof_sales
 import proof_standing
 import proof_verified
@@ -294,6 +295,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
             kinds.update({kind: (name, size) for kind, (name, size, _) in proof_verified.LEAVES.items()
                           if kind != proof_verified.SERIES or self.version >= 6})
         if self.version >= 9:
+            kinds[proof_recalls.RECALL] = ("recall", 8)
             kinds[53] = ("claim", 32)
         last, self.state, self.lots = b"", {}, []
         for key, value, bitmap, siblings in self.leaves:
@@ -308,6 +310,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 project, vintage, first = (
                     int.from_bytes(key[at:at + 8], "big") for at in (1, 9, 17))
                 lot = decode(LOT, value)
+                need(self.version >= 9 or not lot["recall"], "a leaf with fields of a later version")
                 lot["range"] = check_range(project, vintage, first, lot["last"])
                 lot["key"] = key
                 self.lots.append(lot)
@@ -442,6 +445,7 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 need(entry and entry["actions"] == ["redeem"], "no redemption")
         self.check_projects()
         self.use_submissions()
+        self.check_marks()
         self.check_certificates()
         # From the fourth version on the energy asks for leaves, too.
         need(self.version >= 4 or not self.unused, "a leaf of no use")
@@ -473,8 +477,18 @@ class Proof(proof_verified.VerifiedEnergy, proof_standing.Standing):
                 need(leaf["grade"] in proof_standing.STATED_GRADES, "an unknown grade")
                 self.projects[project] = leaf
         need(self.version < 9 or not self.ranges or any(entry["version"] == 9 for entry in self.entries)
+             or any(lot["recall"] for lot in self.lots)
              or any(leaf["grade"] and leaf["kind"] != 3 for leaf in self.projects.values()),
              "not the first version that knows all of it")
+
+    def check_marks(self):
+        """Each mark needs its recall's leaf, whose times say whether it counts."""
+        self.marks = []
+        now = self.head["time_milliseconds"] // 1000
+        for lot in (lot for lot in self.lots if lot["recall"]):
+            recall = self.leaf(bytes([proof_recalls.RECALL]) + u64(lot["recall"]), MESSAGES["RecallValue"])
+            need(recall, "a mark without its recall")
+            self.marks += [(word, lot["range"]) for word in proof_recalls.words_for(lot, recall, now)]
 
     def use_submissions(self):
         """The owner has not signed another account's mint, so the file shows its submission of the same rows."""

@@ -7,6 +7,7 @@ enum Sizes {
     /// Files with one switch over all refusals or actions. Split up, it would need a `default`, and
     /// the compiler would no longer report a case that is missing.
     private static let tables = [
+        "Sources/Catalogue/AnyAction.swift",
         "Sources/Catalogue/Chain/RefusalCode+Cause.swift",
         "Sources/Client/Failures/RefusalCode+Remedy.swift",
         "Sources/Client/Resources/Responses/V1+Action.swift",

@@ -95,11 +95,11 @@ extension ProofChain {
     private typealias Action = SampleNetworks.Action
 
     /// Seconds. All forged files share one genesis file, so this chain switches to rules 9.
-    private static let start = Sample.beginning / 1_000 + 3_600
-    fileprivate static let year = UInt32(CivilDay(Timestamp(start)).year)
+    static let gradedStart = Sample.beginning / 1_000 + 3_600
+    fileprivate static let year = UInt32(CivilDay(Timestamp(gradedStart)).year)
 
     /// A5 has declared, reviewed and signed energy. Its reviewer A6 signs with the key `agent`.
-    fileprivate static func graded() throws -> ProofChain {
+    static func graded() throws -> ProofChain {
         var chain = try ProofChain()
         var parameters = GenesisDocument.localParameters
         parameters.rules = 9
@@ -112,7 +112,7 @@ extension ProofChain {
             after seconds: UInt64 = 0
         ) throws {
             let bytes = chain.network.signed(action, as: account, by: names, reads: reads)
-            try chain.make([bytes], now: (start + seconds) * 1_000)
+            try chain.make([bytes], now: (gradedStart + seconds) * 1_000)
         }
         try act(Sample.registration("developer", .developer), as: 1, by: "initiative", "developer")
         try act(Sample.registration("agent", .auditor), as: 1, by: "initiative", "agent")
@@ -132,7 +132,7 @@ extension ProofChain {
         let windows = try chain.store.readNow { try $0.reads(by: LogIndex(5), from: 0, limit: 2) }
         let rows = try #require(windows).map { Sample.row($0.window) }
         try act(Sample.mint(5, for: 5), as: 6, by: "agent", reads: rows)
-        let hour = Sample.delta(1, Timestamp(start + 60), Timestamp(start + 660), 3_000)
+        let hour = Sample.delta(1, Timestamp(gradedStart + 60), Timestamp(gradedStart + 660), 3_000)
         let signed = Sample.signed(hour, in: chain.network.genesis.hash)
         try act(.submitReads(.init()), as: 5, by: "developer", reads: [signed], after: 700)
         return chain

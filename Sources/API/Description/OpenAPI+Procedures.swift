@@ -76,7 +76,9 @@ extension OpenAPI {
     private static func operation(_ procedure: Procedure) -> TokenOperation {
         let fields: Shape = Shape.object([:]).with(
             optional: Dictionary(
-                uniqueKeysWithValues: procedure.allFields.map { ($0.rawValue, Shape.text($0.help)) }
+                uniqueKeysWithValues: procedure.allFields.map {
+                    ($0.rawValue, Shape.text(procedure.help(for: $0)))
+                }
             ))
         var body: [String: Shape] = ["application/json": fields]
         if procedure.takesFiles {

@@ -67,6 +67,7 @@ extension OpenAPI {
         PolicyRecord.fields.type, BalanceRecord.fields.type, QuoteRecord.fields.type,
         VerifiedEnergy.fields.type, DoubleClaimRecord.fields.type,
         AccountTotals.fields.type, ClientRecord.pageFields.type, FleetPage.fields.type,
+        RecallRecord.fields.type, RecallScope.fields.type,
         ThreadRecord.fields.type, MarketResults.fields.type, SupplyQuery.answer.type,
         EnergyAnswers.delivery.type,
     ])

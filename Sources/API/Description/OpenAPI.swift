@@ -240,6 +240,7 @@ enum OpenAPI {
         "meterHash": .hash, "likeness": .hash, "facilityHash": .hash,
         "author": .account, "commitment": .hash, "file": .hash, "document": .entry, "page": .entry,
         "sale": .entry, "without": .text("Devices, such as D5..9,D12."),
+        "devices": .text("Devices, such as D5..9,D12."), "start": .natural, "end": .natural,
         "small": .words(["false", "true"]),
         "ids": .text("Ids of the list's items."),
         "registry": .text("A name."), "block": .text("A name."),

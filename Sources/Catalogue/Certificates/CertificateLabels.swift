@@ -35,6 +35,8 @@ extension ProtoLotsAction: Labelled {
         case .escrow: Phrase("Put into escrow")
         case .deliver: Phrase("Delivered")
         case .cancelSale: Phrase("Sale cancelled")
+        case .mark: Phrase("Marked by a recall")
+        case .replace: Phrase("Given as a replacement")
         case .request: Phrase("Requested from a registry")
         case .release: Phrase("Refused or cancelled by the registry")
         case .unspecified, .UNRECOGNIZED: Phrase("Unknown")

@@ -12,6 +12,11 @@ package struct LotRecord: Sendable {
     package let entry: LogIndex
     /// The facts that the rest of the state adds to its status, such as frozen energy.
     package var findings: [Standing.Fact] = []
+    /// Of its pool; nil until it is looked up.
+    package var grade: ProtoGrade?
+    /// The recall that marked it. The findings say whether the mark counts.
+    package var recall: LogIndex?
+    package var replacedBy: LogIndex?
 
     package init(range: DRECRange, owner: AccountID, status: ProtoLotStatus, entry: LogIndex) {
         self.range = range
@@ -85,6 +90,9 @@ extension LotRecord: Listed {
         Field("standingParts", "Parts", .list(.record(Standing.Part.fields))) {
             $0.findings.isEmpty ? [] : $0.standing.parts
         }
+        Field("grade", "Grade", .later(.choice)) { $0.grade }
+        Field("recall", "Recall", .later(.entry)) { $0.recall?.rawValue }
+        Field("replacedBy", "Replaced by", .later(.entry)) { $0.replacedBy?.rawValue }
     }
 
     package static let list = ListDescription<LotRecord>(

@@ -122,6 +122,15 @@ extension Standing.Note: Phrased {
         case .deviceSuspended: Phrase("{amount} kWh from a suspended device", ["amount": amount])
         case .producerSuspended:
             Phrase("{amount} kWh from a suspended producer", ["amount": amount])
+        case .recallOpen:
+            Phrase("{amount} kWh recalled, which is not final yet", ["amount": amount])
+        case .recalled: Phrase("{amount} kWh recalled", ["amount": amount])
+        case .recallReplaced:
+            Phrase("{amount} kWh replaced by the producer", ["amount": amount])
+        case .madeGood:
+            Phrase(
+                "{amount} kWh whose share of false energy was recalled in other certificates",
+                ["amount": amount])
         }
     }
 
@@ -138,6 +147,10 @@ extension Standing.Note: Phrased {
         case .inEscrow: Phrase("in escrow for a buyer")
         case .deviceSuspended: Phrase("from a suspended device")
         case .producerSuspended: Phrase("from a suspended producer")
+        case .recallOpen: Phrase("recalled, which is not final yet")
+        case .recalled: Phrase("recalled")
+        case .recallReplaced: Phrase("replaced by the producer")
+        case .madeGood: Phrase("its share of false energy was recalled in other certificates")
         }
     }
 }
@@ -146,6 +159,8 @@ extension Standing.Part {
     package var isFromSuspendedSource: Bool {
         notes.contains(.deviceSuspended) || notes.contains(.producerSuspended)
     }
+
+    package var isRecalled: Bool { notes.contains(.recalled) || notes.contains(.recallOpen) }
 }
 
 /// The parts of one range or of several, such as those of a redemption.
@@ -156,6 +171,42 @@ extension [Standing.Part] {
 
     /// The parts that are withdrawn, frozen or doubted.
     package var faults: [Standing.Part] { filter(\.verdict.isFault) }
+
+    /// Whether recalls explain all frozen parts, so that users read "recalled" for "frozen".
+    package var areRecalled: Bool {
+        contains(where: \.isRecalled) && allSatisfy { $0.verdict != .frozen || $0.isRecalled }
+    }
+
+    /// A verdict's label for these parts.
+    package func label(of verdict: Standing.Verdict) -> Phrase {
+        verdict == .frozen && areRecalled ? Phrase("Recalled") : verdict.phrase
+    }
+
+    /// The same with an amount: `120 kWh recalled`.
+    package func label(of verdict: Standing.Verdict, kilowattHours amount: some PhraseArgument)
+        -> Phrase
+    {
+        guard verdict == .frozen, areRecalled else { return verdict.phrase(kilowattHours: amount) }
+        return Phrase("{amount} kWh recalled", ["amount": amount])
+    }
+
+    /// `120 of 500 kWh are recalled.`
+    package func sentence(about verdict: Standing.Verdict) -> Phrase {
+        let count: UInt64 = filter { $0.verdict == verdict }.kilowattHours
+        guard verdict == .frozen, areRecalled else {
+            return verdict.sentence(kilowattHours: count, of: kilowattHours)
+        }
+        return Phrase(
+            "{amount} kWh is recalled.", plural: "{amount} kWh are recalled.", count: count,
+            ["amount": Standing.Verdict.share(count, of: kilowattHours)])
+    }
+
+    /// The reason for a fault of these parts; nil for other verdicts.
+    package func explanation(of verdict: Standing.Verdict) -> Phrase? {
+        guard verdict == .frozen, areRecalled else { return verdict.explanation }
+        return Phrase(
+            "Two reviewers found recalled energy to be false, so it cannot be sold or claimed.")
+    }
 
     /// kWh by verdict, the worst first.
     package var amounts: [(verdict: Standing.Verdict, kilowattHours: UInt64)] {
@@ -177,9 +228,9 @@ extension [Standing.Part] {
         let items = faults.amounts.map { verdict, count in
             switch verdict {
             case .withdrawn where count == total: Phrase("withdrawn")
-            case .frozen where count == total: Phrase("frozen")
+            case .frozen where count == total: areRecalled ? Phrase("recalled") : Phrase("frozen")
             case .doubted where count == total: Phrase("doubted")
-            default: verdict.phrase(kilowattHours: Standing.Verdict.share(count, of: total))
+            default: label(of: verdict, kilowattHours: Standing.Verdict.share(count, of: total))
             }
         }
         return items.isEmpty ? nil : Phrase(value: .list(items.map(\.phraseValue)))
@@ -187,10 +238,8 @@ extension [Standing.Part] {
 
     /// Each fault with its amount and its reason, in sentences; nil if no part has a fault.
     package func warning() -> Phrase? {
-        let total = kilowattHours
-        let sentences = faults.amounts.flatMap { verdict, count in
-            [verdict.sentence(kilowattHours: count, of: total), verdict.explanation].compactMap(
-                \.self)
+        let sentences = faults.amounts.flatMap { verdict, _ in
+            [sentence(about: verdict), explanation(of: verdict)].compactMap(\.self)
         }
         return sentences.isEmpty ? nil : Phrase(sentences: sentences)
     }

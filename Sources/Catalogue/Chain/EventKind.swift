@@ -19,7 +19,7 @@ package enum EventKind: String, CaseIterable, Sendable {
     case reservation
     /// Readings came to be attested, or an attestation was given or taken back.
     case verification
-    /// Energy lacks evidence.
+    /// Energy lacks evidence, or is recalled.
     case freeze
     /// An official registry was asked for certificates, or has answered.
     case certificate
@@ -37,7 +37,8 @@ package enum EventKind: String, CaseIterable, Sendable {
             case .retire: .retirement
             case .offer, .withdrawOffer, .sell, .escrow, .deliver, .cancelSale: .sale
             case .request, .release: .certificate
-            case .trade, .unspecified, .UNRECOGNIZED: .trade
+            case .mark: .freeze
+            case .trade, .replace, .unspecified, .UNRECOGNIZED: .trade
             }
     }
 }

@@ -243,6 +243,8 @@ extension RefusalCode {
         case .reviewerLimitReached:
             Phrase("The reviewer would approve more than its limit for a year.")
         case .approvalMissing: Phrase("No approval covers the readings that wait.")
+        case .recallInvalid: Phrase("This account cannot take this step of the recall now.")
+        case .replacementsOwed: Phrase("The producer must first replace recalled certificates.")
         }
     }
 }

@@ -49,6 +49,7 @@ package enum Facet: Int64, CaseIterable, Sendable {
     case saleSeller = 110
     case saleBuyer = 111
     case saleStatus = 112
+    case recallProducer = 120
     // What has a table of its own: these numbers are in no file.
     case deviceOwner = -1
     case transactionAccount = -2

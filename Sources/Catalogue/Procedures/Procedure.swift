@@ -21,10 +21,17 @@ package enum Procedure: String, CaseIterable, Sendable {
     case send = "document-send"
     case withdraw = "document-withdraw"
     case approve = "document-approve"
+    case reject = "review-reject"
     case suspend = "device-suspend"
     case reinstate = "device-reinstate"
     case recover = "account-recover"
     case veto = "account-veto"
+    case openRecall = "recall-open"
+    case confirmRecall = "recall-confirm"
+    case appeal = "recall-appeal"
+    case uphold = "recall-uphold"
+    case dismiss = "recall-dismiss"
+    case replace = "recall-replace"
 
     package static let invoiceFields: [RequestField] = [
         .invoiceNumber, .address, .bank, .taxRate, .taxNote, .paymentDays,
@@ -49,11 +56,18 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .publish: "Publish a project page, or change one."
         case .send: "Send a case, papers about devices, or a reply."
         case .withdraw: "Withdraw a document. Nodes erase pages, papers and cases."
-        case .approve: "Approve a company or devices on their papers, and issue what waited."
+        case .approve: "Approve devices, held readings or a company, and issue what waited."
+        case .reject: "Decline papers or reject held readings, with a reason."
         case .suspend: "Suspend a device, as its owner's sponsor or as the initiative."
         case .reinstate: "Lift a device's suspension."
         case .recover: "Name a takeover key that applies after 14 days, or allow recovery."
         case .veto: "Cancel a pending change of a takeover key."
+        case .openRecall: "As a reviewer, propose to recall the D-RECs of false readings."
+        case .confirmRecall: "As a second reviewer, confirm a recall, which freezes its D-RECs."
+        case .appeal: "As the producer or a holder, appeal to the initiative against a recall."
+        case .uphold: "As the initiative, make a recall final after an appeal."
+        case .dismiss: "As the initiative, end a recall; or withdraw your own unconfirmed one."
+        case .replace: "Replace recalled D-RECs as their producer, or take yours as a holder."
         }
     }
 
@@ -62,7 +76,9 @@ package enum Procedure: String, CaseIterable, Sendable {
         switch self {
         case .request, .publish, .send, .recover, .veto: nil
         case .release: .reservation
-        case .withdraw, .approve: .document
+        case .openRecall: .devices
+        case .confirmRecall, .appeal, .uphold, .dismiss, .replace: .recall
+        case .withdraw, .approve, .reject: .document
         case .suspend, .reinstate: .device
         case .counter, .agree, .accept, .invoice, .credit, .receipt, .refund, .paid, .deliver,
             .cancel, .message, .dispute:
@@ -93,19 +109,40 @@ package enum Procedure: String, CaseIterable, Sendable {
                 .page, .name, .story, .place, .peopleServed, .goals, .devices, .spot, .forward,
                 .minimumOrder, .price, .currency, .removePhotos, .consent,
             ]
-        case .send: [.to, .subject, .note, .devices, .thread, .replaces]
-        case .approve: [.from, .meters, .commitment, .revoke]
+        case .send: [.to, .subject, .note, .devices, .thread, .replaces, .ownAttributes]
+        case .approve: [.devices, .from, .meters, .note, .commitment, .revoke]
+        case .reject: [.devices, .note]
         case .suspend: [.reason, .note]
         case .recover: [.owner, .takeoverKey, .allowRecovery]
         case .veto: [.owner]
-        case .paid, .withdraw, .reinstate: []
+        case .openRecall: [.from, .until, .note, .to]
+        case .confirmRecall: [.note, .confirmed]
+        case .appeal, .uphold, .dismiss: [.note]
+        case .paid, .withdraw, .reinstate, .replace: []
+        }
+    }
+
+    /// The description of a field in a command's help and in OpenAPI.
+    package func help(for field: RequestField) -> String {
+        switch (self, field) {
+        case (.openRecall, .from): "The first day of the false readings; by default all are false."
+        case (.openRecall, .until): "The day before which they end; by default they do not."
+        case (.openRecall, .to): "A second reviewer, who can then read the case."
+        case (.approve, .document), (.reject, .document):
+            "The number of papers, or the entry of held readings."
+        case (.approve, .devices), (.reject, .devices):
+            "Only these devices of the papers, such as D5..9,D12."
+        case (.approve, .note), (.reject, .note), (.openRecall, .note): "Your reason."
+        case (_, .note) where subject == .recall: "Your reason."
+        default: field.help
         }
     }
 
     package var allFields: [RequestField] { (subject.map { [$0] } ?? []) + fields }
 
     package var takesFiles: Bool {
-        [.accept, .invoice, .credit, .message, .dispute, .publish, .send].contains(self)
+        [.accept, .invoice, .credit, .message, .dispute, .publish, .send, .openRecall, .appeal]
+            .contains(self)
     }
 
     /// A key needs one of these to try it. The ledger has the last word.
@@ -114,8 +151,10 @@ package enum Procedure: String, CaseIterable, Sendable {
         case .publish: .devices
         case .send: [.admin, .devices, .attesting]
         case .withdraw: .all
-        case .approve: [.admin, .attesting]
-        case .dispute, .release, .suspend, .reinstate, .recover, .veto: .admin
+        case .approve, .reject, .dismiss: [.admin, .attesting]
+        case .openRecall, .confirmRecall: .attesting
+        case .replace: .trading
+        case .appeal, .uphold, .dispute, .release, .suspend, .reinstate, .recover, .veto: .admin
         case .deliver, .cancel: [.trading, .admin]
         case .request, .counter, .agree, .accept, .invoice, .credit, .receipt, .refund, .paid,
             .message:

@@ -16,6 +16,7 @@ package enum RequestField: String, CaseIterable, Sendable {
     case removePhotos, consent, files
     case to, subject, thread, replaces, commitment, revoke, from, meters
     case device, reason, owner, takeoverKey, allowRecovery
+    case recall, confirmed, ownAttributes
 
     /// The field for one of ``OriginFilter/names``.
     package init(originName: String) { self = Self(rawValue: originName) ?? .deviceKind }
@@ -31,8 +32,9 @@ package enum RequestField: String, CaseIterable, Sendable {
     package var control: Control {
         switch self {
         case .billing, .note, .address, .bank, .story: .paragraphs
-        case .firstDay, .lastDay, .day, .from: .day
-        case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters:
+        case .firstDay, .lastDay, .day, .from, .until: .day
+        case .afterDeposit, .overpaid, .spot, .forward, .consent, .revoke, .allowRecovery, .meters,
+            .confirmed, .ownAttributes:
             .flag
         case .reason: .choice(ProtoSuspensionReason.choices)
         default: .line
@@ -78,6 +80,17 @@ package enum RequestField: String, CaseIterable, Sendable {
                     "You can erase the page, but nobody can recall copies that others have made.")
             )
         case .to: (Phrase("Recipient"), Phrase("A number such as A17, or a name."))
+        case .subject: (Phrase("Subject"), nil)
+        case .device: (Phrase("Device"), nil)
+        case .reason: (Phrase("Reason"), Phrase("The public reason."))
+        case .owner: (Phrase("Account"), Phrase("A number such as A17, or a name."))
+        case .takeoverKey: (Phrase("Public key of the new recovery sheet"), nil)
+        default: approvalTexts
+        }
+    }
+
+    private var approvalTexts: (label: Phrase, hint: Phrase?)? {
+        switch self {
         case .from:
             (
                 Phrase("First day"),
@@ -88,11 +101,11 @@ package enum RequestField: String, CaseIterable, Sendable {
                 Phrase("I have checked the meters’ keys"),
                 Phrase("Each meter must then sign its readings.")
             )
-        case .subject: (Phrase("Subject"), nil)
-        case .device: (Phrase("Device"), nil)
-        case .reason: (Phrase("Reason"), Phrase("The public reason."))
-        case .owner: (Phrase("Account"), Phrase("A number such as A17, or a name."))
-        case .takeoverKey: (Phrase("Public key of the new recovery sheet"), nil)
+        case .ownAttributes:
+            (
+                Phrase("The environmental attributes of this energy are ours"),
+                Phrase("No lease, power contract or other registry gives them to anybody else.")
+            )
         default: nil
         }
     }
@@ -128,6 +141,8 @@ package enum RequestField: String, CaseIterable, Sendable {
         .thread: "The number of the document to reply to.",
         .replaces: "The number of the device papers to replace.",
         .commitment: "The commitment of the version that you read; by default the latest.",
+        .recall: "The recall's number.",
+        .confirmed: "Without it the response only says whose D-RECs would be frozen.",
         .revoke: "Revokes the approval instead.",
         .allowRecovery: "Whether the sponsor and the initiative may propose a takeover key.",
     ]

@@ -128,10 +128,14 @@ package enum OpenWork: String, CaseIterable, Sendable {
     case pendingAccounts
     case requestsToAnswer, salesToInvoice, salesToPay, salesToDeliver, papersToReview
     case waitingReadings
+    case recallsToDecide, replacementsOwed, replacementsToTake
 
     var about: String {
         switch self {
         case .waitingReadings: "Its submissions with rows that wait to be issued."
+        case .recallsToDecide: "For a reviewer: recalls to confirm. For the initiative: appeals."
+        case .replacementsOwed: "The kWh that it owes for recalled D-RECs."
+        case .replacementsToTake: "The kWh that producers owe it for final recalls."
         case .heldReviews: "Its submissions that await a reviewer."
         case .releasedReviews: "Its released submissions that are not issued yet."
         case .rejectedReviews: "Its submissions that were rejected since it last sent readings."

@@ -125,6 +125,8 @@ package struct Holdings {
         guard held >= count else {
             let faults = withheld.amounts.map { verdict, energy in
                 switch verdict {
+                case .frozen where withheld.areRecalled:
+                    Phrase("{energy} kWh more are recalled.", ["energy": energy])
                 case .frozen: Phrase("{energy} kWh more are frozen.", ["energy": energy])
                 case .doubted: Phrase("{energy} kWh more are doubted.", ["energy": energy])
                 default: Phrase("{energy} kWh more cannot be used.", ["energy": energy])
@@ -160,16 +162,6 @@ package struct Holdings {
 
     /// The first D-RECs of some ranges, ascending; fewer if they have fewer.
     package static func take(_ count: UInt64, from ranges: [DRECRange]) -> [DRECRange] {
-        var missing = count
-        var taken: [DRECRange] = []
-        for range in ranges where missing > 0 {
-            let length = min(range.count, missing)
-            let last = DRECSerial(range.first.rawValue + length - 1)
-            guard let part = DRECRange(series: range.series, first: range.first, last: last)
-            else { continue }
-            taken.append(part)
-            missing -= length
-        }
-        return taken.merged
+        ranges.first(kilowattHours: count).merged
     }
 }

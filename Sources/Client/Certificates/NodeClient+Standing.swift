@@ -64,15 +64,19 @@ extension NodeClient {
         let more = blocked.kilowattHours - first.range.count
         let (range, count) = ("\(first.range)", first.range.count)
         let sentences: [Phrase?] = [
-            first.verdict == .frozen
+            first.isRecalled
                 ? Phrase(
-                    "{range} is frozen.", plural: "{range} are frozen.", count: count,
+                    "{range} is recalled.", plural: "{range} are recalled.", count: count,
                     ["range": range])
-                : Phrase(
-                    "{range} is doubted.", plural: "{range} are doubted.", count: count,
-                    ["range": range]),
+                : first.verdict == .frozen
+                    ? Phrase(
+                        "{range} is frozen.", plural: "{range} are frozen.", count: count,
+                        ["range": range])
+                    : Phrase(
+                        "{range} is doubted.", plural: "{range} are doubted.", count: count,
+                        ["range": range]),
             more > 0 ? Phrase("{energy} kWh more cannot be used.", ["energy": more]) : nil,
-            first.verdict.explanation,
+            [first].explanation(of: first.verdict),
         ]
         throw ClientFailure.refused(Phrase(sentences: sentences.compactMap(\.self)))
     }

@@ -52,6 +52,8 @@ extension ProtoOffTaker: NamedCase {}
 extension ProtoPriceMode: NamedCase {}
 extension ProtoProjectKind: NamedCase {}
 extension ProtoReadKind: NamedCase {}
+extension ProtoRecallStatus: NamedCase {}
+extension ProtoRecallStep: NamedCase {}
 extension ProtoRetirementReason: NamedCase {}
 extension ProtoReviewStatus: NamedCase {}
 extension ProtoRevocationReason: NamedCase {}

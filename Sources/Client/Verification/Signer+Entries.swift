@@ -1,6 +1,6 @@
 import Catalogue
 import Ledger
-import Localization
+package import Localization
 package import Primitives
 import SwiftProtobuf
 package import Wire
@@ -59,6 +59,32 @@ extension Signer {
                 recorded.channel == .paymentEvent ? .paymentEvent : channel
             )
         }
+    }
+
+    /// Issues readings that a reviewer has just released, unless only their owner may.
+    ///
+    /// - Returns: sentences about the result.
+    package func issueReleased(_ entries: [LogIndex], channel: ProtoChannel) async throws
+        -> [Phrase]
+    {
+        var open: [V1.DeferredEvidence] = []
+        for entry in entries {
+            let evidence: V1.DeferredEvidence = try await client.get(.deferredEvidence(entry))
+            if evidence.openToOthers == true { open.append(evidence) }
+        }
+        guard !open.isEmpty else { return [] }
+        var failure: FailureReason?
+        try await mint(open, channel: channel) { _, result in
+            if case .refused(let reason) = result, reason.code != .evidenceMinted {
+                failure = reason
+            }
+        }
+        if let failure { return [Phrase("Not all of the readings are issued."), failure.phrase] }
+        for evidence in open
+        where try await client.get(.deferredEvidence(evidence.entry)).waitingRows != nil {
+            return [Phrase("The readings are issued as far as an approval covers their devices.")]
+        }
+        return [Phrase("The certificates are issued.")]
     }
 
     /// An entry binds its windows, unless a meter has signed the rows as they were submitted. The

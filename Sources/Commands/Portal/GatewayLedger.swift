@@ -45,6 +45,10 @@ struct GatewayLedger: HostLedger {
         try await gateway.accountsAffected(by: subject, isLifted: isLifted)
     }
 
+    func accounts(relyingOn ranges: [DRECRange]) async throws -> [AccountID: UInt64] {
+        try await gateway.accounts(relyingOn: ranges)
+    }
+
     func members() async throws -> Set<AccountID> {
         let sets: [AuthoritySetRecord] = try await gateway.authoritySets(before: nil, limit: 2)
         return Set(sets.filter(\.isPresent).flatMap(\.set.members).map { AccountID($0.account) })

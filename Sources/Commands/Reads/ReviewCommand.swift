@@ -5,8 +5,12 @@ import Primitives
 
 struct ReviewCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "review", abstract: "List held readings, and approve devices.",
-        subcommands: [List.self, ProcedureCommand<Approve>.self])
+        commandName: "review", abstract: "Approve or reject devices and held readings.",
+        subcommands: [List.self, ProcedureCommand<Approve>.self, ProcedureCommand<Reject>.self])
+
+    enum Reject: ProcedureName {
+        static let usage: Procedures.Usage = (.reject, "52 --note Unreadable")
+    }
 
     enum Approve: ProcedureName {
         static let usage: Procedures.Usage = (.approve, "52 --from 2026-06-01")
@@ -17,7 +21,7 @@ struct ReviewCommand: AsyncParsableCommand {
         typealias Item = ReviewRecord
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List reviews, newest first; drec readings review decides one.",
+            abstract: "List held readings and the decisions on them, newest first.",
             discussion: "Example: drec review list --account A2 --status held")
         @OptionGroup var options: ListOptions
         @OptionGroup var given: DescribedOptions<Self>

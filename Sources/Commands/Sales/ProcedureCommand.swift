@@ -31,9 +31,9 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
     }
 
     static var described: [DescribedOption] {
-        procedure.allFields.map {
+        procedure.allFields.filter { $0 != .confirmed }.map {
             DescribedOption(
-                name: $0.rawValue, help: $0.help,
+                name: $0.rawValue, help: procedure.help(for: $0),
                 form: $0 == procedure.subject ? .positional : .optional)
         }
     }
@@ -45,11 +45,18 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
             "A file to attach, or a page's JPEG photo; may be repeated.",
             visibility: Self.procedure.takesFiles ? .default : .private))
     var file: [String] = []
+    @Flag(
+        help: ArgumentHelp(
+            "Do not ask for confirmation.", visibility: Self.asksFirst ? .default : .private))
+    var yes: Bool = false
+
+    private static var asksFirst: Bool { procedure.fields.contains(.confirmed) }
 
     /// The options' values. As in other commands, a key file may stand for its public key.
     private func texts() throws -> [String: String] {
         var texts: [String: String] = given.texts
         let key: String = RequestField.takeoverKey.rawValue
+        if Self.asksFirst { texts[RequestField.confirmed.rawValue] = "yes" }
         texts[key] = try texts[key].map {
             Array(try PublicKeyArgument(argument: $0).bytes("--takeover-key")).hex
         }
@@ -69,6 +76,15 @@ struct ProcedureCommand<Name: ProcedureName>: DescribedCommand {
         let texts: [String: String] = try texts()
         do {
             try await signing.withBusiness { business in
+                if Self.asksFirst,
+                    let effects = try await business.consequences(
+                        of: Self.procedure, { texts[$0.rawValue] })
+                {
+                    var question: Question = Question()
+                    question.yes = yes
+                    if yes { Output.note("\(effects)") }
+                    try question.ask("\(effects)", mustBeAnswered: true)
+                }
                 let outcome: Business.Outcome = try await business.perform(
                     Self.procedure, { texts[$0.rawValue] }, files: files)
                 let result: StepResult = await business.result(of: Self.procedure, outcome.number)

@@ -15,6 +15,9 @@ package protocol HostLedger: Sendable {
     func accountsAffected(by subject: OversightSubject, isLifted: Bool) async throws -> [AccountID:
         UInt64]
 
+    /// The same for any D-RECs.
+    func accounts(relyingOn ranges: [DRECRange]) async throws -> [AccountID: UInt64]
+
     /// The accounts with a seat among the authorities.
     func members() async throws -> Set<AccountID>
 

@@ -6,7 +6,8 @@ extension NoticeKind {
     /// A headline without a full stop, which is also the subject of a mail.
     package func sentence(amount: UInt64, name: Phrase = Phrase(verbatim: "")) -> Phrase {
         security(amount, name) ?? trading(amount, name) ?? readings(amount, name)
-            ?? duties(amount, name) ?? business(amount, name) ?? Phrase(verbatim: rawValue)
+            ?? duties(amount, name) ?? business(amount, name) ?? recalls(amount, name)
+            ?? Phrase(verbatim: rawValue)
     }
 
     private func security(_ amount: UInt64, _ name: Phrase) -> Phrase? {

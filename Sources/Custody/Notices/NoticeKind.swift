@@ -28,6 +28,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
     case paymentDue, paymentOverdue, invoiceDue
     case papersReceived, papersApproved, approvalRevoked, caseMessage, reportReceived
     case pageWithdrawn, deviceSuspended, deviceReinstated, recoveryPending, recoveryChanged
+    case certificatesRecalled, recallOpened, replacementsOwed, recallAppealed, recallUpheld
+    case recallDismissed, certificatesReplaced
 
     /// When a notice is sent. It appears on the pages immediately.
     enum Pace: Sendable {
@@ -76,6 +78,10 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             Rule(.security, .trading, .summed, .certificates)
         case .certificatesDoubted, .certificatesCleared:
             Rule(.security, [.trading, .attesting], .summed, .certificates)
+        case .certificatesRecalled, .recallUpheld, .recallDismissed, .certificatesReplaced,
+            .replacementsOwed:
+            Rule(.security, [.trading, .attesting], .summed, .recalls)
+        case .recallOpened, .recallAppealed: Rule(.security, .admin, .summed, .recalls)
         case .certificatesReceived, .registryIssued, .registryRefused:
             Rule(.trading, .trading, .summed, .certificates)
         case .registryDeadline: Rule(.trading, .trading, .single, .registryCertificates)
@@ -120,7 +126,8 @@ package enum NoticeKind: String, CaseIterable, Sendable {
             .registryCancelled, .registryRefused, .orderFailed, .importRefusedRows, .importStopped,
             .sourceFailed, .readingsRejected, .attestationRevoked, .webhookStopped, .networkStalled,
             .deviceSuspended, .pageWithdrawn, .approvalRevoked, .paymentOverdue, .sourceStopped,
-            .sourceSilent, .sourceRefused, .sourceDiffers, .certificatesDoubted:
+            .sourceSilent, .sourceRefused, .sourceDiffers, .certificatesDoubted,
+            .certificatesRecalled, .recallOpened, .replacementsOwed:
             true
         default: false
         }

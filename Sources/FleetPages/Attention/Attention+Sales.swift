@@ -28,7 +28,7 @@ extension Attention {
         Attention(
             .scales, .waiting, Phrase("Device papers are awaiting your review"),
             Phrase("{count} document", plural: "{count} documents", count: count),
-            Phrase("Device papers"), to: .papers)
+            Phrase("Device papers"), to: .reviews)
     }
 
     package static let reports: Attention = Attention(

@@ -11,7 +11,7 @@ extension Attention {
         switch kind {
         case .releasedReviews, .rejectedReviews, .attestedVerifications: .metering
         case .reservationsToAnswer, .requestsToAnswer, .salesToInvoice, .salesToPay,
-            .salesToDeliver:
+            .salesToDeliver, .replacementsOwed, .replacementsToTake:
             .trading
         default: []
         }
@@ -75,6 +75,24 @@ extension Attention {
                     "{count} reservation is waiting for your reply.",
                     plural: "{count} reservations are waiting for your reply.", count: count),
                 Phrase("Review requests"), to: .reservations)
+        default: replacements(kind, count)
+        }
+    }
+
+    private static func replacements(_ kind: OpenWork, _ count: UInt64) -> Attention? {
+        switch kind {
+        case .replacementsOwed:
+            Attention(
+                .warning, .bad,
+                Phrase("You owe {amount} kWh for recalled certificates", ["amount": count]),
+                Phrase("You cannot sell, transfer or redeem until you have replaced them."),
+                Phrase("View recalls"), to: .recalls)
+        case .replacementsToTake:
+            Attention(
+                .inbox, .waiting,
+                Phrase("You can take {amount} kWh as replacements", ["amount": count]),
+                Phrase("A recall of certificates that you hold or redeemed is final."),
+                Phrase("View recalls"), to: .recalls)
         default: sales(kind, count)
         }
     }
@@ -83,6 +101,14 @@ extension Attention {
     package static func duty(_ kind: OpenWork, _ count: UInt64) -> Attention? {
         switch kind {
         case .papersToReview: papers(count)
+        case .recallsToDecide:
+            Attention(
+                .scales, .bad,
+                Phrase(
+                    "{count} recall is awaiting your decision",
+                    plural: "{count} recalls are awaiting your decision", count: count),
+                Phrase("A recall ends if it is not decided in time."), Phrase("View recalls"),
+                to: .recalls)
         case .reviewsToDecide:
             Attention(
                 .scales, .waiting,

@@ -28,6 +28,15 @@ struct ClientsModel: Sendable {
     var applicants: [Applicant] = []
 }
 
+extension ClientsModel.Applicant {
+    init(_ application: Application, papers: [String]) {
+        self.init(
+            id: application.id, company: application.name, person: application.applicant,
+            kind: application.kind, country: application.country,
+            applied: Timestamp(application.made), details: application.details, papers: papers)
+    }
+}
+
 /// Lists and registers clients, and answers applications.
 package struct ClientsPage: VisitorPage {
     package let visit: Visit
@@ -48,10 +57,7 @@ package struct ClientsPage: VisitorPage {
         if decidesApplications {
             let papers: [Int64: [String]] = try await store.paperNames()
             model.applicants = try await store.applications().map {
-                .init(
-                    id: $0.id, company: $0.name, person: $0.applicant, kind: $0.kind,
-                    country: $0.country, applied: Timestamp($0.made), details: $0.details,
-                    papers: papers[$0.id] ?? [])
+                .init($0, papers: papers[$0.id] ?? [])
             }
         }
         return .page(
@@ -76,7 +82,9 @@ package struct ClientsPage: VisitorPage {
                 Phrase("Your account cannot register others"),
                 "<p>\(tr("Ask the member who runs this portal."))</p>", .forbidden)
         }
-        if let id = Int64(values["application"]) { return try await answer(id, values) }
+        if let id = Int64(values["application"]) {
+            return try await Admission(visit: visit).answer(id, values)
+        }
         guard let key = PublicKey(hex: values["link"]) else { return try await register(values) }
         guard let (name, code) = try await pages.authenticator.newLink(key, for: visitor.own)
         else {
@@ -110,47 +118,6 @@ package struct ClientsPage: VisitorPage {
 
     private func invitation(_ name: String, _ code: String) -> HTML {
         InvitationView(name: name, code: code, address: pages.settings.address).notice
-    }
-
-    /// Asks before admitting a second company of the same name.
-    private func warning(about application: Application, _ values: FormValues) async throws
-        -> PortalAnswer?
-    {
-        guard !ConfirmationPage.isConfirmed(values) else { return nil }
-        let namesakes: [Phrase] = try await application.namesakes(store, client)
-        guard !namesakes.isEmpty else { return nil }
-        let advice: Phrase = Phrase(
-            "Admit {name} only if you have checked that the applicant may use this name.",
-            ["name": PhraseValue.user(application.name)])
-        return ConfirmationPage.page(
-            HTML(Phrase(sentences: namesakes + [advice])), values, to: .clients,
-            tr("Admit anyway"), place: .clients, title: Phrase("This name is already in use"),
-            isGrave: true)
-    }
-
-    private func answer(_ id: Int64, _ values: FormValues) async throws -> PortalAnswer {
-        guard decidesApplications, let application = try await store.application(of: id),
-            application.declined == nil, !application.isMove
-        else {
-            return .problem(
-                Phrase("This application is already answered"),
-                "<p>\(HTML.link(.clients, tr("Review applications")))</p>", .conflict)
-        }
-        if values["answer"] == "accept" {
-            if let warning = try await warning(about: application, values) { return warning }
-            let account = try await Admission(visit: visit).admit(
-                application, verifies: values["verified"] == "yes")
-            let text = tr(
-                "{name} can now start working, as {account}.",
-                ["name": HTML(user: application.name), "account": account.description])
-            return try await page(notice: .done(text))
-        }
-        guard values["answer"] == "decline", let reason = values.filled("reason") else {
-            return try await page(
-                notice: .notice(tr("Give a reason: the applicant will see it."), .bad))
-        }
-        try await store.decline(id, because: String(reason.prefix(500)))
-        return try await page(notice: .done(tr("The application is declined.")))
     }
 }
 

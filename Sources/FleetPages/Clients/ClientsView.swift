@@ -58,34 +58,23 @@ struct ClientsView {
         guard !model.applicants.isEmpty else { return .empty }
         return .card(
             tr("Applications"), note: tr("You are responsible for the accounts that you admit."),
-            "<ul class=\"thread\">\(model.applicants.map(application))</ul>")
+            .tasks(model.applicants.map(application)))
     }
 
     private func application(_ applicant: ClientsModel.Applicant) -> HTML {
-        func form(_ answer: String, _ label: HTML, _ fields: HTML = .empty) -> HTML {
-            let id = HTML.hidden("application", "\(applicant.id)")
-            return .form(
-                .clients, label, isPrimary: false, id + .hidden("answer", answer) + fields)
-        }
         let facts: [HTML] = [
             HTML(user: applicant.person), HTML(applicant.kind.phrase),
             HTML(Language.current.country(applicant.country)), .date(applicant.applied),
         ]
-        let reason = HTML.fields(
-            [.init("reason", tr("Reason, for the applicant"))], of: "a\(applicant.id)")
-        let decline = form("decline", tr("Decline"), reason)
-        let papers: [HTML] = applicant.papers.enumerated().map {
-            .link(.application(applicant.id).with("file", "\($0)"), HTML(user: $1))
+        var actions: HTML = .linkButton(.application(applicant.id), tr("Decide"))
+        // Without papers there is nothing to read first.
+        if applicant.papers.isEmpty {
+            let answer: HTML =
+                .hidden("application", "\(applicant.id)") + .hidden("answer", "accept")
+            actions = .row(actions + HTML.form(.clients, tr("Admit"), isPrimary: false, answer))
         }
-        let check: HTML = .check(
-            "verified", "yes",
-            tr("I have checked these papers: show the account as verified by us"), isOn: false)
-        return """
-            <li><b>\(user: applicant.company)</b>\(HTML.small(facts.joined(by: " · ")))
-            \(HTML.documentFields(applicant.details))\
-            \(HTML.paragraph(papers.isEmpty ? tr("No papers.") : papers.joined(by: ", ")))\
-            \(form("accept", tr("Admit"), papers.isEmpty ? .empty : check))\
-            \(HTML.folded(tr("Decline"), decline))</li>
-            """
+        return .task(
+            .people, .waiting, HTML(user: applicant.company), facts.joined(by: " · "),
+            action: actions)
     }
 }

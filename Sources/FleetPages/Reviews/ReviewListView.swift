@@ -13,6 +13,8 @@ import Wire
 struct ReviewListView {
     let model: ReviewListModel
     var notice = HTML.empty
+    /// A reviewer's other decisions.
+    var queue: HTML = .empty
 
     static func confirmRelease(of held: [V1.Review], by owner: String, _ values: FormValues)
         -> PortalAnswer
@@ -70,14 +72,16 @@ struct ReviewListView {
             .reviews, model.isReviewer ? [model.owner.field, status] : [status])
         return PortalPage(
             Phrase("Reviews"), menu: .reviews,
-            subtitle: tr(
-                """
-                Readings far above a device’s expected generation become certificates only after \
-                an independent review.
-                """
-            ),
+            subtitle: model.isReviewer
+                ? tr("Everything that awaits your decision.")
+                : tr(
+                    """
+                    Readings far above a device’s expected generation become certificates only \
+                    after an independent review.
+                    """
+                ),
             actions: bulkButton,
-            body: notice + model.owner.notice
+            body: notice + model.owner.notice + queue
                 + .card(title, note: list.newestFirst, actions: filters, table))
     }
 

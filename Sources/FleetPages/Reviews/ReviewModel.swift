@@ -23,6 +23,10 @@ struct ReviewModel {
     let readings: [V1.Reading]
     var deviceNames: [DeviceID: String] = [:]
     var chart: (device: DeviceID, month: V1.DeviceMonth)?
+    /// The charted device, with its months.
+    var history: (device: V1.Device, months: [V1.DeviceMonth])?
+    /// Whether the user can send the owner a reason, which is a case.
+    var asksReason: Bool = false
     /// The cursor of this page of readings.
     var cursor: String?
     var links = PageLinks()
@@ -41,6 +45,7 @@ struct ReviewModel {
             review: review, ownerName: owner.name, role: role(of: visitor, owner),
             summary: try await summaries.of([entry])[entry], readings: page.items,
             cursor: cursor, links: PageLinks(review.path, query, next: page.next))
+        model.asksReason = model.role == .reviewer && visitor.roles.contains(.admin)
         if owner.id == visitor.account {
             model.deviceNames = try await context.names(
                 of: page.items.map(\.device), ownedBy: owner.id)
@@ -48,6 +53,7 @@ struct ReviewModel {
         if let chosen = page.items.first(where: { $0.row == Int(query["row"]) }) ?? page.items.first
         {
             let months = try await client.all(.months(of: chosen.device))
+            model.history = (try await client.get(.device(chosen.device)), months)
             model.chart = months.first { $0.month == CivilMonth(chosen.start) }.map {
                 (chosen.device, $0)
             }

@@ -1,5 +1,6 @@
 import Client
 import Custody
+import FormData
 import Ledger
 import Localization
 import Markup
@@ -11,25 +12,64 @@ import Wire
 /// Shows held readings against the expected generation, with the decisions that the user can make.
 struct ReviewView {
     let model: ReviewModel
-    var notice = HTML.empty
+    var form: FormState = FormState()
 
     private var review: V1.Review { model.review }
 
     var page: PortalPage {
-        let amounts = HTML.amounts(
-            [
-                (tr("Submitted"), .date(review.submitted)),
-                (tr("Readings"), HTML(value: review.readsCount.phraseValue)),
-            ],
-            total: model.summary.map { (tr("Energy"), "\(decimal: $0.wattHours.thousandth) kWh") })
-        let decision = HTML.card(
-            tr("Decision"), actions: review.badge, amounts + .paragraph(state) + buttons)
-        let top =
-            model.chart.map { HTML.split(chart($0.device, $0.month), aside: decision) } ?? decision
-        return PortalPage(
-            Phrase("Readings of {name}", ["name": PhraseValue.user(model.ownerName)]),
-            menu: .reviews,
-            subtitle: model.summary?.period ?? .empty, body: notice + top + readings)
+        let name: PhraseValue = .user(model.ownerName)
+        let question: Phrase =
+            model.role == .reviewer && review.status == .held
+            ? Phrase(
+                "Release {count} reading of {name}?", plural: "Release {count} readings of {name}?",
+                count: review.readsCount, ["name": name])
+            : Phrase("Readings of {name}", ["name": name])
+        var view: DecisionView = DecisionView(question, menu: .reviews)
+        view.subtitle = model.summary?.period ?? .empty
+        view.notice = form.notice
+        view.figures = [
+            .stat(tr("Energy"), energy, unit: "kWh"),
+            .stat(tr("Readings"), HTML(value: review.readsCount.phraseValue)),
+            .stat(tr("Devices"), model.summary.map { "\($0.deviceCount)" } ?? "–"),
+            .stat(tr("Submitted"), .date(review.submitted)),
+        ]
+        view.evidence =
+            (model.chart.map { chart($0.device, $0.month) } ?? .empty) + history + readings
+        view.decision = (
+            tr("Decision"), .empty, .paragraph(review.badge) + .paragraph(state) + buttons
+        )
+        return view.page
+    }
+
+    private var energy: HTML { model.summary.map { "\(decimal: $0.wattHours.thousandth)" } ?? "–" }
+
+    /// The earlier months show whether the energy has jumped.
+    private var history: HTML {
+        guard let (device, months) = model.history else { return .empty }
+        let month: CivilMonth? = model.chart?.month.month
+        let item: DecisionView.Item = DecisionView.Item(
+            device, months: months, highlighting: month.map { $0.start.rawValue..<$0.end.rawValue })
+        return .card(name(device.id), item.chart + .facts(item.facts))
+    }
+
+    func confirmation(releases: Bool, _ values: FormValues) -> PortalAnswer {
+        let amount: KeyValuePairs<String, any SentenceArgument> = [
+            "energy": energy, "name": HTML(user: model.ownerName),
+        ]
+        let effect: HTML =
+            releases
+            ? tr("You release {energy} kWh of {name}, which become certificates.", amount)
+            : tr(
+                "{energy} kWh of {name} no longer count, and corrected readings can be sent.",
+                amount)
+        let reason: HTML =
+            values.filled("note").map { tr("Your reason: “{note}”", ["note": HTML(user: $0)]) }
+            ?? .empty
+        let refusal: HTML = model.role == .owner ? tr("Withdraw readings") : tr("Reject readings")
+        return ConfirmationPage.page(
+            .sentences([effect, tr("This cannot be undone."), reason]), values, to: review.path,
+            releases ? tr("Release readings") : refusal, place: .reviews, back: review.path,
+            isGrave: !releases)
     }
 
     private var state: HTML {
@@ -72,11 +112,16 @@ struct ReviewView {
                     undone.
                     """
                 ))
-                + .row(
-                    HTML.form(review.path, tr("Release readings"), .hidden("do", "release"))
-                        + HTML.form(
-                            review.path, tr("Reject readings"), isGrave: true, .hidden("do", "free")
-                        ))
+                + DecisionView.form(
+                    at: review.path,
+                    model.asksReason
+                        ? DecisionView.reason(
+                            form, hint: tr("The owner reads it. Needed to reject."))
+                        : .empty,
+                    [
+                        .init("release", tr("Release readings"), isPrimary: true),
+                        .init("free", tr("Reject readings"), isGrave: true),
+                    ])
         default: .empty
         }
     }

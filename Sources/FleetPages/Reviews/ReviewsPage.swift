@@ -1,3 +1,4 @@
+import Catalogue
 import Client
 import Custody
 import FormData
@@ -7,11 +8,12 @@ import Markup
 import PortalKit
 import Primitives
 import Wire
+import Workflows
 
 /// Handles readings above the expected generation: reviewers release or reject them, and owners
 /// withdraw them or issue their certificates.
 struct ReviewsPage: VisitorPage {
-    /// The values of the form's field `do`.
+    /// The values of the form's field `choice`, or `do` in a list.
     private enum Decision: String {
         case release
         case reject = "free"
@@ -22,10 +24,16 @@ struct ReviewsPage: VisitorPage {
     let summaries: ReadSummaries
 
     func list(_ query: FormValues, notice: HTML = .empty) async throws -> PortalAnswer {
-        .page(
-            ReviewListView(
-                model: try await .load(query, visitor, context, summaries), notice: notice
-            ).page)
+        var view: ReviewListView = ReviewListView(
+            model: try await .load(query, visitor, context, summaries), notice: notice)
+        if visitor.isReviewer {
+            let queue: ReviewQueue = try await ReviewQueue(of: business)
+            let names: AccountNames = try await client.names(
+                of: queue.papers.map(\.document.header.author) + queue.recalls.map(\.first.producer)
+            )
+            view.queue = QueueView(queue: queue, names: names).card
+        }
+        return .page(view.page)
     }
 
     /// Releases all held readings of one owner, or issues all of the account's released ones.
@@ -56,39 +64,58 @@ struct ReviewsPage: VisitorPage {
         let result = tr(
             "You have released {count} entry.", plural: "You have released {count} entries.",
             count: tally.done)
-        return try await list(FormValues(), notice: tally.notice(result))
+        let issued: [Phrase] = try await signer.issueReleased(
+            held.reversed().map(\.entry), channel: .web)
+        return try await list(
+            FormValues(), notice: tally.notice(.sentences([result] + issued.map { HTML($0) })))
     }
 
-    func page(of id: String, _ query: FormValues = FormValues(), notice: HTML = .empty) async throws
-        -> PortalAnswer
-    {
-        guard let entry = UInt64(decimal: id),
-            let model = try await ReviewModel.load(
-                LogIndex(entry), query, visitor, context, summaries)
-        else {
+    func page(of id: String, _ form: FormState = FormState()) async throws -> PortalAnswer {
+        guard let model = try await model(of: id, form.values) else {
             return .problem(
                 Phrase("No such review"),
                 tr("Choose from <a>the list</a>.", link: .reviews), .notFound)
         }
-        return .page(ReviewView(model: model, notice: notice).page)
+        return .page(ReviewView(model: model, form: form).page)
+    }
+
+    private func model(of id: String, _ query: FormValues) async throws -> ReviewModel? {
+        guard let entry = UInt64(decimal: id) else { return nil }
+        return try await ReviewModel.load(LogIndex(entry), query, visitor, context, summaries)
     }
 
     func decide(_ id: String, _ values: FormValues) async throws -> PortalAnswer {
-        guard let entry = UInt64(decimal: id), let decision = Decision(rawValue: values["do"])
+        guard let model = try await model(of: id, FormValues()),
+            let decision = Decision(rawValue: values.filled("choice") ?? values["do"])
         else { return .redirect(.reviews) }
-        do {
-            let review = try await ReadReview(LogIndex(entry), client)
-            switch decision {
-            case .release: _ = try await review.submit(.release, signer, channel: .web)
-            case .reject: _ = try await review.submit(.free, signer, channel: .web)
-            case .issue: _ = try await review.mint(signer, channel: .web)
-            }
-        } catch ClientFailure.refused(let reason) {
-            return try await page(of: id, notice: .notice(HTML(reason.phrase), .bad))
+        if decision == .reject, model.asksReason, values.filled("note") == nil {
+            let problems: [String: String] = ["note": Phrase("Say why you reject them.").localized]
+            return try await refused(page(of: id, FormState(values: values, problems: problems)))
         }
-        let result =
-            decision == .issue
-            ? tr("The certificates are issued.") : tr("Your decision is on the ledger.")
-        return try await page(of: id, notice: .done(result))
+        if decision != .issue, [.owner, .reviewer].contains(model.role),
+            !ConfirmationPage.isConfirmed(values)
+        {
+            return ReviewView(model: model).confirmation(releases: decision == .release, values)
+        }
+        let state: FormState = try await submit(values) {
+            try await perform(decision, on: model.review.entry, note: values.filled("note"))
+        }
+        return try await page(of: id, state)
+    }
+
+    private func perform(_ decision: Decision, on entry: LogIndex, note: String?) async throws
+        -> HTML
+    {
+        if decision == .issue {
+            _ = try await ReadReview(entry, client).mint(signer, channel: .web)
+            return tr("The certificates are issued.")
+        }
+        if decision == .reject, note == nil {
+            _ = try await ReadReview(entry, client).submit(.free, signer, channel: .web)
+            return tr("Your decision is on the ledger.")
+        }
+        let fields: [RequestField: String?] = [.document: entry.urlText, .note: note]
+        let procedure: Procedure = decision == .release ? .approve : .reject
+        return HTML(try await business.perform(procedure) { fields[$0] ?? nil }.message)
     }
 }

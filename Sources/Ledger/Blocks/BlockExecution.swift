@@ -2,7 +2,7 @@ import Foundation
 package import Primitives
 package import Wire
 
-/// Applies ordered transactions to a state: the rules, L1 to L52.
+/// Applies ordered transactions to a state: the rules, L1 to L54.
 ///
 /// The machine knows no clock, disk or thread. A transaction is applied whole, with a receipt, or
 /// refused whole, with a reason and no trace (L9).
@@ -28,6 +28,8 @@ package struct BlockExecution {
     var takeoverKeyBytes: Data?
     /// Whether any device is suspended; nil until it is looked up.
     var hasSuspendedDevices: Bool?
+    /// Whether any producer may owe replacements; nil until it is looked up.
+    var hasDebts: Bool?
     /// Ceilings that were computed in this block.
     var ceilings = CeilingCache()
 
@@ -135,6 +137,7 @@ package struct BlockExecution {
         case .trade(let action): try trade(action, of: account)
         case .redeem(let action): try redeem(action, of: account)
         case .recordClaim(let action): try recordClaim(action, of: account)
+        case .recall(let action): try recall(action, by: account)
         case .retire(let action): try retire(action, of: account)
         case .reserve(let action): try reserve(action, by: account)
         case .answerReservation(let action): try answerReservation(action, of: account)

@@ -12,6 +12,11 @@ struct LotMovement {
     let takesFrozen: Bool
     /// Whether certificates that a registry issued move like D-RECs, if whole (L27).
     let takesIssued: Bool
+    /// Whether recalled D-RECs may move, which is only to end an offer, an escrow or a request.
+    var takesRecalled: Bool {
+        [.withdrawOffer, .cancelSale, .release].contains(action)
+            || action == .retire && before == .registryLocked
+    }
 
     init(
         _ action: ProtoLotsAction, from owner: AccountID, to recipient: AccountID? = nil,
@@ -38,18 +43,20 @@ extension BlockExecution {
         let status: ProtoLotStatus
         /// The entry by which the owner got it, or by which it was spent.
         var entry: UInt64
+        let mark: RecallMark?
 
         /// A part of the piece that nothing but a cut happened to.
         func part(_ first: UInt64, _ last: UInt64) -> Piece {
             Piece(
                 series: series, first: first, last: last, owner: owner, status: status,
-                entry: entry)
+                entry: entry, mark: mark)
         }
 
         /// Whether both are one lot. What is offered stays apart: its entry is the offer's.
         func joins(_ next: Piece) -> Bool {
             series == next.series && last + 1 == next.first && owner == next.owner
                 && status == next.status && (status != .listed || entry == next.entry)
+                && mark == next.mark
         }
     }
 
@@ -71,6 +78,8 @@ extension BlockExecution {
             lot.owner = piece.owner
             lot.status = piece.status
             lot.entry = piece.entry
+            lot.recall = piece.mark?.recall ?? 0
+            lot.replacedBy = piece.mark?.replacedBy ?? 0
             set(lot, for: .lot(piece.series, first: DRECSerial(piece.first)))
             event.created.append(record(of: lot, piece.series, first: piece.first))
         }
@@ -91,6 +100,9 @@ extension BlockExecution {
             throw Refusal(.beyondMinted, "last", "The last one is \(minted).", limit: minted)
         }
         if series.frozenWattHours > 0, !movement.takesFrozen { try requireEvidence(for: range) }
+        let limit: Int =
+            hasRules9 && movement.takesRecalled
+            ? LedgerLimits.lotsGivenBack : LedgerLimits.lotsConsumedPerTransaction
         var serial = range.first.rawValue
         // An earlier range of this action may have cut the lot that this one needs next.
         while serial <= range.last.rawValue {
@@ -107,11 +119,10 @@ extension BlockExecution {
                 else { throw Refusal(.beyondMinted, "first") }
                 piece = Piece(
                     series: range.series, first: first.rawValue, last: lot.last, owner: lot.owner,
-                    status: lot.status, entry: lot.entry)
+                    status: lot.status, entry: lot.entry, mark: try mark(of: lot))
                 try checkSpendable(piece, movement, range, from: serial)
-                guard event.consumed.count < LedgerLimits.lotsConsumedPerTransaction else {
-                    throw Refusal(
-                        .tooManyLots, "", limit: UInt64(LedgerLimits.lotsConsumedPerTransaction))
+                guard event.consumed.count < limit else {
+                    throw Refusal(.tooManyLots, "", limit: UInt64(limit))
                 }
                 event.consumed.append(record(of: lot, range.series, first: first.rawValue))
                 state.set(nil, for: .lot(range.series, first: first))
@@ -133,6 +144,9 @@ extension BlockExecution {
         }
         guard piece.owner == movement.owner.rawValue else {
             throw Refusal(.notOwner, "", "\(AccountID(piece.owner)) holds \(part()).")
+        }
+        if let mark = piece.mark, !movement.takesRecalled {
+            throw Refusal(.frozen, "", "Recall \(mark.recall) has marked \(part()).")
         }
         if isIssued {
             try requireIssued(piece.series, from: serial, to: min(piece.last, range.last.rawValue))
@@ -158,7 +172,7 @@ extension BlockExecution {
                 series: piece.series, first: serial, last: end,
                 owner: movement.recipient.rawValue,
                 status: staysIssued ? .registryLocked : movement.after,
-                entry: nextIndex.rawValue))
+                entry: nextIndex.rawValue, mark: piece.mark))
         if end < piece.last { pieces.append(piece.part(end + 1, piece.last)) }
         return end + 1
     }
@@ -181,7 +195,7 @@ extension BlockExecution {
 
     /// Keeps each series' sums by status; one whose lots only changed hands is not written.
     private mutating func moveTotals(_ event: ProtoLotsMoved) throws {
-        guard event.action != .trade else { return }
+        guard event.action != .trade, event.action != .replace else { return }
         var changes: [SeriesID: LotSums] = [:]
         for lot in event.consumed { changes[lot.series, default: .init()].add(lot, times: -1) }
         for lot in event.created { changes[lot.series, default: .init()].add(lot, times: 1) }

@@ -21,6 +21,7 @@ extension ProtoSaleValue {
 extension BlockExecution {
     mutating func openSale(_ action: ProtoOpenSale, by id: AccountID) throws {
         try authorise(.trading, for: id)
+        try requireNoDebt(of: id, "account")
         try useRequest(of: action, seller: id)
         try requireActiveBuyer(AccountID(action.buyer))
         let now: UInt64 = context.time.rawValue
@@ -118,7 +119,7 @@ extension BlockExecution {
         case .cancel:
             let bound: UInt64 = sale.sellerBoundUntil
             try require(
-                !isSeller || bound < context.time.rawValue,
+                !isSeller || bound < context.time.rawValue || hasRecalled(sale.ranges),
                 "The seller can cancel after \(Timestamp(bound)).", limit: bound)
         case .unspecified, .UNRECOGNIZED: try require(false, "The step is unknown.")
         }

@@ -60,6 +60,7 @@ extension BlockExecution {
         _ action: ProtoAnswerReservation, of id: AccountID
     ) throws {
         try authorise(.trading, for: id)
+        if !action.declined { try requireNoDebt(of: id, "account") }
         let entry = LogIndex(action.reservation)
         var reservation = try openReservation(entry)
         let answerBy = reservation.terms.answerBy

@@ -66,6 +66,8 @@ package struct DeviceRanges: Hashable, Sendable {
         return low < runs.count && runs[low].contains(device.rawValue)
     }
 
+    package func overlaps(_ others: DeviceRanges) -> Bool { adding(others) == nil }
+
     /// With others, none of which is among them yet; nil where one is.
     func adding(_ others: DeviceRanges) -> DeviceRanges? {
         var result = self

@@ -47,7 +47,10 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
     case suspension = 49
     case recovery = 50
     case limit = 51
+    case recall = 52
     case claim = 53
+    case debt = 54
+    case recalledSeries = 55
     case rate = 60
     // Others up to 63 by later rules.
 
@@ -99,7 +102,10 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .suspension: "suspension"
         case .recovery: "recovery"
         case .limit: "limit"
+        case .recall: "recall"
         case .claim: "claim"
+        case .debt: "debt"
+        case .recalledSeries: "recalled-series"
         }
     }
 
@@ -110,12 +116,12 @@ package enum StateKind: UInt8, CaseIterable, Sendable {
         case .rate: 1
         case .account, .baseline, .project, .redemption, .retirement, .evidence, .parameters,
             .authorities, .authorityChange, .reservation, .intake, .routePolicy, .attestor,
-            .verification, .offer, .balance, .document, .sale, .recovery:
+            .verification, .offer, .balance, .document, .sale, .recovery, .recall:
             1
         case .delegation, .device, .deviceMonth, .defaultProject, .series, .yield, .assignment,
-            .pending, .doubleVote, .programme, .review, .suspension, .limit:
+            .pending, .doubleVote, .programme, .review, .suspension, .limit, .debt:
             2
-        case .segment, .lot, .frozen, .certificate, .registryRetirement: 3
+        case .segment, .lot, .frozen, .certificate, .registryRetirement, .recalledSeries: 3
         case .key, .externalID, .meterSerial, .registryNumber, .facility, .claim: 4
         }
     }

@@ -49,6 +49,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
     case requestCertificates = 96
     case anchorCertificates = 97
     case anchorRetirement = 98
+    case recall = 99
     case recordClaim = 100
     case offer = 110
     case withdrawOffer = 111
@@ -118,6 +119,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
             case .openSale: .openSale
             case .settleSale: .settleSale
             case .recordClaim: .recordClaim
+            case .recall: .recall
             }
     }
 
@@ -142,7 +144,7 @@ package enum ActionName: UInt64, CaseIterable, Sendable {
         case .suspendDevice, .commitDocument, .reviewDocument, .replaceTakeoverKey, .openSale,
             .settleSale:
             8
-        case .setRate, .recordClaim: 9
+        case .setRate, .recordClaim, .recall: 9
         }
     }
 }

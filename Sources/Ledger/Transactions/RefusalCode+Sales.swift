@@ -14,6 +14,8 @@ extension RefusalCode {
         case .recoveryRefused: "The takeover key cannot be replaced this way now."
         case .reviewerLimitReached: "The reviewer would approve more than its limit for a year."
         case .approvalMissing: "No approval covers the readings that wait."
+        case .recallInvalid: "This account cannot take this step of the recall now."
+        case .replacementsOwed: "The producer must first replace recalled D-RECs."
         default: "The new keys' consent is invalid or has expired."
         }
     }

@@ -211,6 +211,8 @@ package enum RefusalCode: UInt16, CaseIterable, Sendable {
     case consentInvalid = 810
     case reviewerLimitReached = 811
     case approvalMissing = 812
+    case recallInvalid = 813
+    case replacementsOwed = 814
 
     /// The case's name, as the interface and the documentation show it.
     package var name: String { String(describing: self) }

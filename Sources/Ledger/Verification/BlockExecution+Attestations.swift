@@ -111,8 +111,7 @@ extension BlockExecution {
     /// Whoever judges has nothing to do with whose readings they are.
     func isIndependent(_ id: AccountID, of owner: AccountID) throws -> Bool {
         let (own, other) = (try requireAccount(id, "account"), try requireAccount(owner, "account"))
-        return id != owner && other.sponsor != id.rawValue && own.sponsor != owner.rawValue
-            && !other.delegates.contains(id.rawValue) && !own.delegates.contains(owner.rawValue)
+        return id != owner && !own.isTied(to: owner) && !other.isTied(to: id)
     }
 
     /// The role that too few stand behind some readings in; nil where the quorum is there.

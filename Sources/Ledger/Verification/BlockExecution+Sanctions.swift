@@ -1,5 +1,5 @@
-import Primitives
-import Wire
+package import Primitives
+package import Wire
 
 /// Sanctions apply whenever an account's word or money counts, not only when it signs (L36).
 extension BlockExecution {
@@ -47,5 +47,12 @@ extension BlockExecution {
 
     private func balance(of id: AccountID) throws -> UInt64 {
         try state.message(ProtoBalanceValue.self, for: .balance(id))?.micro ?? 0
+    }
+}
+
+extension ProtoAccountValue {
+    /// Whether another account has registered this one, or may act for it.
+    package func isTied(to other: AccountID) -> Bool {
+        sponsor == other.rawValue || delegates.contains(other.rawValue)
     }
 }

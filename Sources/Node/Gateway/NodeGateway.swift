@@ -217,6 +217,22 @@ extension NodeGateway {
         try await readNow { try $0.accountsAffected(by: subject, isLifted: isLifted, at: $1) }
     }
 
+    package func accounts(relyingOn ranges: [DRECRange]) async throws -> [AccountID: UInt64] {
+        try await readNow { try $0.accounts(relyingOn: ranges, at: $1) }
+    }
+
+    package func scope(ofRecall entry: LogIndex) async throws -> RecallScope? {
+        try await readNow { try $0.scope(ofRecall: entry, at: $1) }
+    }
+
+    package func scope(of readings: FalseReadings) async throws -> RecallScope {
+        // Too little would be recalled.
+        guard store.base == nil else {
+            throw GatewayError.unavailable("this node lacks the readings before its snapshot")
+        }
+        return try await readNow { try $0.scope(of: readings, at: $1) }
+    }
+
     package func provenance(of range: DRECRange) async throws -> ProvenanceRecord? {
         try await readNow { try $0.provenance(of: range, at: $1) }
     }

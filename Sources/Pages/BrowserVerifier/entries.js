@@ -89,7 +89,7 @@ const FOURTH_KINDS = {
   38: ["verification", 8], 39: ["certificate", 24], 41: ["registry-retirement", 24],
 };
 const SIXTH_KINDS = { ...FOURTH_KINDS, 13: ["series", 16] };
-const NINTH_KINDS = { ...SIXTH_KINDS, 53: ["claim", 32] };
+const NINTH_KINDS = { ...SIXTH_KINDS, 52: ["recall", 8], 53: ["claim", 32] };
 
 /** Step 7: the leaves, each of them in the head's state. */
 export async function readState(file, head) {
@@ -114,12 +114,16 @@ export async function readState(file, head) {
   for (const { key, value } of file.state) {
     if (key[0] !== 15) continue;
     const lot = decode(LOT, value);
+    need(file.version >= 9 || lot.recall === 0n, "a leaf (lot) has fields unknown to this format");
     const range = rangeOf({
       project: bigAt(key, 1), vintage: bigAt(key, 9), first: bigAt(key, 17), last: lot.last,
     });
     lots.push({ ...lot, range, key: hex(key) });
   }
-  return { version: file.version, leaves, lots, unused: new Set(leaves.keys()), grants: new Set() };
+  return {
+    version: file.version, seconds: head.timeMilliseconds / 1000n, leaves, lots,
+    unused: new Set(leaves.keys()), grants: new Set(),
+  };
 }
 
 /** The value of a leaf, which is thereby of use; null where there is none. */
@@ -166,7 +170,7 @@ function lastGrant(entries, before, account, delegate) {
 export function checkKeys(entries, state) {
   for (const entry of entries) {
     const { index, action, body } = entry;
-    need(Object.hasOwn(ROLES, action ?? ""),
+    need(Object.hasOwn(ROLES, action ?? "") && roleOf(entry) !== undefined,
       `entry #${index} has an action that is irrelevant to this proof`);
     const role = roleOf(entry);
     // What an account vouches for, and who may act for it, is its own to say.

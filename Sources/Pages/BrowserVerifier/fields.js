@@ -30,8 +30,9 @@ export const MESSAGES = {
     94: ["reserve", "Reserve"], 95: ["change_reservation", "ChangeReservation"],
     96: ["request_certificates", "RequestCertificates"],
     97: ["anchor_certificates", "AnchorCertificates"],
-    98: ["anchor_retirement", "AnchorRetirement"], 100: ["record_claim", "RecordClaim"],
-    110: ["offer", "Offer"], 111: ["withdraw_offer", "WithdrawOffer"], 112: ["buy", "Buy"],
+    98: ["anchor_retirement", "AnchorRetirement"], 99: ["recall", "Recall"],
+    100: ["record_claim", "RecordClaim"], 110: ["offer", "Offer"],
+    111: ["withdraw_offer", "WithdrawOffer"], 112: ["buy", "Buy"],
     113: ["transfer_units", "TransferUnits"], 114: ["extend_offer", "ExtendOffer"],
     115: ["reduce_offer", "ReduceOffer"], 116: ["open_sale", "OpenSale"],
     117: ["settle_sale", "SettleSale"],
@@ -74,6 +75,7 @@ export const MESSAGES = {
   },
   LotValue: {
     1: ["last", "u64"], 2: ["owner", "u64"], 3: ["status", "enum"], 4: ["entry", "u64"],
+    5: ["recall", "u64"], 6: ["replacedBy", "u64"],
   },
   ProjectValue: {
     1: ["owner", "u64"], 2: ["country", "text"], 3: ["entry", "u64"], 4: ["kind", "enum"],
@@ -111,6 +113,13 @@ export const MESSAGES = {
     1: ["account", "u64"], 2: ["claim", "bytes"], 3: ["redemptions", "packed"],
     4: ["restatements", "u32"], 5: ["successor", "bytes"], 6: ["replacedBy", "u64"],
     7: ["replacedAt", "u64"],
+  },
+  RecallValue: {
+    1: ["terms", "RecallTerms"], 2: ["opener", "u64"], 3: ["opened", "u64"],
+    4: ["confirmer", "u64"], 5: ["marked", "u64"], 6: ["nextRange", "u32"],
+    7: ["nextSerial", "u64"], 8: ["appellant", "u64"], 9: ["appealed", "u64"],
+    10: ["upheld", "u64"], 11: ["dismissed", "u64"], 12: ["count", "u64"], 13: ["owed", "u64"],
+    14: ["replaced", "u64"],
   },
   Signer: {
     1: ["publicKey", "bytes"], 2: ["nonce", "u64"],
@@ -275,6 +284,10 @@ export const MESSAGES = {
     1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["first", "u64"], 4: ["last", "u64"],
     5: ["id", "text"], 6: ["retired", "u64"], 7: ["document", "bytes"],
   },
+  Recall: {
+    1: ["step", "enum"], 2: ["recall", "u64"], 3: ["terms", "RecallTerms"],
+    4: ["ranges", ["Range"]], 5: ["holder", "u64"], 6: ["replacements", ["Range"]],
+  },
   RecordClaim: {
     1: ["claim", "bytes"], 2: ["replaces", ["bytes"]], 3: ["redemptions", "packed"],
   },
@@ -320,6 +333,7 @@ export const MESSAGES = {
     32: ["readsWithdrawn", "ReadsWithdrawn"], 33: ["documentCommitted", "DocumentCommitted"],
     34: ["saleChanged", "SaleChanged"], 35: ["documentReviewed", "DocumentReviewed"],
     36: ["suspensionChanged", "SuspensionChanged"], 37: ["recoveryChanged", "RecoveryChanged"],
+    38: ["recallChanged", "RecallChanged"],
   },
   AuthorityValue: {
     1: ["account", "u64"], 2: ["name", "text"], 3: ["voteKey", "bytes"], 4: ["tlsKey", "bytes"],
@@ -340,6 +354,10 @@ export const MESSAGES = {
   },
   VintageRun: {
     1: ["first", "u32"], 2: ["count", "u32"], 3: ["vintage", "u32"],
+  },
+  RecallTerms: {
+    1: ["producer", "u64"], 2: ["document", "u64"], 3: ["ranges", ["Range"]],
+    4: ["devices", ["DeviceRange"]], 5: ["start", "u64"], 6: ["end", "u64"],
   },
   Parameters: {
     1: ["minimumDelaySeconds", "u64"], 2: ["historyLimitSeconds", "u64"],
@@ -518,6 +536,10 @@ export const MESSAGES = {
   RecoveryChanged: {
     1: ["account", "u64"], 2: ["key", "bytes"], 3: ["due", "u64"], 4: ["allowed", "bool"],
     5: ["cancelled", "bool"],
+  },
+  RecallChanged: {
+    1: ["recall", "u64"], 2: ["producer", "u64"], 3: ["step", "enum"], 4: ["ranges", ["Range"]],
+    5: ["owed", "u64"],
   },
   SeriesIssue: {
     1: ["project", "u64"], 2: ["vintage", "u32"], 3: ["offset", "u64"], 4: ["length", "u64"],

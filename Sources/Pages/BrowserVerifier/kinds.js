@@ -23,7 +23,7 @@ export const FORMATS = [
   { TransactionBody: [], Parameters: [], Event: [] },
   { TransactionBody: [116, 117], Parameters: [], Event: [33, 34, 35, 36, 37] },
   { TransactionBody: [], Parameters: [], Event: [] },
-  { TransactionBody: [], Parameters: [], Event: [] },
+  { TransactionBody: [99], Parameters: [], Event: [38] },
 ];
 
 /** The fields that the sixth version added to other messages, by number. */
@@ -37,9 +37,12 @@ export const SIXTH_FIELDS = {
 /** The same for the ninth version. */
 export const NINTH_FIELDS = {
   Mint: [2], ProjectCreated: [4], ReadsAccepted: [5], EnergyPlaced: [6, 7], ProjectValue: [9],
+  LotValue: [5, 6],
 };
 
 export const INITIATIVE = 1n;
+/** The steps of a recall that proofs have. */
+export const [OPEN, REPLACE] = [1, 6];
 const [ADMIN, DEVICES, METERING, TRADING] = [1, 2, 4, 8];
 export const [NO_ROLE, ATTESTING] = [0, 16];
 /** What an action needs a signer for. */
@@ -52,12 +55,15 @@ export const ROLES = {
   register_devices: DEVICES, update_device: DEVICES, close_device: DEVICES,
   hand_over_meter: DEVICES, replace_meter: DEVICES, commit_profile: DEVICES,
   attest: ATTESTING, anchor_certificates: ATTESTING, anchor_retirement: ATTESTING,
-  issue: NO_ROLE,
+  issue: NO_ROLE, recall: TRADING,
 };
 
 export function roleOf({ action, body }) {
   if (action === "commit_profile" && body.commit_profile.device === 0n) return ADMIN;
   if (action === "mint" && body.mint.owner > 0n) return NO_ROLE;
+  if (action === "recall" && body.recall.step !== REPLACE) {
+    return body.recall.step === OPEN ? ATTESTING : undefined;
+  }
   if (action === "settle_sale" && body.account === INITIATIVE) return ADMIN;
   if (action === "revoke_attestation" && body.revoke_attestation.attestor === body.account) {
     return ATTESTING;

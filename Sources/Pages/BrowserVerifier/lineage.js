@@ -9,6 +9,7 @@ import {
   needVersionOfOrigin, proveAccount, proveDevice, provenClaims, provenRevisions,
 } from "./origins.js";
 import { ascending, common, covers } from "./ranges.js";
+import { recallFacts } from "./recalls.js";
 
 /** Step 9. Gives what happened, what is, and the entries that explain it. */
 export function replayLineage({ subject, version, depth }, entries, state) {
@@ -36,6 +37,7 @@ export function replayLineage({ subject, version, depth }, entries, state) {
   if (version >= 6) projectsOf(replay);
   if (replay.ranges.length > 0) needVersionOfGrades(replay);
   useSubmissions(replay);
+  replay.marks = recallFacts(state);
   for (const range of replay.ranges) begin(replay, range, state);
   while (replay.pending.length > 0) {
     const index = replay.pending.reduce((most, { entry }) => (entry > most ? entry : most), 0n);

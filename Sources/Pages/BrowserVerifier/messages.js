@@ -32,6 +32,7 @@ export const {
   FrozenValue: FROZEN, Programme: PROGRAMME, AttestorValue: ATTESTOR,
   VerificationValue: VERIFICATION, CertificateValue: CERTIFICATE,
   RegistryRetirementValue: REGISTRY_RETIREMENT, SeriesValue: SERIES, ClaimValue: CLAIM,
+  RecallValue: RECALL,
 } = MESSAGES;
 export const ACTIONS = Object.entries(BODY).filter(([number]) => number >= 16)
   .map(([, [name]]) => name);
@@ -150,6 +151,8 @@ export function versionOf({ action, body, receipt }) {
     if (event.lotsMoved !== null && isOfMarket(event.lotsMoved)) versions.push(4);
     // Escrow, delivery and cancellation.
     if ([9, 10, 11].includes(event.lotsMoved?.action)) versions.push(7);
+    // Marks and replacements.
+    if ([12, 13].includes(event.lotsMoved?.action)) versions.push(9);
   }
   return Math.max(...versions);
 }

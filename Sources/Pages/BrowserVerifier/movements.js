@@ -1,6 +1,6 @@
 // What entries did to lots, each found consistent in itself: a part of step 9.
 import { need } from "./bytes.js";
-import { INITIATIVE } from "./kinds.js";
+import { INITIATIVE, OPEN, REPLACE } from "./kinds.js";
 import { onlyEvent } from "./messages.js";
 import { withdrawalOf, withdraws } from "./mints.js";
 import { ascending, common, count, covers, joinedRanges, meetings, runOf } from "./ranges.js";
@@ -10,13 +10,17 @@ const FREE = [ACTIVE, LOCKED];
 /** What a receipt calls an action, by its number. */
 const ACTIONS_OF_LOTS = [
   null, "trade", "redeem", "retire", "offer", "withdrawOffer", "sell", "request", "release",
-  "escrow", "deliver", "cancelSale",
+  "escrow", "deliver", "cancelSale", "mark", "replace",
 ];
 
 /** The movements of an entry: one, or those that it made one after the other. */
 function eventsOf(entry) {
-  if (entry.action === "anchor_retirement") {
-    return entry.receipt.events.map((event) => event.lotsMoved).filter((event) => event !== null);
+  const all = entry.receipt.events.map((one) => one.lotsMoved).filter((one) => one !== null);
+  if (entry.action === "anchor_retirement") return all;
+  if (entry.action === "recall") {
+    // Marking changes no owner, status or entry, and so is in no lot's history.
+    const others = all.filter(({ action }) => ACTIONS_OF_LOTS[action] !== "mark");
+    return others.length === 1 ? others : [];
   }
   const event = onlyEvent(entry, "lotsMoved");
   return event === null ? [] : [event];
@@ -153,9 +157,24 @@ function ruleOf(replay, entry, event, consumed, created) {
     case "anchor_retirement 3":
       if (!retired.every((range) => covers(runOf(value), range))) return null;
       return { ranges: ascending(retired), before: [LOCKED], status: RETIRED };
+    case "recall 13":
+      return value.step === REPLACE ? replacementRule(replay, entry) : null;
     default:
       return escrowRule(replay, entry, event, consumed);
   }
+}
+
+/** As `ruleOf`. That the recall was final, and the D-RECs were owed, rests on the quorum's word. */
+function replacementRule(replay, { index, body: { account, recall } }) {
+  const opening = replay.entries.get(recall.recall);
+  need(opening?.body.recall?.step === OPEN && opening.index < index,
+    `entry #${index}: entry #${recall.recall} opened no recall`);
+  const producer = opening.body.recall.terms?.producer ?? 0n;
+  need([producer, recall.holder].includes(account),
+    `entry #${index}: a stranger signed the replacement`);
+  replay.used.add(opening.index);
+  return { ranges: ascending(recall.replacements), from: producer, to: recall.holder,
+    before: [ACTIVE] };
 }
 
 /** As `ruleOf`, for escrow and its end. Deadlines rest on the quorum's word. */

@@ -51,6 +51,12 @@ const STANDING_LINES = {
     tr("{amount} kWh, recorded in error: not evidence of solar energy.", values)],
   doubted: ["bad", (values) =>
     tr("{amount} kWh, verified only with the word of an attestor who has been banned.", values)],
+  recallOpen: ["bad", (values) =>
+    tr("{amount} kWh, recalled as false by two reviewers. The recall is not final yet.", values)],
+  recalled: ["bad", (values) =>
+    tr("{amount} kWh, recalled as false: not evidence of solar energy.", values)],
+  recallReplaced: ["waiting", (values) =>
+    tr("{amount} kWh, for which their holder has got other certificates.", values)],
   restored: ["waiting", (values) =>
     tr("{amount} kWh, frozen earlier, and attested again.", values)],
   corrected: ["waiting", (values) =>

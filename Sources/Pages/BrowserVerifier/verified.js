@@ -9,7 +9,8 @@ import { Phrase } from "./words.js";
 /** In order of precedence: a D-REC gets the first verdict that applies. */
 export const FAULTS = ["withdrawn", "frozen", "doubted"];
 const USES = ["redeemed", "retired", "requested", "offered", "available"];
-const NOTES = ["estimated", "restored", "corrected", "replaced", "registryNumber"];
+const NOTES = ["estimated", "restored", "corrected", "replaced", "registryNumber", "recallOpen",
+  "recalled", "recallReplaced"];
 const USE_OF_STATUS = { [LISTED]: "offered", [REDEEMED]: "redeemed", [RETIRED]: "retired" };
 /** The channel of readings that were derived from payments. */
 const PAYMENT_EVENT = 5;
@@ -90,6 +91,7 @@ function* factsOf(replay, runs) {
     yield [USE_OF_STATUS[status] ?? "available", range];
     if (status === RETIRED && isCorrection(replay.entries.get(entry))) yield ["withdrawn", range];
   }
+  yield* replay.marks;
   for (const hole of replay.holes) yield ["frozen", touchedBy(hole)];
   // Anybody can reduce a file's depth, so what may be frozen must not look sound.
   for (const { range } of replay.unlocated) yield ["doubted", range];

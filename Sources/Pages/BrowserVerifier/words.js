@@ -89,6 +89,8 @@ const LABELS = {
   withdrawOffer: tr("Taken off the market"), sell: tr("Sold"),
   request: tr("Requested from a registry"), release: tr("Refused or cancelled by the registry"),
   escrow: tr("Put into escrow"), deliver: tr("Delivered"), cancelSale: tr("Sale cancelled"),
+  replace: tr("Given as a replacement"), recallOpen: tr("Recalled"), recalled: tr("Recalled"),
+  recallReplaced: tr("Replaced"),
 };
 
 export function labelOf(word) {

@@ -122,6 +122,7 @@ struct DRECPage: Sendable {
         let parts = record.standing.parts
         switch parts.worst {
         case .withdrawn: return HTML.badge(parts)
+        case .frozen where parts.areRecalled: return HTML.badge(parts)
         case .frozen:
             let causes = FreezeRecord.Cause.allCases.filter {
                 record.freezes.map(\.cause).contains($0)

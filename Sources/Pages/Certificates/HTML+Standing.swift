@@ -11,8 +11,10 @@ extension HTML {
         if parts.allSatisfy({ $0.verdict == .retired && $0.notes.contains(.registryNumber) }) {
             return badge(tr("Retired registry certificate"), verdict.tone)
         }
-        guard count < parts.kilowattHours else { return badge(HTML(verdict.phrase), verdict.tone) }
-        return badge(HTML(verdict.phrase(kilowattHours: count)), verdict.tone)
+        guard count < parts.kilowattHours else {
+            return badge(HTML(parts.label(of: verdict)), verdict.tone)
+        }
+        return badge(HTML(parts.label(of: verdict, kilowattHours: count)), verdict.tone)
     }
 
     /// The same, but only for a fault.

@@ -13,17 +13,17 @@ struct StandingBanner {
     private let more: HTML
 
     init(_ record: ProvenanceRecord, names: inout AccountNames) async throws {
-        let total = record.range.count
         let parts = record.standing.parts
         let worst = parts.worst
         (icon, tone) = Self.look(of: worst)
         guard parts.amounts.count == 1 else {
-            answer = HTML(
-                worst.sentence(kilowattHours: record.standing.count(of: worst), of: total))
-            let reasons = parts.amounts.compactMap(\.verdict.explanation)
-            let amounts = parts.amounts.map { $0.phrase(kilowattHours: $1).phraseValue }
+            answer = HTML(parts.sentence(about: worst))
+            let reasons = parts.amounts.compactMap { parts.explanation(of: $0.verdict) }
+            let amounts = parts.amounts.map { parts.label(of: $0, kilowattHours: $1).phraseValue }
             let all = Phrase("In all: {amounts}.", ["amounts": PhraseValue.list(amounts)])
-            more = HTML(Phrase(sentences: reasons + Self.outlooks(record) + [all]))
+            more =
+                HTML(Phrase(sentences: reasons + Self.outlooks(record) + [all]))
+                + Self.recalls(record)
             return
         }
         (answer, more) = Self.texts(of: record, owner: try await names.owner(of: record.lots))
@@ -39,12 +39,16 @@ struct StandingBanner {
         switch parts.worst {
         case .withdrawn, .frozen, .doubted:
             let redeemed = parts.filter { $0.use == .redeemed }.kilowattHours
-            var sentences = [parts.worst.explanation].compactMap(\.self) + outlooks(record)
+            var sentences =
+                [parts.explanation(of: parts.worst)].compactMap(\.self) + outlooks(record)
             if redeemed > 0 {
                 sentences.append(
                     Phrase("{amount} kWh of it had been redeemed.", ["amount": redeemed]))
             }
-            return ("\(parts.worst.phrase).", HTML(Phrase(sentences: sentences)))
+            return (
+                "\(parts.label(of: parts.worst)).",
+                HTML(Phrase(sentences: sentences)) + recalls(record)
+            )
         case .redeemed:
             let answer = tr(
                 "Redeemed. It cannot be sold or claimed again.",
@@ -77,6 +81,24 @@ struct StandingBanner {
             let registry = isRegistered ? tr("Registry certificates cover this energy.") : .empty
             return (tr("Valid, and not redeemed yet."), .sentences([belongs, registry]))
         }
+    }
+
+    /// Links to the first recalls that freeze the D-RECs, and to their replacements.
+    private static func recalls(_ record: ProvenanceRecord) -> HTML {
+        let lots: [LotRecord] = record.lots.filter {
+            $0.standing.parts.contains(where: \.isRecalled)
+        }
+        let recalls: [HTML] = Set(lots.compactMap(\.recall)).sorted().prefix(3).map {
+            tr(
+                "Read <a>recall {number}</a>.", ["number": String($0.rawValue)],
+                link: "/recalls/\($0.rawValue)")
+        }
+        let replacements: [HTML] = Set(lots.compactMap(\.replacedBy)).sorted().prefix(3).map {
+            tr(
+                "The holder got replacements in <a>entry {number}</a>.",
+                ["number": String($0.rawValue)], link: "/entries/\($0.rawValue)")
+        }
+        return (recalls + replacements).map { " " + $0 }.joined(by: .empty)
     }
 
     /// How the freeze ends, if that is the same for all frozen energy; the history has each part.

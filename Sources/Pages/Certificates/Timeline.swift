@@ -174,6 +174,12 @@ struct Timeline {
                     "<b>Transferred</b> by {sender} to {owner}",
                     ["sender": sender, "owner": owner]),
                 .transfer)
+        case .moved(.replace):
+            let producer = try await names.link(step.from ?? step.account)
+            return line(
+                tr(
+                    "<b>Given</b> by {producer} to {owner}, to replace recalled certificates",
+                    ["producer": producer, "owner": owner]), .transfer)
         case .moved(.sell), .moved(.deliver):
             let seller = try await names.link(step.from ?? step.account)
             return line(

@@ -90,6 +90,10 @@ struct ActivityFeed {
                 icon = .sun
                 sentence = readings(accepted.count, through: record.body.channel, who)
                 energy = "\(grouped: accepted.wattHours / WattHours.perDREC) kWh"
+            case .recallChanged(let change):
+                icon = .cross
+                sentence = tr("{who}: {step}", ["who": who, "step": HTML(change.step.phrase)])
+                energy = "\(grouped: change.ranges.kilowattHours) kWh"
             case .lotsMoved(let moved): (icon, sentence) = try await lots(moved, record, who)
             case .accountRegistered(let registered):
                 icon = .people
@@ -206,7 +210,8 @@ struct ActivityFeed {
             return (
                 .transfer, tr("{who} refused registry certificates for {amount} kWh", arguments)
             )
-        case .unspecified, .UNRECOGNIZED:
+        // A recall's own event follows, and has the sentence.
+        case .mark, .replace, .unspecified, .UNRECOGNIZED:
             return (.transfer, tr("{who} moved {amount} kWh", arguments))
         }
     }

@@ -70,6 +70,7 @@ package struct PageRoutes: Sendable {
             try await TransactionPage(gateway: gateway).page(id: $0)
         }
         page("/reservations/{id}", router) { try await ReservationPage(gateway: gateway).page($0) }
+        page("/recalls/{id}", router) { try await RecallPage(gateway: gateway).page($0) }
         page("/verifications/{id}", router) { try await EvidencePage(gateway: gateway).page($0) }
         page("/offers/{id}", router) {
             try await OfferPage(gateway: gateway, site: site).page($0)

@@ -54,6 +54,9 @@ struct EventSentences {
         case .energyPlaced(let placed): try await placement(placed.issues) + waiting(after: placed)
         case .energyIssued(let issued): try await placement(issued.issues)
         case .lotsMoved(let moved): try await lots(moved)
+        case .recallChanged(let change):
+            .link("/recalls/\(change.recall)", HTML(change.step.phrase))
+                + ": \(grouped: change.ranges.kilowattHours) kWh."
         case .readsAccepted(let accepted): readings(accepted)
         case .readsWithdrawn(let withdrawn): readings(withdrawn)
         case .evidenceReviewed(let reviewed): try await review(reviewed)

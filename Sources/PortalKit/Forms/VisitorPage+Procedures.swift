@@ -46,28 +46,40 @@ extension VisitorPage {
         let values: FormValues = form.values
         guard let procedure = Procedure(rawValue: values["do"]) else { return .redirect(path) }
         try require(procedure.roles)
-        if let (question, yes) = procedure.confirmation(of: values),
-            !ConfirmationPage.isConfirmed(values)
-        {
-            return ConfirmationPage.page(
-                question, values, to: path, yes, place: path,
-                isGrave: procedure != .deliver && procedure != .accept)
+        let text: RequestText = { field in
+            guard procedure.allFields.contains(field) else { return nil }
+            return field == .confirmed ? values.filled("sure") : values.text(of: field)
+        }
+        if !ConfirmationPage.isConfirmed(values) {
+            var effects: Phrase?
+            let checked: FormState = try await check(values, .procedures) {
+                effects = try await business.consequences(of: procedure, text)
+                return .empty
+            }
+            guard checked.values["do"].isEmpty else { return try await refused(again(checked)) }
+            if let (question, yes) = procedure.confirmation(of: values, effects: effects) {
+                let harmless: [Procedure] = [.deliver, .accept, .approve, .replace]
+                return ConfirmationPage.page(
+                    question, values, to: path, yes, place: path,
+                    isGrave: !harmless.contains(procedure))
+            }
         }
         var number: LogIndex?
         let state: FormState = try await submit(values, .procedures) {
             let outcome: Business.Outcome = try await business.perform(
-                procedure, { procedure.allFields.contains($0) ? values.text(of: $0) : nil },
-                files: form.files)
+                procedure, text, files: form.files)
             number = outcome.number
             return HTML(outcome.message)
         }
-        guard state.values["do"].isEmpty else {
-            let answer: PortalAnswer = try await again(state)
-            guard case .page(var page, _, _) = answer else { return answer }
-            page.status = .unprocessableContent
-            return .page(page)
-        }
+        guard state.values["do"].isEmpty else { return try await refused(again(state)) }
         return redirect(to: next(procedure, number) ?? path, saying: state.notice)
+    }
+
+    /// The same page with the status of a form that has problems.
+    package func refused(_ answer: PortalAnswer) -> PortalAnswer {
+        guard case .page(var page, _, _) = answer else { return answer }
+        page.status = .unprocessableContent
+        return .page(page)
     }
 
     /// Runs one transaction of a longer task once, also after a kill.
@@ -85,7 +97,52 @@ extension VisitorPage {
 }
 
 extension Procedure {
-    fileprivate func confirmation(of values: FormValues) -> (question: HTML, yes: HTML)? {
+    fileprivate func confirmation(of values: FormValues, effects: Phrase?) -> (
+        question: HTML, yes: HTML
+    )? {
+        let reason: HTML =
+            values.filled("note").map { tr("Your reason: “{note}”", ["note": HTML(user: $0)]) }
+            ?? .empty
+        return switch self {
+        case .approve: effects.map { (.sentences([HTML($0), reason]), tr("Yes, approve")) }
+        case .confirmRecall:
+            effects.map { (.sentences([HTML($0), reason]), tr("Yes, recall them")) }
+        case .reject:
+            (
+                .sentences([tr("The energy of these devices goes on waiting."), reason]),
+                tr("Yes, decline")
+            )
+        case .appeal:
+            (
+                .sentences([
+                    tr("The certificates stay frozen while the initiative decides."), reason,
+                ]), tr("Yes, appeal")
+            )
+        case .uphold:
+            (
+                .sentences([tr("The recall becomes final. This cannot be undone."), reason]),
+                tr("Yes, uphold it")
+            )
+        case .dismiss:
+            (
+                .sentences([
+                    tr("The recall ends, and its certificates can be used again."), reason,
+                ]), tr("Yes, dismiss it")
+            )
+        case .replace:
+            (
+                tr(
+                    """
+                    The producer’s available certificates go to the holders of the recalled ones. \
+                    This cannot be undone, even if the recall is dismissed.
+                    """
+                ), tr("Yes, replace them")
+            )
+        default: saleConfirmation(of: values)
+        }
+    }
+
+    private func saleConfirmation(of values: FormValues) -> (question: HTML, yes: HTML)? {
         switch self {
         // Only a forward sale is accepted without an invoice.
         case .accept where values.text(of: .invoiceNumber) == nil:

@@ -19,8 +19,18 @@ extension VisitorPage {
         _ values: FormValues, _ names: FieldNames = FieldNames([:]), refusalAt field: String? = nil,
         _ work: () async throws -> HTML
     ) async throws -> FormState {
+        try await check(values, names, refusalAt: field) {
+            try await once(values) { .done(try await work()) }
+        }
+    }
+
+    /// The same for work that changes nothing, and so may be repeated.
+    func check(
+        _ values: FormValues, _ names: FieldNames, refusalAt field: String? = nil,
+        _ work: () async throws -> HTML
+    ) async throws -> FormState {
         do {
-            return FormState(notice: try await once(values) { .done(try await work()) })
+            return FormState(notice: try await work())
         } catch let invalid as InvalidRequest {
             return names.state(values, invalid)
         } catch ClientFailure.refused(let reason) {

@@ -9,7 +9,7 @@ extension HTML {
         let labels: KeyValuePairs<String, HTML> = [
             "registration": tr("Registration number"), "address": tr("Address"),
             "contact": tr("Contact"),
-            "devices": tr("Devices"),
+            "devices": tr("Devices"), "recallOf": tr("Devices"), "declined": tr("Devices"),
             "bank": tr("Bank details"),
         ]
         let about: HTML = fields["about"].flatMap(ReportSubject.init).map(\.link) ?? .empty

@@ -82,7 +82,6 @@ struct Navigation {
                     if: visitor.isInitiative || visitor.isMember),
                 Link(.attestations, .check, tr("Attestations"), if: visitor.isAttestor),
                 Link(.reviews, .scales, tr("Reviews"), if: visitor.isReviewer),
-                Link(.papers, .document, tr("Device papers"), if: visitor.isReviewer),
                 Link(.registry, .inbox, tr("Registry"), if: visitor.isRegistry)),
             group(
                 tr("Fleet"), Link(.clients, .people, tr("Clients"), if: hasClients),

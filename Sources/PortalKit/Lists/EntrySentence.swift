@@ -134,6 +134,10 @@ package struct EntrySentence {
             return Phrase(
                 "{name} put {amount} kWh into escrow",
                 ["name": name(entry.account), "amount": total(sale.ranges)])
+        case .recall(let action):
+            let ranges: [DRECRange] = entry.events.first(V1.RecallChanged.self)?.ranges ?? []
+            return Phrase(
+                "{step}: {amount} kWh", ["step": action.step.phrase, "amount": total(ranges)])
         case .settleSale(let settlement):
             let statuses: [ProtoSaleStep: ProtoSaleStatus] = [.paid: .paid, .deliver: .delivered]
             let status: Phrase = (statuses[settlement.step] ?? .cancelled).phrase

@@ -93,6 +93,8 @@ actor LedgerFollower: Chore {
             guard !warned.isEmpty else { return [:] }
             return try await node.ledger.accountsAffected(by: subject, isLifted: true)
                 .filter { warned.contains($0.key) }
+        case .relying(let ranges, let producer):
+            return try await node.ledger.accounts(relyingOn: ranges).filter { $0.key != producer }
         case .account(let account): accounts = [account]
         case .members: accounts = Array(try await node.ledger.members())
         case .sellers(let reservation):

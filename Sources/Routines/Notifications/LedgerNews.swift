@@ -15,6 +15,9 @@ struct LedgerNews: Equatable, Sendable {
         case affected(by: OversightSubject)
         /// Those of them that were warned, once the suspension is lifted.
         case relieved(of: OversightSubject)
+        /// The holders of recalled D-RECs, their buyers in escrow and their registrars, apart
+        /// from the producer.
+        case relying(on: [DRECRange], producer: AccountID)
         case deviceOwners([ProtoDeviceRange])
         /// The owners of a reservation's devices.
         case sellers(reservation: LogIndex)
@@ -38,7 +41,8 @@ struct LedgerNews: Equatable, Sendable {
             return [LedgerNews(kind: .accountRecovered, audience: .account(actor))]
         }
         return receipt.events.compactMap(\.event).flatMap { event -> [LedgerNews] in
-            let byOthers: [LedgerNews] = (decisions(event) + trades(event, body) + business(event))
+            let byOthers: [LedgerNews] =
+                (decisions(event) + trades(event, body) + business(event) + recalls(event, body))
                 .filter { $0.audience != .account(actor) }
                 .map { news in
                     var news: LedgerNews = news

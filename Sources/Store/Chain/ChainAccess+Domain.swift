@@ -106,9 +106,12 @@ extension ChainAccess {
         DRECRange(
             series: key.series, first: DRECSerial(key.word2), last: DRECSerial(value.last)
         ).map {
-            LotRecord(
+            var lot: LotRecord = LotRecord(
                 range: $0, owner: AccountID(value.owner), status: value.status,
                 entry: LogIndex(value.entry))
+            if value.recall > 0 { lot.recall = LogIndex(value.recall) }
+            if value.replacedBy > 0 { lot.replacedBy = LogIndex(value.replacedBy) }
+            return lot
         }
     }
 

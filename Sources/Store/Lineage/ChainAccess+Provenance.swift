@@ -128,6 +128,7 @@ extension ChainAccess {
     ) {
         for event in transaction.events {
             switch event.event {
+            case .lotsMoved(let moved) where moved.action == .mark: continue
             case .lotsMoved(let moved): step(back: transaction, moved, part, &walk)
             default:
                 for issue in event.issues

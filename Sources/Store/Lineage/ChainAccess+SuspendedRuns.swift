@@ -31,10 +31,19 @@ extension ChainAccess {
     }
 
     /// The doubted parts of a range, each with the note that names the cause.
-    func suspensionFacts(in range: DRECRange) throws -> [Standing.Fact] {
+    func suspensionFacts(in range: DRECRange, _ recalls: RecallReader) throws -> [Standing.Fact] {
         try suspendedRuns(meeting: range).flatMap { subject, run -> [Standing.Fact] in
-            let note: Standing.Note = subject > 0 ? .deviceSuspended : .producerSuspended
-            return [.verdict(.doubted, run), .note(note, run)]
+            guard case .device(let device) = OversightSubject(sql: subject) else {
+                return [.verdict(.doubted, run), .note(.producerSuspended, run)]
+            }
+            guard let decided = try recalls.decided(of: run, from: device) else {
+                return [.verdict(.doubted, run), .note(.deviceSuspended, run)]
+            }
+            let recalled: [DRECRange] = try lots(meeting: decided).filter(recalls.isRecalled)
+                .map(\.range)
+            return [.note(.deviceSuspended, run)]
+                + [run].subtracting([decided]).map { .verdict(.doubted, $0) }
+                + [decided].subtracting(recalled).map { .note(.madeGood, $0) }
         }
     }
 
@@ -60,6 +69,13 @@ extension ChainAccess {
         let runs: [DRECRange] =
             try isLifted
             ? drecs(with: subject).subtracting(suspendedRuns().merged) : suspendedRuns(of: subject)
+        return try accounts(relyingOn: runs, at: time)
+    }
+
+    /// The same for any D-RECs.
+    package func accounts(relyingOn runs: [DRECRange], at time: Timestamp) throws
+        -> [AccountID: UInt64]
+    {
         var amounts: [AccountID: UInt64] = [:]
         for run in runs {
             for lot in try lots(meeting: run) where lot.status != .retired {
@@ -140,22 +156,24 @@ extension ChainAccess {
         }
     }
 
-    /// Searches only the places of the entries that recorded the device's readings.
     private func drecs(of device: DeviceID) throws -> [DRECRange] {
-        let entries: [Int64] = try Int64.fetchAll(
-            db, sql: "SELECT DISTINCT entry FROM \(ReadTable.ofDevice)", arguments: [device.sql])
-        var found: [DRECRange] = []
-        var isComplete: Bool = true
-        for entry in entries {
-            let placed: PlacedReads? = try energyPlaced(
-                by: LogIndex(unsigned(entry)), isComplete: &isComplete)
-            for part in placed?.parts ?? [] {
-                let energy: Range<UInt64> = part.offset..<part.offset + part.length
-                guard let range = DRECRange(series: part.series, touching: energy) else { continue }
-                found += try drecs(in: range, from: [device.rawValue])
-            }
+        try places(of: [device]).flatMap { try drecs(in: $0, from: [device.rawValue]) }
+    }
+
+    /// The D-RECs of the entries that recorded readings of some devices, ascending. Only these
+    /// need to be searched for the devices' energy.
+    func places(of devices: [DeviceID]) throws -> [DRECRange] {
+        let statement: Statement = try db.cachedStatement(
+            sql: "SELECT DISTINCT entry FROM \(ReadTable.ofDevice)")
+        var entries: Set<Int64> = []
+        for device in devices {
+            entries.formUnion(try Int64.fetchAll(statement, arguments: [device.sql]))
         }
-        return found
+        var isComplete: Bool = true
+        return try entries.flatMap {
+            try energyPlaced(by: LogIndex(unsigned($0)), isComplete: &isComplete)?.parts ?? []
+        }.compactMap { DRECRange(series: $0.series, touching: $0.offset..<$0.offset + $0.length) }
+            .merged
     }
 
     /// All D-RECs of the producer's own projects, and its devices' part of reservations' projects.

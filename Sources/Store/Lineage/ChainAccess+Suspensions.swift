@@ -52,6 +52,15 @@ extension ChainAccess {
     func drecs(in range: DRECRange, where condition: String, _ arguments: StatementArguments) throws
         -> [DRECRange]
     {
+        try energy(in: range, where: condition, arguments).compactMap {
+            DRECRange(series: range.series, touching: $0)
+        }.merged
+    }
+
+    /// The same as watt-hours of the series' axis, ascending.
+    func energy(in range: DRECRange, where condition: String, _ arguments: StatementArguments)
+        throws -> [Range<UInt64>]
+    {
         let rows: RowCursor = try Row.fetchCursor(
             db,
             sql: """
@@ -65,8 +74,6 @@ extension ChainAccess {
             if energy.last?.upperBound == start { start = energy.removeLast().lowerBound }
             energy.append(start..<unsigned(row[1]))
         }
-        return energy.compactMap {
-            DRECRange(series: range.series, touching: $0)?.intersection(range)
-        }.merged
+        return energy.map { $0.clamped(to: range.energy) }
     }
 }

@@ -15,10 +15,13 @@ final class StandingReader {
         /// Energy that older rules allowed to be claimed a second time.
         let hasLaterClaims: Bool
         let hasSuspendedRuns: Bool
+        let hasRecalls: Bool
+        let grade: ProtoGrade?
     }
 
     private let access: ChainAccess
     private let time: Timestamp
+    private let recalls: RecallReader
     private var series: [SeriesID: Series] = [:]
     private var suspended: [AccountID: Bool] = [:]
     private var corrections: [LogIndex: Bool] = [:]
@@ -28,12 +31,14 @@ final class StandingReader {
     init(_ access: ChainAccess, at time: Timestamp) {
         self.access = access
         self.time = time
+        recalls = RecallReader(access, at: time)
     }
 
     func assessed(_ lots: [LotRecord]) throws -> [LotRecord] {
         try lots.map { lot in
             var lot = lot
             lot.findings = try findings(about: lot)
+            lot.grade = try series(lot.range.series).grade
             return lot
         }
     }
@@ -52,7 +57,8 @@ final class StandingReader {
         if known.hasLaterClaims {
             facts += try access.laterClaims(in: range).map { .verdict(.doubted, $0) }
         }
-        if known.hasSuspendedRuns { facts += try access.suspensionFacts(in: range) }
+        if known.hasSuspendedRuns { facts += try access.suspensionFacts(in: range, recalls) }
+        if known.hasRecalls { facts += try recalls.facts(in: range) }
         // A request locks D-RECs, so active ones have no certificate.
         if known.hasCertificates, lot.status != .active {
             for (first, value) in try access.certificateValues(of: range, limit: .max) {
@@ -96,7 +102,10 @@ final class StandingReader {
             hasCertificates: try access.first(
                 atOrAfter: .certificate(id, first: 0), upTo: .certificate(id, first: .max)) != nil,
             hasLaterClaims: try access.hasLaterClaims(in: id),
-            hasSuspendedRuns: try access.hasSuspendedRuns(in: id))
+            hasSuspendedRuns: try access.hasSuspendedRuns(in: id),
+            hasRecalls: try access.hasRecalls(in: id),
+            grade: try access.message(ProtoProjectValue.self, for: .project(id.project))?
+                .effectiveGrade)
         series[id] = found
         return found
     }

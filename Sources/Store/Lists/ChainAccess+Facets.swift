@@ -81,7 +81,7 @@ struct FacetIndex {
     /// The leaves that lists are found by; projects before their series, as keys are ordered.
     static let kinds: [StateKind] = [
         .account, .device, .project, .series, .redemption, .retirement, .evidence, .reservation,
-        .verification, .offer, .document, .sale,
+        .verification, .offer, .document, .sale, .recall,
     ]
 
     private let access: ChainAccess
@@ -232,6 +232,9 @@ struct FacetIndex {
         case .sale:
             let sale = try access.decode(ProtoSaleValue.self, value, key)
             indexed.post(SaleRecord(entry: LogIndex(item), value: sale))
+        case .recall:
+            let recall = try access.decode(ProtoRecallValue.self, value, key)
+            indexed.post(RecallRecord(entry: LogIndex(item), value: recall, at: Timestamp(0)))
         default: break
         }
         return indexed

@@ -138,11 +138,15 @@ extension ChainAccess {
 
     /// The watt-hours that one owner's devices gave to a reservation, by the local month in which
     /// each reading starts. Withdrawn readings have a negative device, and so are left out. So is
-    /// the energy of D-RECs that a suspension puts in doubt, which must not be invoiced.
+    /// the energy of D-RECs that are in doubt, or recalled and not replaced, which must not be
+    /// invoiced.
     package func deliveries(to reservation: LogIndex, by owner: AccountID) throws
         -> [CivilMonth: UInt64]
     {
-        let doubted: [DRECRange] = try suspendedRuns().merged
+        let recalled: [LotRecord] = try seriesWithRecalls().flatMap(recalled(in:))
+            .flatMap(lots(meeting:))
+        let doubted: [DRECRange] = try (suspendedRuns() + recalled.map(\.range)).merged
+            .subtracting(recalled.filter { $0.replacedBy != nil }.map(\.range))
         var months: [CivilMonth: UInt64] = [:]
         let value = try message(ProtoReservationValue.self, for: .reservation(reservation))
         var local: LocalMonths = LocalMonths(self)

@@ -13,7 +13,12 @@ extension ChainAccess {
     /// - Returns: false where a part of the range was never minted.
     func collect(_ range: DRECRange, _ draft: inout ProofDraft) throws -> Bool {
         guard let lots = try lots(holding: range, limit: ProofDraft.itemLimit) else { return false }
-        for lot in lots { try addLeaf(.lot(lot.range.series, first: lot.range.first), &draft) }
+        for lot in lots {
+            try addLeaf(.lot(lot.range.series, first: lot.range.first), &draft)
+            guard let recall = lot.recall else { continue }
+            draft.version = .ninth
+            try addLeaf(.recall(recall), &draft)
+        }
         if draft.isPart {
             // Only the history explains energy that a withdrawal added to complete a D-REC.
             guard !lots.contains(where: { $0.status == .retired }) else { return false }
@@ -57,9 +62,12 @@ extension ChainAccess {
             guard pending.count < ProofDraft.entryLimit else {
                 throw ProofUnavailableError.tooLarge
             }
-            for case .lotsMoved(let moved)? in try addEntry(index, &draft).receipt.events.map(
-                \.event)
-            {
+            let entry: ProofDraft.Entry = try addEntry(index, &draft)
+            // Only the recall's opening names the producer whose D-RECs a replacement took.
+            if case .recall(let replacement) = entry.body.action {
+                try addEntry(LogIndex(replacement.recall), &draft)
+            }
+            for case .lotsMoved(let moved)? in entry.receipt.events.map(\.event) {
                 // What an entry completed itself has no earlier one.
                 for lot in moved.consumed where lot.entry < index.rawValue {
                     guard let range = DRECRange(lot.range) else { continue }

@@ -27,11 +27,16 @@ extension ChainAccess {
         for (country, count) in try sums(.withdrawnByCountry) {
             totals[country, default: FaultTotals()].withdrawn = count
         }
-        for id in try seriesWithHoles() {
+        for id in try frozenSeries() {
             let frozen = try frozenTotals(of: id, try series(id) ?? ProtoSeriesValue())
             totals[try countryKey(of: id.project), default: FaultTotals()].add(frozen)
         }
         return totals
+    }
+
+    /// The series that have holes, or may have recalled D-RECs.
+    func frozenSeries() throws -> [SeriesID] {
+        try Set(seriesWithHoles() + seriesWithRecalls()).sorted()
     }
 
     func seriesWithHoles() throws -> [SeriesID] {
@@ -51,14 +56,15 @@ extension ChainAccess {
 
     private func frozenTotals(of id: SeriesID, _ value: ProtoSeriesValue) throws -> FaultTotals {
         var totals = FaultTotals()
-        guard value.frozenWattHours > 0 else { return totals }
+        let recalled: [DRECRange] = try recalled(in: id)
+        guard value.frozenWattHours > 0 || !recalled.isEmpty else { return totals }
         let issued = value.issuedWattHours
         let holes = try holes(of: id, within: 0..<issued)
         let open = issued - issued % WattHours.perDREC..<issued
         totals.frozenOpenWattHours = holes.reduce(0) { $0 + UInt64($1.clamped(to: open).count) }
         let reader = StandingReader(self, at: Timestamp(0))
         // Two holes may touch the same D-REC.
-        for range in holes.compactMap({ DRECRange(series: id, touching: $0) }).merged {
+        for range in (holes.compactMap { DRECRange(series: id, touching: $0) } + recalled).merged {
             for lot in try lots(meeting: range) where try !reader.isWithdrawn(lot) {
                 totals.frozen[lot.status] += lot.range.intersection(range)?.count ?? 0
             }

@@ -47,7 +47,7 @@ struct AccountFaults {
 
     private mutating func findFrozen(_ access: ChainAccess) throws -> [DRECRange] {
         var ranges: [DRECRange] = []
-        for id in try access.seriesWithHoles() {
+        for id in try access.frozenSeries() {
             guard let series = try access.series(id) else { continue }
             let faults = try access.faults(of: id, series)
             frozenIssues[AccountID(series.owner), default: [:]][id.vintage, default: 0] +=
@@ -55,6 +55,7 @@ struct AccountFaults {
                 + faults.frozenOpenWattHours
             ranges += try access.holes(of: id, within: 0..<series.issuedWattHours)
                 .compactMap { DRECRange(series: id, touching: $0) }
+            ranges += try access.recalled(in: id)
         }
         return ranges
     }

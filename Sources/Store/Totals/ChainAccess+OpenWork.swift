@@ -17,6 +17,7 @@ extension ChainAccess {
             .frozenVerifications: count(.frozenVerifications),
             .reservationsToAnswer: try unansweredReservations(of: account, at: time),
         ].merging(try salesWork(of: account, at: time), uniquingKeysWith: +)
+            .merging(try recallWork(of: account, at: time), uniquingKeysWith: +)
     }
 
     /// The work that an account does for others, by its kind.

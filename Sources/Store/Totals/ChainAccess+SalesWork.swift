@@ -10,7 +10,7 @@ extension ChainAccess {
             try items(in: [
                 run(party, account.rawValue, descending: true),
                 run(.saleStatus, UInt64(status.rawValue), descending: true),
-            ]).filter { try !isDoubted(sale: LogIndex($0)) }
+            ]).filter { try !hasFault(sale: LogIndex($0), at: time) }
         }
         let uninvoiced: Int = try sales(.saleSeller, .unpaid).count {
             try !hasReplied(account, in: $0, after: $0)
@@ -24,11 +24,9 @@ extension ChainAccess {
     }
 
     /// Nobody should invoice, pay for or deliver such a sale.
-    private func isDoubted(sale entry: LogIndex) throws -> Bool {
-        let sale: ProtoSaleValue? = try message(ProtoSaleValue.self, for: .sale(entry))
-        return try (sale?.ranges ?? []).compactMap { DRECRange($0) }.contains {
-            try !suspensionFacts(in: $0).isEmpty
-        }
+    private func hasFault(sale entry: LogIndex, at time: Timestamp) throws -> Bool {
+        let sale: SaleRecord? = try item(entry.rawValue, at: time)
+        return sale?.parts.worst.isFault == true
     }
 
     private func unansweredRequests(to account: AccountID, at time: Timestamp) throws -> Int {

@@ -9,7 +9,7 @@ import Primitives
 import Wire
 import Workflows
 
-/// One case or one set of device papers, with the decisions that the user can take on it.
+/// One case, with the decisions that the user can take on it. Erased papers appear alike.
 struct CaseView {
     let thread: DocumentThread
     /// The sale that a dispute encloses.
@@ -18,8 +18,8 @@ struct CaseView {
     let visitor: Visitor
     let form: FormState
     let now: Timestamp
-    /// The devices that papers are about.
-    var devices: [V1.Device]?
+    /// The recall that the case is about.
+    var recall: LogIndex?
     var warnings: [Phrase] = []
     /// Whether the D-RECs of the enclosed sale are doubted.
     var isDoubted: Bool = false
@@ -28,14 +28,17 @@ struct CaseView {
     private var path: PortalURL { .document(header.kind, thread.number) }
     private var names: AccountNames { AccountNames(accounts.compactMapValues(\.legalName)) }
 
-    var page: PortalPage {
+    var messages: HTML {
         let reply: ProcedureForm = ProcedureForm(
             .send, at: path, form, fixed: [.thread: thread.number.urlText])
-        let messages: HTML = .card(
+        return .card(
             tr("Messages"),
             ThreadView(thread: thread, names: names, author: visitor.account, path: path).html
                 + reply.folded(
                     tr("Write a message"), tr("Send"), reply.required(.note), reply.files()))
+    }
+
+    var page: PortalPage {
         let subject: ReportSubject? = thread.first.fields["about"].flatMap(ReportSubject.init)
         let measures: HTML? = subject.map {
             OversightForms(visitor: visitor, path: path, form: form, subject: $0).card
@@ -43,6 +46,7 @@ struct CaseView {
         return PortalPage(
             thread.subject, menu: .documents(header.kind),
             subtitle: .enumeration(thread.parties.map { .account($0, names) }),
+            actions: recall.map { .linkButton(.recall($0), tr("Open the recall")) } ?? .empty,
             body: form.notice + messages + (deal.map(dispute) ?? measures ?? review))
     }
 
@@ -53,14 +57,10 @@ struct CaseView {
         let isReviewer: Bool =
             visitor.isReviewer && other.flatMap { accounts[visitor.account]?.mayReview($0) } == true
         let isSponsor: Bool = header.kind == .case && other?.sponsor == visitor.account
-        let isApproved: Bool =
-            devices?.contains { $0.review?.document == thread.number }
-            ?? accounts.values.contains { $0.review?.document == thread.number }
-        var body: HTML =
-            devices.map(summary)
-            ?? (isApproved ? .paragraph(.status(tr("Verified company"), .good)) : .empty)
-        if isReviewer || isSponsor, let other {
-            if thread.first.contents != nil { body += approval(of: other, isRepeated: isApproved) }
+        let isApproved: Bool = accounts.values.contains { $0.review?.document == thread.number }
+        var body: HTML = isApproved ? .paragraph(.status(tr("Verified company"), .good)) : .empty
+        if isReviewer || isSponsor, recall == nil, let other {
+            if thread.first.contents != nil, !isApproved { body += approval(of: other) }
             if isApproved {
                 body += decision(revokes: true).html(tr("Revoke the approval"), isGrave: true)
             }
@@ -68,34 +68,11 @@ struct CaseView {
         return body.isEmpty ? .empty : .card(tr("Review of papers"), body)
     }
 
-    /// What an approval of the devices would vouch for.
-    private func summary(of devices: [V1.Device]) -> HTML {
-        let reviewed: Int = devices.count { $0.review?.document == thread.number }
-        let watts: UInt64 = devices.reduce(0) { $0 + $1.capacityWatts }
-        let waiting: UInt64 = devices.reduce(0) { $0 + ($1.waitingWattHours ?? 0) }
-        let count: HTML = tr(
-            "Independently reviewed devices: {reviewed} of {total}.",
-            ["reviewed": reviewed, "total": devices.count])
-        let rows: [(name: HTML, value: HTML)] = [
-            (tr("Capacity"), "\(decimal: watts.thousandth) kW"),
-            (tr("Waiting"), "\(decimal: waiting.thousandth) kWh"),
-        ]
-        return .paragraph(count) + .amounts(rows)
-    }
-
-    /// Devices can be approved again: with an earlier first day, or after an interruption.
-    private func approval(of owner: V1.Account, isRepeated: Bool) -> HTML {
-        let approve: ProcedureForm = decision(revokes: false)
+    private func approval(of company: V1.Account) -> HTML {
         let note: HTML = .paragraph(
             tr("An approval is public, with your name. To reject, write a message."))
-        guard devices != nil else {
-            let label: HTML = tr("Confirm the identity of {name}", ["name": HTML(user: owner.name)])
-            return isRepeated ? .empty : approve.html(label, isPrimary: true, note)
-        }
-        let terms: HTML = approve.optional(.from, .meters)
-        return isRepeated
-            ? approve.folded(tr("Approve again"), tr("Approve the devices"), terms)
-            : approve.html(tr("Approve the devices"), isPrimary: true, terms + note)
+        let label: HTML = tr("Confirm the identity of {name}", ["name": HTML(user: company.name)])
+        return decision(revokes: false).html(label, isPrimary: true, note)
     }
 
     private func decision(revokes: Bool) -> ProcedureForm {

@@ -77,8 +77,23 @@ package struct CasesPage: VisitorPage {
             view.warnings = warnings.sentences
             view.isDoubted = warnings.stopsSale
         }
-        if let devices = DeviceRanges(thread.first.fields["devices"] ?? "") {
-            view.devices = Array(try await client.devices(devices.devices).values)
+        if let named = DeviceRanges(thread.first.fields["devices"] ?? ""),
+            let owner = view.accounts[thread.first.header.author]
+        {
+            var model: PapersModel = try await .load(thread, named, client)
+            try await model.show(page: Int(form.values["page"]) ?? 1, client)
+            let isReviewer: Bool =
+                visitor.isReviewer && view.accounts[visitor.account]?.mayReview(owner) == true
+            return .page(
+                PapersView(
+                    model: model, owner: owner, isReviewer: isReviewer, form: form,
+                    messages: view.messages
+                ).page)
+        }
+        view.recall = LogIndex(argument: thread.first.fields["recall"] ?? "")
+        if thread.first.fields["recallOf"] != nil {
+            view.recall = try await client.all(.recalls()).last { $0.document == thread.number }?
+                .entry
         }
         return .page(view.page)
     }
@@ -86,7 +101,46 @@ package struct CasesPage: VisitorPage {
     func change(_ kind: ProtoDocumentKind, _ number: LogIndex, _ form: FileForm) async throws
         -> PortalAnswer
     {
-        try await perform(form, at: .document(kind, number), again: { try await page(number, $0) })
+        var form: FileForm = form
+        if let choice = PapersView.Choice(rawValue: form.values["choice"]),
+            form.values["do"].isEmpty
+        {
+            let problems: [String: String] = try await complete(&form.values, choice, of: number)
+            guard problems.isEmpty else {
+                return try await refused(
+                    page(number, FormState(values: form.values, problems: problems)))
+            }
+        }
+        return try await perform(
+            form, at: .document(kind, number), again: { try await page(number, $0) })
+    }
+
+    /// Turns the button and the ticks of a decision into the fields of its procedure.
+    ///
+    /// - Returns: the form's problems.
+    private func complete(
+        _ values: inout FormValues, _ choice: PapersView.Choice, of number: LogIndex
+    )
+        async throws -> [String: String]
+    {
+        let procedure: Procedure = choice == .decline ? .reject : .approve
+        values.add(procedure.rawValue, as: "do")
+        values.add(number.urlText, as: "document")
+        let thread: DocumentThread = try await business.thread(number)
+        guard var chosen = DeviceRanges(thread.first.fields["devices"] ?? "") else { return [:] }
+        if choice == .ticked {
+            chosen = DeviceRanges(
+                values.all(DecisionView.tickName).compactMap { DeviceID(argument: $0) })
+            guard chosen.count > 0 else {
+                return ["devices": Phrase("Tick the devices that you approve.").localized]
+            }
+            values.add(chosen.text, as: "devices")
+        }
+        guard values.filled("note") == nil else { return [:] }
+        if choice == .decline { return ["note": Phrase("Say why you decline.").localized] }
+        let isDoubtful: Bool = try await !PapersModel.load(thread, chosen, client).findings.isEmpty
+        return isDoubtful
+            ? ["note": Phrase("Say why you approve a doubtful device.").localized] : [:]
     }
 
     /// The member signs the case, and leaves out the reporter's contact.

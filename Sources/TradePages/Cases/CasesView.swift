@@ -34,9 +34,10 @@ struct CasesView {
             kind == .case
             ? newCase + OversightForms(visitor: visitor, path: path, form: form).card : newPapers
         return PortalPage(
-            title, menu: path,
+            title, menu: kind == .evidence && visitor.isReviewer ? .reviews : path,
             subtitle: tr(
                 "Only the participants can read these. The ledger shows who wrote to whom."),
+            actions: kind == .case ? .linkButton(.recalls, tr("Recalls")) : .empty,
             body: form.notice + reportList + "<section>\(table)\(links.html)</section>" + forms)
     }
 
@@ -100,10 +101,12 @@ struct CasesView {
         }
         return .card(
             tr("Ask for a review"),
-            note: tr("Buyers can filter by reviewed devices. Issuance does not depend on it."),
+            note: tr(
+                "An approval issues the energy that waits, and gives later energy a higher grade."),
             send.html(
                 tr("Send the papers"), isPrimary: true, .field(reviewer),
-                send.required(.subject, .devices), "\(slots)", send.files(), send.optional(.note)))
+                send.required(.subject, .devices), "\(slots)", send.files(),
+                send.optional(.ownAttributes, .note)))
     }
 }
 

@@ -75,7 +75,7 @@ struct ClaimsPage: VisitorPage {
         return try await page(id, state)
     }
 
-    /// A warning if a suspension puts energy of the report in doubt now.
+    /// A warning if a recall or a suspension has hit energy of the report since it was made.
     private func suspension(in report: ClaimReport) async throws -> [Phrase] {
         let counted: Set<UInt64> = Set(report.redemptions.map(\.entry))
         let redemptions: [V1.Redemption] = try await client.all(
@@ -83,6 +83,18 @@ struct ClaimsPage: VisitorPage {
         ).filter { counted.contains($0.entry.rawValue) }
         let faulty: UInt64 = redemptions.flatMap(\.parts).faults.kilowattHours
         let leftOut: UInt64 = UInt64(clamping: report.leftOut) / WattHours.perDREC
+        let recalled: UInt64 = min(
+            redemptions.flatMap(\.parts).filter(\.isRecalled).kilowattHours,
+            faulty - min(faulty, leftOut))
+        guard recalled == 0 else {
+            return [
+                Phrase(
+                    """
+                    This report is out of date: {amount} kWh of it are recalled. Plan it again to \
+                    redeem their replacements.
+                    """, ["amount": recalled])
+            ]
+        }
         let doubted: UInt64 = min(
             redemptions.doubtedBySuspensions.kilowattHours, faulty - min(faulty, leftOut))
         guard doubted > 0 else { return [] }

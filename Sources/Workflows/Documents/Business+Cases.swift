@@ -7,7 +7,7 @@ import Primitives
 import SwiftProtobuf
 import Wire
 
-/// Cases, papers about devices, and their review.
+/// Cases, and papers about devices.
 extension Business {
     func send(_ input: inout RequestReader, _ files: [DocumentFile]) async throws -> Outcome {
         let sent: Phrase = Phrase("The message is sent.")
@@ -22,6 +22,7 @@ extension Business {
         let (devices, old) = (input.devices(), input.number(.replaces))
         fields["devices"] = devices?.text
         if let devices {
+            fields["ownAttributes"] = input.flag(.ownAttributes).map { $0 ? "yes" : "no" }
             _ = try await input.invalid.attempt(.devices) { try await requireOwn(devices) }
         }
         let names: [Substring] = (input.text(.to) ?? "").split(separator: ";")
@@ -36,7 +37,7 @@ extension Business {
         return Outcome(number: old ?? entry, message: sent)
     }
 
-    private func reply(_ fields: [String: String], _ files: [DocumentFile], to number: LogIndex)
+    func reply(_ fields: [String: String], _ files: [DocumentFile], to number: LogIndex)
         async throws -> AnyAction
     {
         let first: V1.DocumentHeader = try await header(header(number).thread)
@@ -86,99 +87,6 @@ extension Business {
             throw ClientFailure.refused(Phrase("Ask an independent reviewer."))
         }
         return readers
-    }
-
-    /// Approves the devices of papers, or the other party of a case.
-    func approve(_ input: inout RequestReader) async throws -> Outcome {
-        let header: V1.DocumentHeader = try await header(input.subject(.document))
-        var review: ProtoReviewDocument = ProtoReviewDocument()
-        (review.document, review.revoke) = (header.number.rawValue, input.flag(.revoke) ?? false)
-        let seen: Digest? = input.optional(.commitment, Phrase("Enter 64 hexadecimal digits.")) {
-            Digest(hex: $0)
-        }
-        if input.text(.from) != nil { review.firstDay = input.day(.from)?.rawValue ?? 0 }
-        review.checkedMeters = input.flag(.meters) ?? false
-        try input.invalid.check()
-        if !review.revoke { review.commitment = Data((seen ?? header.commitment).bytes) }
-        var results: [Phrase] = []
-        if header.kind == .evidence {
-            let devices: [DeviceID] = try await devices(toReview: header, revokes: review.revoke)
-            for batch in devices.batched(upTo: LedgerLimits.devicesPerTransaction) {
-                review.devices = DeviceRanges(batch).messages
-                try await submit(.reviewDocument(review))
-            }
-            if !review.revoke { results = try await issueWaiting(of: devices, header.author) }
-        } else {
-            var parties: [AccountID] = ([header.author] + header.readers).filter { $0 != account }
-            if review.revoke {
-                parties =
-                    try await client.accounts(parties).filter {
-                        $1.review?.document == header.number
-                    }.map(\.key) + parties
-            }
-            review.account = (parties.first ?? account).rawValue
-            try await submit(.reviewDocument(review))
-        }
-        let decision: Phrase =
-            review.revoke ? Phrase("The approval is revoked.") : Phrase("The papers are approved.")
-        return Outcome(number: header.number, message: Phrase(sentences: [decision] + results))
-    }
-
-    /// Issues the rows that the approval covers. The ledger lists what is left, so an interrupted
-    /// approval can be repeated.
-    private func issueWaiting(of devices: [DeviceID], _ owner: AccountID) async throws -> [Phrase] {
-        let entries: [V1.DeferredEvidence] = try await client.readingsToMint(of: owner).ready
-            .filter { $0.openToOthers == true }
-        guard !entries.isEmpty else { return [] }
-        var issued: UInt64 = 0
-        var failure: FailureReason?
-        try await signer.mint(entries, of: Set(devices), channel: channel) { _, result in
-            switch result {
-            case .done(let receipt):
-                let issues: [V1.SeriesIssue]? = receipt.events.first(V1.EnergyPlaced.self)?.issues
-                issued += issues?.reduce(0) { $0 + $1.wattHours } ?? 0
-            case .refused(let reason):
-                // Such rows go on waiting, or another user was faster.
-                let usual: [RefusalCode?] = [.approvalMissing, .deviceSuspended, .evidenceMinted]
-                if !usual.contains(reason.code) { failure = reason }
-            }
-        }
-        let left: UInt64 = try await client.devices(devices).values.reduce(0) {
-            $0 + ($1.waitingWattHours ?? 0)
-        }
-        let sentences: [Phrase?] = [
-            issued == 0
-                ? nil
-                : Phrase(
-                    "{energy} kWh that waited are issued.",
-                    ["energy": PhraseValue.number(issued.thousandth)]),
-            left == 0
-                ? nil
-                : Phrase(
-                    "{energy} kWh still wait, for instance because they precede the first day.",
-                    ["energy": PhraseValue.number(left.thousandth)]), failure?.phrase,
-        ]
-        return sentences.compactMap(\.self)
-    }
-
-    /// A revocation reads the ledger only, since the papers may be erased or another's.
-    private func devices(toReview header: V1.DocumentHeader, revokes: Bool) async throws
-        -> [DeviceID]
-    {
-        let devices: [DeviceID] =
-            if revokes {
-                try await client.all(.devices(owner: header.author)).filter {
-                    $0.review?.document == header.number
-                }.map(\.id)
-            } else {
-                DeviceRanges(try await document(header.number).fields["devices"] ?? "").map {
-                    Array($0.devices)
-                } ?? []
-            }
-        guard !devices.isEmpty else {
-            throw ClientFailure.refused(Phrase("This document covers no devices."))
-        }
-        return devices
     }
 
     /// Encloses the thread with its salts, so that each document proves itself against the chain.

@@ -68,19 +68,26 @@ class BulkPageTests(PortalNetwork):
 
         hold("a")
         hold("b")
-        judge = self.member("judge", self.register("auditor")[1])
+        auditor = self.register("auditor")[1]
+        judge = self.member("judge", auditor)
         self.assertNotIn("Release all", judge.ask("GET", "/my/reviews")[2])
         self.assertIn("Release all", judge.ask("GET", f"/my/reviews?owner={account}")[2])
         question = judge.ask("POST", "/my/reviews", {"do": "release", "owner": account})[2]
         self.assertIn("You release 2 entries of", question)
         hold("c")
+        hold("d")
         self.assertIn(
             "You have released 2 entries", judge.ask("POST", "/my/reviews", fields(question, "/my/reviews"))[2]
         )
+        held = self.json("review", "list", "--account", account, "--status", "held")["items"]
+        self.assertEqual(len(held), 2)
         owner = self.member("owner", developer)
+        self.assertNotIn("Issue all released readings", owner.ask("GET", "/my/reviews")[2])
+        # This command only releases, so the owner issues.
+        for review in held:
+            self.drec("reads", "review", str(review["entry"]), "--release", *auditor)
         self.assertIn("Issue all released readings", owner.ask("GET", "/my/reviews")[2])
         self.assertIn("The certificates of 2 entries are issued", owner.ask("POST", "/my/reviews", {"do": "mint"})[2])
-        self.assertEqual(len(self.json("review", "list", "--account", account, "--status", "held")["items"]), 1)
 
     def test_one_accounts_job_does_not_hold_up_anothers(self):
         people, jobs = [], []

@@ -83,8 +83,9 @@ class MailTests(NotifyingNetwork):
                 "password": PASSWORD})
             code = self.confirm_address(address, person)
             self.assertEqual(person.ask("POST", "/my/email/confirm", {"code": code})[0], 404)
-            number = re.search(r'name="application" value="(\d+)"', staff.ask("GET", "/my/clients")[2]).group(1)
-            staff.ask("POST", "/my/clients", {"application": number, "answer": answer, "reason": "No papers"})
+            number = re.search(r"/my/applications/(\d+)", staff.ask("GET", "/my/clients")[2]).group(1)
+            staff.ask("POST", "/my/clients", {
+                "application": number, "choice": answer, "reason": "No papers", "sure": "yes"})
             letter = self.mail.wait(address, subject)
             lines = letter.get_content().splitlines()
             self.assertEqual((lines[0], lines[-1]), (letter["Subject"], f"{self.home}/my"))

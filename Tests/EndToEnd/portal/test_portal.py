@@ -335,9 +335,9 @@ class PortalWalkTests(PortalWalk):
         self.look(page)
         staff = Client(self.port)
         staff.join(self.invite("Staff", self.initiative), f"staff-{login}")
-        number = re.search(r'name="application" value="(\d+)"',
+        number = re.search(r"/my/applications/(\d+)",
                            staff.ask("GET", "/my/clients")[2]).group(1)
-        staff.ask("POST", "/my/clients", {"application": number, "answer": "accept"})
+        staff.ask("POST", "/my/clients", {"application": number, "choice": "accept", "sure": "yes"})
         page.reload()
         self.assertIn("How to begin", page.inner_text("main"))
         page.click("text=Print the recovery sheet")

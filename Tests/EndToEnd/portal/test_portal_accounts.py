@@ -61,11 +61,11 @@ class PortalAccountTests(PortalNetwork):
         self.assertIn("for an account", staff.ask("GET", "/my")[2])
         page = staff.ask("GET", "/my/clients")[2]
         self.assertIn("Hill &lt;b&gt; School", page)
-        number = re.search(r'name="application" value="(\d+)"', page).group(1)
+        number = re.search(r"/my/applications/(\d+)", page).group(1)
         # Whoever is no sponsor here has no say.
         other = self.member("other", self.aggregator)
         self.assertNotIn("Hill", other.ask("GET", "/my/clients")[2])
-        answer = {"application": number, "answer": "accept"}
+        answer = {"application": number, "choice": "accept", "sure": "yes"}
         self.assertEqual(other.ask("POST", "/my/clients", answer)[0], 409)
         self.assertIn("can now start working", staff.ask("POST", "/my/clients", answer)[2])
         self.assertEqual(staff.ask("POST", "/my/clients", answer)[0], 409)
@@ -73,9 +73,9 @@ class PortalAccountTests(PortalNetwork):
 
         ben = self.apply("ben", legalName="")[0]
         page = staff.ask("GET", "/my/clients")[2]
-        number = re.search(r'name="application" value="(\d+)"', page).group(1)
+        number = re.search(r"/my/applications/(\d+)", page).group(1)
         staff.ask("POST", "/my/clients", {
-            "application": number, "answer": "decline", "reason": "Not in <i>our</i> country"})
+            "application": number, "choice": "decline", "reason": "Not in <i>our</i> country", "sure": "yes"})
         self.assertIn("Not in &lt;i&gt;our", ben.ask("GET", "/my")[2])
         self.assertEqual(ben.ask("POST", "/my/leave", {"again": "yes"})[1], "/my/register")
         self.assertEqual(self.apply("ben", legalName="")[1][0], 303)
@@ -84,8 +84,8 @@ class PortalAccountTests(PortalNetwork):
         cleo = self.apply("cleo", legalName="River School")[0]
         staff = self.member("staff2", self.initiative)
         page = staff.ask("GET", "/my/clients")[2]
-        number = re.search(r'value="(\d+)"', page.split("River School")[1]).group(1)
-        staff.ask("POST", "/my/clients", {"application": number, "answer": "accept"})
+        number = re.search(r"/my/applications/(\d+)", page.split("River School")[1]).group(1)
+        staff.ask("POST", "/my/clients", {"application": number, "choice": "accept", "sure": "yes"})
         self.assertIn("Print the recovery sheet", cleo.ask("GET", "/my")[2])
         sheet = cleo.ask("GET", "/my/sheet")[2]
         account = re.search(r"<dd>(A\d+)</dd>", sheet).group(1)
@@ -310,7 +310,7 @@ class PortalAccountTests(PortalNetwork):
         applicants = [self.apply(f"echo{number}", legalName=name)[0] for number, name in enumerate(names)]
         for name, applicant, warning in zip(names, applicants, ("has also applied", "is called"), strict=True):
             row = staff.ask("GET", "/my/clients")[2].split(html.escape(name))[1]
-            answer = {"application": re.search(r'value="(\d+)"', row).group(1), "answer": "accept"}
+            answer = {"application": re.search(r"/my/applications/(\d+)", row).group(1), "choice": "accept"}
             page = staff.ask("POST", "/my/clients", answer)[2]
             self.assertEqual((warning in page, "<Solar>" in page), (True, False))
             self.assertIn("awaiting approval", applicant.ask("GET", "/my")[2])

@@ -51,23 +51,19 @@ class ReviewWalkTests(PortalWalk):
             # The lines are a day's share of what the month is expected to give; the held day rises above them.
             month = next(month for month in json.loads(self.network.get(f"/v1/devices/{device}/months")[1])["items"]
                          if month["month"] == "2023-09")
-            held = page.locator(".bars rect.sun:not(.partial)")
+            days = page.locator(".bars").first
+            held = days.locator("rect.sun:not(.partial)")
             self.assertEqual(held.text_content(), "7 Sep 2023: 150 kWh")
             top, height = (float(held.get_attribute(name)[:-1]) for name in ("y", "height"))
             for line, y, name in (("rect:not(.sun)", "y", "expectedToWattHours"),
                                   (".trace", "y1", "expectedFromWattHours")):
-                edge = float(page.locator(f".bars {line}").first.get_attribute(y)[:-1])
+                edge = float(days.locator(line).first.get_attribute(y)[:-1])
                 self.assertAlmostEqual((top + height - edge) / height, month[name] / 30 / energy[-1], delta=0.02)
             self.assertGreater(held.bounding_box()["height"], 0)
             self.look(page)
             page.click("text=Release readings")
-            page.wait_for_selector("text=on the ledger")
-            self.menu(page, "Log out")
-            # Sent by the command line, so the portal has no key that could mint them by itself.
-            self.assertEqual(len(self.json("reads", "deferred", "--account", home)["items"]), 1)
-            self.enter(page, f"Hugo{mark}", owner)
-            page.click(".tasks li:has-text('Readings were released') a")
-            page.click("tbody tr:first-child a")
-            page.click("button:text('Issue certificates')")
+            page.wait_for_selector("text=This cannot be undone")
+            page.click("button:text('Release readings')")
             page.wait_for_selector("text=have become certificates")
+            self.assertEqual(self.json("reads", "deferred", "--account", home)["items"], [])
             self.menu(page, "Log out")

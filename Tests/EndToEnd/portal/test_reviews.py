@@ -32,20 +32,21 @@ class PortalReviewTests(PortalNetwork):
                        lambda: "Some readings exceed" in owner.ask("GET", "/my")[2])
         place = re.search(r'/my/reviews/\d+', owner.ask("GET", "/my/reviews")[2]).group(0)
         # Who has an interest in it has no say.
-        self.assertIn("must be an auditor", owner.ask("POST", place, {"do": "release"})[2])
+        self.assertIn("must be an auditor", owner.ask("POST", place, {"choice": "release", "sure": "yes"})[2])
 
         self.assertIn("another reviewer decides", self.member("sponsor", self.initiative).ask("GET", place)[2])
         self.assertIn("awaiting your review", judge.ask("GET", "/my")[2])
         page = judge.ask("GET", place)[2]
         for words in ("expected to generate", "2023-09-07", ">150<", "Release readings"):
             self.assertIn(words, page)
-        self.assertLess(page.index("Release readings"), page.index("<table"))
+        self.assertLess(page.index("Go to the decision"), page.index("<table"))
         self.assertRegex(judge.ask("GET", "/my/reviews")[2], place + r'"><bdi>D\d+<.*>#\d+<.*>150<')
         self.assertIn(place + '"><bdi>ROOF<', owner.ask("GET", "/my/reviews")[2])
         self.assertNotIn(place, judge.ask("GET", "/my/reviews?owner=A3")[2])
-        self.assertIn("on the ledger", judge.ask("POST", place, {"do": "release"})[2])
-        processes.poll("its certificates come by themselves",
-                       lambda: self.active(account) == 62 * 30 + 6 * 165 + 150)
+        self.assertIn("You release 150 kWh", judge.ask("POST", place, {"choice": "release"})[2])
+        self.assertEqual(self.active(account), 62 * 30 + 6 * 165)
+        self.assertIn("are issued", judge.ask("POST", place, {"choice": "release", "sure": "yes"})[2])
+        self.assertEqual(self.active(account), 62 * 30 + 6 * 165 + 150)
         self.assertIn("become certificates", owner.ask("GET", place)[2])
 
         # By the command line, and taken back this time.

@@ -74,7 +74,7 @@ class SaleKillTests(KillSteps):
         self.assertTrue(missing)
 
     def test_an_admission_ends_with_one_account_one_case_and_its_review(self):
-        site, form = self.site, {"answer": "accept", "verified": "yes"}
+        site, form = self.site, {"choice": "accept", "verified": "yes", "sure": "yes"}
         site.node.kill()
         site.node.write(portal={"port": site.port, "sponsor": "A1"})
         site.start()

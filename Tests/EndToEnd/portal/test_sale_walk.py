@@ -65,10 +65,12 @@ def apply(seller, sponsor):
     seller.look("apply")
     seller.click("Apply for an account")
     sponsor.menu("Clients")
+    sponsor.click("Decide")
     sponsor.sees("PVT-7", "register.pdf")
     sponsor.look("applications")
     sponsor.click("I have checked these papers")
     sponsor.click("Admit")
+    sponsor.click("Yes, admit")
     seller.visit("/my/sheet")
     return seller.page.inner_text("main code")
 

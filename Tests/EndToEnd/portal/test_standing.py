@@ -29,8 +29,9 @@ OTHER_ROUTES = ["/v1/accounts/{id}/lots", "/v1/redemptions/{id}", "/v1/offers/{i
                 # Compared in cli/test_sales.py.
                 "/v1/sales", "/v1/sales/{id}", "/v1/threads"]
 #: They name D-RECs without a verdict: the history never changes, a selection has only available ones, and a double
-#: claim is itself the reason for a verdict.
-WITHOUT_STANDING = re.compile(r"/v1/(accounts/\{id\}/(matching|transactions)|transactions|entries|blocks|doubles)")
+#: claim or a recall is itself the reason for a verdict.
+WITHOUT_STANDING = re.compile(
+    r"/v1/(accounts/\{id\}/(matching|transactions)|transactions|entries|blocks|doubles|recall)")
 
 
 def serials(name):

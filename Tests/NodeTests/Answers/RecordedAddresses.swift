@@ -3,7 +3,7 @@ enum RecordedAddresses {
     /// What stands in the place of a path's `{id}`.
     static let ids: [String: [String]] = [
         "/v1/blocks/{id}": ["1", "31", "99"],
-        "/v1/entries/{id}": (0...87).map { "\($0)" },
+        "/v1/entries/{id}": (Array(0...87) + Array(94...96)).map { "\($0)" },
         "/v1/entries/{id}/reads": ["13", "33"],
         "/v1/accounts/{id}": ["A1", "A2", "A3", "A5", "A9"],
         "/v1/accounts/{id}/devices": ["A2", "A3"], "/v1/accounts/{id}/lots": ["A2", "A3"],
@@ -30,6 +30,7 @@ enum RecordedAddresses {
         "/v1/documents/{id}": ["75"], "/v1/sales/{id}": ["76"], "/v1/pages/{id}": ["75"],
         "/v1/pages/{id}/photo": ["75"], "/v1/accounts/{id}/supply": ["A2"],
         "/v1/reservations/{id}/deliveries": ["35"],
+        "/v1/recalls/{id}": ["94"], "/v1/recalls/{id}/holders": ["94"],
         "/log/tile/**": ["0/000.p/1", "entries/000.p/1"],
         "/log/entry/**": ["000.transaction", "000.receipt"],
     ]
@@ -61,6 +62,7 @@ enum RecordedAddresses {
         "file": String(repeating: "0", count: 64), "party": "A2", "author": "A3", "thread": "75",
         "starts": "request", "claimant": "other", "/v1/documents kind": "case",
         "/v1/sales status": "delivered", "/v1/threads ids": "75,79",
+        "producer": "A2", "devices": "D1", "start": "0", "end": "1700000000", "document": "93",
     ]
 
     /// Not about the ledger, or asked in another way.

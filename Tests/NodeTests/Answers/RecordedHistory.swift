@@ -59,6 +59,7 @@ struct RecordedHistory {
         try sellAndOversee()
         try useRules9()
         try restateClaim()
+        try recall()
     }
 
     /// The time of the next block, in seconds.

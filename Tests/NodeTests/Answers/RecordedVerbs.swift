@@ -31,6 +31,7 @@ enum RecordedVerbs {
         "authority list": ["open"], "reads deferred": ["all"], "attestor list": [],
         "authority joins": [], "block list": [], "account delegation list A2": [],
         "document list": ["party=A2", "author=A3", "kind=case", "thread=75", "starts=request"],
+        "recall list": ["producer=A2"],
         "sale escrows": ["seller=A2", "buyer=A3", "status=delivered"],
     ]
 

@@ -114,13 +114,16 @@ extension RoutineTests {
             for days in [2, 3] { _ = try await member.submit(lastDays: days) }
             let papers = try await member.sendPapers()
             let auditor = try member.user(.auditor)
+            let queue = try await auditor.text("/my/reviews")
+            #expect(queue.contains("Approve 1 device"), "\(queue)")
+            #expect(try await auditor.text("/my/papers/\(papers)").contains("Approve 1 device of"))
             let form = [
                 "do": "document-approve", "document": "\(papers)", "from": "\(member.ago(9))",
-                "number": String(repeating: "ab", count: 16),
+                "number": String(repeating: "ab", count: 16), "sure": "yes",
             ]
             let reply = try await auditor.post("/my/papers/\(papers)", form)
             #expect(reply.status == 303, "\(reply.text)")
-            #expect(try await auditor.text("/my/papers/\(papers)").contains("Approve again"))
+            #expect(try await auditor.text("/my/papers/\(papers)").contains("Approved from"))
             #expect(
                 try await member.issued(to: .buyer) == ["declared": 40_000, "reviewed": 80_000])
             try await member.drec("device suspend D1 --reason false-data", as: .initiative)

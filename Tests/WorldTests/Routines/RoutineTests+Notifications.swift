@@ -15,6 +15,7 @@ private struct StalledLedger: HostLedger {
     func accountsAffected(by subject: OversightSubject, isLifted: Bool) -> [AccountID: UInt64] {
         [:]
     }
+    func accounts(relyingOn ranges: [DRECRange]) -> [AccountID: UInt64] { [:] }
     func members() -> Set<AccountID> { [TestAccount.owner.id, TestAccount.neighbour.id] }
     func search(_ query: MarketQuery) -> MarketResults { MarketResults() }
     func page(_ number: LogIndex) -> MarketListing? { nil }

@@ -36,6 +36,7 @@ extension PublicRoutes {
             }
         }
         addMarket(to: &table)
+        addRecalls(to: &table)
     }
 
     private func addMarket(to table: inout RouteTable) {

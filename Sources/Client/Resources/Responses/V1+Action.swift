@@ -59,6 +59,7 @@ extension V1 {
         case replaceTakeoverKey(ReplaceTakeoverKey)
         case openSale(OpenSale)
         case settleSale(SettleSale)
+        case recall(RecallAction)
         /// An action of a later version.
         case unknown(name: String)
     }
@@ -127,6 +128,7 @@ extension V1.Action {
         case .replaceTakeoverKey: self = .replaceTakeoverKey(try .init(from: decoder))
         case .openSale: self = .openSale(try .init(from: decoder))
         case .settleSale: self = .settleSale(try .init(from: decoder))
+        case .recall: self = .recall(try .init(from: decoder))
         case nil: self = .unknown(name: name)
         }
     }
@@ -190,6 +192,7 @@ extension V1.Action {
         case .replaceTakeoverKey: .replaceTakeoverKey
         case .openSale: .openSale
         case .settleSale: .settleSale
+        case .recall: .recall
         case .unknown: nil
         }
     }

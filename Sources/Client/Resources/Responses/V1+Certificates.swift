@@ -45,6 +45,10 @@ extension V1 {
         package let status: ProtoLotStatus
         let standing: Standing.Verdict?
         let standingParts: [Standing.Part]?
+        /// Nil from an older node.
+        package var grade: ProtoGrade?
+        package var recall: LogIndex?
+        package var replacedBy: LogIndex?
     }
 
     /// A lot, and its part of a requested range.

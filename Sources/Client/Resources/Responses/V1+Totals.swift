@@ -98,7 +98,9 @@ extension AmountName {
 extension DeviceActivity: AmountName {}
 extension HoldingState: AmountName {}
 extension OpenWork: AmountName {
-    fileprivate var isLater: Bool { self == .waitingReadings }
+    fileprivate var isLater: Bool {
+        [.waitingReadings, .recallsToDecide, .replacementsOwed, .replacementsToTake].contains(self)
+    }
 }
 
 private struct MemberName: CodingKey {

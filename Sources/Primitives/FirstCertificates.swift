@@ -1,5 +1,3 @@
-package import Primitives
-
 extension [DRECRange] {
     /// The first D-RECs of these ranges; all if there are fewer.
     package func first(kilowattHours: UInt64) -> [DRECRange] {

@@ -1,0 +1,114 @@
+import Primitives
+import Wire
+
+/// The mark of a lot that a recall freezes.
+struct RecallMark: Equatable {
+    let recall: UInt64
+    let replacedBy: UInt64
+}
+
+/// Marks are fields of lots, because a proof can omit any other leaf but never a lot (L53).
+extension BlockExecution {
+    /// Nil also if the mark is void. The next movement of its lot drops such a mark.
+    func mark(of lot: ProtoLotValue) throws -> RecallMark? {
+        guard lot.recall > 0, let recall = try state.recall(LogIndex(lot.recall)),
+            lot.replacedBy > 0 || recall.status(at: context.time.rawValue).isInForce
+        else { return nil }
+        return RecallMark(recall: lot.recall, replacedBy: lot.replacedBy)
+    }
+
+    func hasRecalled(_ ranges: [ProtoRange]) throws -> Bool {
+        for range in ranges.compactMap({ DRECRange($0) })
+        where try state.hasRecalls(in: range.series) {
+            var serial: DRECSerial = range.first
+            while serial <= range.last,
+                let lot = try state.lot(holding: serial, of: range.series)?.value
+            {
+                if try mark(of: lot) != nil { return true }
+                serial = DRECSerial(lot.last + 1)
+            }
+        }
+        return false
+    }
+
+    /// Marks the recall's next lots, apart from those that another recall has frozen.
+    ///
+    /// - Returns: the marked D-RECs, ascending.
+    mutating func markNext(of value: inout ProtoRecallValue, _ entry: LogIndex) throws
+        -> [DRECRange]
+    {
+        var parts: [DRECRange] = []
+        for _ in 0..<LedgerLimits.lotsConsumedPerTransaction where !value.isWhollyMarked {
+            var rest: ProtoRange = value.terms.ranges[Int(value.nextRange)]
+            rest.first = max(rest.first, value.nextSerial)
+            let found: (part: DRECRange, lot: ProtoLotValue) = try firstLot(of: rest)
+            let isDone: Bool = found.part.last.rawValue == rest.last
+            value.nextRange += isDone ? 1 : 0
+            value.nextSerial = isDone ? 0 : found.part.last.rawValue + 1
+            guard try mark(of: found.lot) == nil else { continue }
+            parts.append(found.part)
+            value.count += found.part.count
+            // An owner has withdrawn these as wrong, and nobody relies on them.
+            if found.lot.owner != value.terms.producer, try !isWithdrawn(found.lot) {
+                value.owed += found.part.count
+            }
+        }
+        try setMark(RecallMark(recall: entry.rawValue, replacedBy: 0), on: parts)
+        for series in Set(parts.map(\.series)).sorted() {
+            set(reference(to: entry.rawValue), for: .recalled(series, by: entry.rawValue))
+        }
+        return parts
+    }
+
+    /// The lot at the start of an issued range, and its part of the range.
+    func firstLot(of range: ProtoRange) throws -> (part: DRECRange, lot: ProtoLotValue) {
+        guard let whole = DRECRange(range),
+            let lot = try state.lot(holding: whole.first, of: whole.series)?.value,
+            let part = DRECRange(
+                series: whole.series, first: whole.first,
+                last: min(whole.last, DRECSerial(lot.last)))
+        else { throw Refusal(.beyondMinted, "ranges") }
+        return (part, lot)
+    }
+
+    /// Cuts lots so that each part is a lot with the mark. Owners, statuses and entries stay.
+    ///
+    /// - Parameter parts: ascending, each within one lot.
+    mutating func setMark(_ mark: RecallMark, on parts: [DRECRange]) throws {
+        guard !parts.isEmpty else { return }
+        var event: ProtoLotsMoved = ProtoLotsMoved()
+        event.action = .mark
+        for part in parts {
+            guard let (first, lot) = try state.lot(holding: part.first, of: part.series) else {
+                throw Refusal(.beyondMinted, "ranges")
+            }
+            let whole: ProtoLotRecord = record(of: lot, part.series, first: first.rawValue)
+            // The part before may have left this lot, which then never was in the state.
+            if event.created.last == whole {
+                event.created.removeLast()
+            } else {
+                event.consumed.append(whole)
+            }
+            var marked: ProtoLotValue = lot
+            marked.recall = mark.recall
+            marked.replacedBy = mark.replacedBy
+            let start: UInt64 = part.first.rawValue
+            let end: UInt64 = part.last.rawValue + 1
+            store(lot, over: first.rawValue..<start, of: part.series, in: &event)
+            store(marked, over: start..<end, of: part.series, in: &event)
+            store(lot, over: end..<lot.last + 1, of: part.series, in: &event)
+        }
+        record(.lotsMoved(event))
+    }
+
+    private mutating func store(
+        _ lot: ProtoLotValue, over serials: Range<UInt64>, of series: SeriesID,
+        in event: inout ProtoLotsMoved
+    ) {
+        guard !serials.isEmpty else { return }
+        var piece: ProtoLotValue = lot
+        piece.last = serials.upperBound - 1
+        set(piece, for: .lot(series, first: DRECSerial(serials.lowerBound)))
+        event.created.append(record(of: piece, series, first: serials.lowerBound))
+    }
+}

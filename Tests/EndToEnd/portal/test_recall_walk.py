@@ -1,0 +1,63 @@
+"""In a browser: a reviewer approves a device, two reviewers recall its energy, and the owner replaces it."""
+
+import unittest
+
+from harness.daily_readings import reads
+from harness.portal_browser import PortalWalk
+from harness.portal_client import PASSWORD
+from harness.settings import CHROMIUM
+
+
+@unittest.skipUnless(CHROMIUM, "there is no Chromium")
+class RecallWalkTests(PortalWalk):
+    def enter(self, page, name, who):
+        page.context.clear_cookies()
+        page.goto(self.invite(name, who))
+        self.fill(page, login=name, password=PASSWORD)
+        page.click("text=Begin")
+
+    def decide(self, page, button, consequence, confirmation):
+        self.look(page)
+        page.click(f"#decision button:has-text('{button}')")
+        self.assertIn(consequence, page.inner_text("main"))
+        page.click(f"main button:has-text('{confirmation}')")
+
+    def test_approved_energy_is_recalled_and_replaced(self):
+        first, opener = self.register("auditor")
+        second, confirmer = self.register("auditor")
+        for mark, page in self.small_and_large():
+            producer, owner = self.register("developer")
+            buyer, _ = self.register("buyer")
+            device = self.device(owner, "ROOF")
+            days = self.write("days.csv", "".join(["device,start,end,wh\n", *reads("ROOF", range(4), 40_000)]))
+            self.drec("reads", "submit", days, *owner)
+            self.drec("transfer", "60kWh", "--to", buyer, "--yes", *owner)
+            self.drec("document", "send", "--to", first, "--subject", "Roof", "--note", "Invoice",
+                      "--devices", device, *owner)
+
+            self.enter(page, f"rita{mark}", opener)
+            self.menu(page, "Reviews")
+            self.look(page)
+            page.click("main a:has-text('Approve 1 device')")
+            self.fill(page.locator("#decision"), note="Seen on site")
+            self.decide(page, "Approve the device", "You approve 1 device", "Yes, approve")
+            self.menu(page, "Reviews")
+            self.assertNotIn("Approve 1 device", page.inner_text("main"))
+            page.click("main a:text-is('Recalls')")
+            page.click("text=Propose a recall")
+            self.fill(page, devices=device, until="2023-07-03", note="The meter was elsewhere", to=second)
+            page.click("button:has-text('Propose the recall')")
+            self.assertIn("Awaiting a second reviewer", page.inner_text("main"))
+
+            self.enter(page, f"sam{mark}", confirmer)
+            self.menu(page, "Reviews")
+            page.click("tbody a:has-text('Recall ')")
+            self.assertIn("The meter was elsewhere", page.inner_text("main"))
+            self.decide(page, "Confirm the recall", "The producer will owe 60 kWh", "Yes, recall them")
+
+            self.enter(page, f"hana{mark}", owner)
+            page.click(".tasks li:has-text('You owe 60 kWh') a")
+            page.click("tbody tr:first-child a")
+            self.decide(page, "Replace the certificates", "This cannot be undone", "Yes, replace them")
+            [recall] = self.json("recall", "list", "--producer", producer)["items"]
+            self.assertEqual((recall["owedKilowattHours"], recall["replacedKilowattHours"]), (0, 60))

@@ -1,0 +1,112 @@
+import Ledger
+import Primitives
+import SampleNetworks
+import Testing
+import Wire
+
+@Suite("Recalls and replacements (L53, L54)")
+struct RecallTests {
+    typealias Sample = SampleNetwork
+
+    private var ledger: LedgerHarness
+
+    private let resale = Sample.trade([serials(30, 31)], to: 4)
+    private let ownSale = Sample.trade([serials(299, 300)], to: 4)
+
+    init() throws { ledger = try .sold() }
+
+    @Test("One reviewer freezes nothing, and its recall expires")
+    mutating func unconfirmed() throws {
+        let recall = try ledger.recall([serials(1, 100)], confirming: false)
+        try ledger.expect(nil, resale, by: .buyer)
+        try ledger.expect(.reviewerNotIndependent, Sample.recall(.confirm, recall), by: .auditor)
+        for party in [Party.initiative, .developer, .buyer] {
+            var copy = ledger
+            #expect(throws: Refusal.self) {
+                try copy.perform(Sample.recall(.confirm, recall), by: party)
+            }
+        }
+        try ledger.expect(nil, Sample.recall(.dismiss, recall), by: .auditor)
+        try ledger.advance(31 * secondsPerDay)
+        try ledger.expect(.recallInvalid, Sample.recall(.confirm, recall), by: .metering)
+    }
+
+    @Test("A recall freezes what was sold or redeemed, and the producer owes it")
+    mutating func confirmed() throws {
+        let recall = try ledger.recall([serials(1, 100)])
+        #expect(try ledger.owed(for: recall) == 60)
+        try ledger.expect(.frozen, resale, by: .buyer)
+        try ledger.expect(.replacementsOwed, ownSale, by: .developer)
+        try ledger.expect(.replacementsOwed, Sample.redeem([serials(300, 300)]), by: .developer)
+        let replacement = Sample.replace(serials(1, 60), of: 5, with: serials(101, 160), in: recall)
+        try ledger.expect(.recallInvalid, replacement, by: .buyer)
+        try ledger.perform(replacement, by: .developer)
+        try ledger.seal()
+        #expect(try ledger.owed(for: recall) == 0)
+        try ledger.expect(nil, ownSale, by: .developer)
+        try ledger.expect(nil, Sample.redeem([serials(101, 160)]), by: .buyer)
+        try ledger.expect(
+            .alreadySo, Sample.replace(serials(1, 1), of: 5, with: serials(161, 161), in: recall),
+            by: .developer)
+    }
+
+    @Test("A holder takes as many replacements as it is owed once the recall is final")
+    mutating func taking() throws {
+        let recall = try ledger.recall([serials(1, 100)])
+        try ledger.advance(31 * secondsPerDay)
+        try ledger.expect(.recallInvalid, Sample.recall(.dismiss, recall), by: .initiative)
+        for (recalled, taken) in [
+            (serials(1, 60), serials(101, 161)), (serials(1, 61), serials(101, 161)),
+        ] {
+            try ledger.expect(
+                .recallInvalid, Sample.replace(recalled, of: 5, with: taken, in: recall), by: .buyer
+            )
+        }
+        let fair = Sample.replace(serials(1, 60), of: 5, with: serials(101, 160), in: recall)
+        try ledger.expect(.recallInvalid, fair, by: .aggregator)
+        try ledger.expect(nil, fair, by: .buyer)
+    }
+
+    @Test("An appeal ends the recall unless the initiative upholds it in time")
+    mutating func appeals() throws {
+        let recall = try ledger.recall([serials(1, 100)])
+        let appeal = Sample.recall(.appeal, recall, held: [serials(30, 30)])
+        try ledger.expect(.recallInvalid, appeal, by: .aggregator)
+        try ledger.perform(appeal, by: .buyer)
+        var upheld = ledger
+        try upheld.perform(Sample.recall(.uphold, recall), by: .initiative)
+        try upheld.advance(61 * secondsPerDay)
+        try upheld.expect(.replacementsOwed, ownSale, by: .developer)
+        try ledger.advance(61 * secondsPerDay)
+        try ledger.expect(.recallInvalid, Sample.recall(.uphold, recall), by: .initiative)
+        try ledger.expect(nil, ownSale, by: .developer)
+        try ledger.expect(nil, resale, by: .buyer)
+    }
+
+    @Test("A dismissal frees all but the replaced D-RECs, which would count twice")
+    mutating func dismissal() throws {
+        let recall = try ledger.recall([serials(1, 100)])
+        try ledger.perform(
+            Sample.replace(serials(11, 20), of: 5, with: serials(101, 110), in: recall),
+            by: .developer)
+        try ledger.perform(Sample.recall(.dismiss, recall), by: .initiative)
+        try ledger.expect(nil, resale, by: .buyer)
+        try ledger.expect(nil, ownSale, by: .developer)
+        try ledger.expect(.frozen, Sample.trade([serials(20, 21)], to: 4), by: .buyer)
+    }
+
+    @Test("Overlapping recalls owe each D-REC once")
+    mutating func overlap() throws {
+        let first = try ledger.recall([serials(5, 40)])
+        let second = try ledger.recall([serials(1, 8), serials(30, 70)])
+        #expect(try [ledger.owed(for: first), ledger.owed(for: second)] == [36, 24])
+    }
+
+    @Test("A recall names only issued D-RECs")
+    mutating func unissued() throws {
+        let document = try ledger.perform(Sample.commit(.case, to: [3]), by: .auditor)
+        try ledger.expect(
+            .beyondMinted, Sample.openRecall([serials(1, 301)], of: 3, case: document), by: .auditor
+        )
+    }
+}

@@ -1,0 +1,95 @@
+import Custody
+import Foundation
+import Intake
+import Primitives
+import Testing
+
+extension TestMember {
+    fileprivate static let use =
+        "--beneficiary Shop --location KEN --purpose Report --year 2026 --yes"
+
+    /// Runs a command as A7, the auditor that `openRecall()` registers.
+    @discardableResult
+    fileprivate func asSecondAuditor(_ line: String) async throws -> String {
+        let first = words(line, as: .auditor, port: running.port)
+        return try await clock.run(first.map { $0.replacing(/A6(\.key)?$/) { "A7\($0.1 ?? "")" } })
+    }
+
+    /// The roof gives 40 kWh on each of four days. The buyer gets the first 60 kWh and redeems 10,
+    /// and the auditor then proposes to recall the first two days.
+    ///
+    /// - Returns: the recall's number.
+    fileprivate func openRecall() async throws -> Int {
+        try await drec(
+            "account register --kind auditor --name second --country KEN --new-key @A7.key",
+            as: .initiative)
+        let rows = (1...4).reversed().map { "roof,\(ago($0)),\(ago($0 - 1)),40000\n" }
+        try write("device,start,end,wh\n" + rows.joined(), to: "readings.csv")
+        try await drec("readings submit @readings.csv", as: .owner)
+        try await drec("transfer DREC101-2027-1..60 --to A4 --yes", as: .owner)
+        try await drec("redeem DREC101-2027-1..10 \(TestMember.use)", as: .buyer)
+        try await runUntilIdle()
+        for _ in 0..<2 {
+            try await drec("recall open D1 --until \(ago(2)) --note Invented", as: .auditor)
+        }
+        let numbers = try await numbers("entry", in: "/v1/recalls")
+        try #require(numbers.count == 1)
+        return numbers[0]
+    }
+
+    fileprivate func recalls(_ field: String) async throws -> [String] {
+        try await items("/v1/recalls").map { "\($0[field] ?? "")" }
+    }
+}
+
+/// False energy is recalled from its holders, and its producer replaces it.
+extension RoutineTests {
+    @Test func `a buyer is told of a recall and takes replacements in the portal`() async throws {
+        try await TestMember.run { member in
+            let recall = try await member.openRecall()
+            try await member.asSecondAuditor("recall confirm \(recall) --yes")
+            try await member.runUntilIdle()
+            #expect(try await member.recalls("kilowattHours") == ["80"])
+            #expect(try await member.notices(.certificatesRecalled, of: .buyer) == [60])
+            #expect(try await member.notices(.replacementsOwed, of: .owner).count == 1)
+            #expect(try await member.user(.owner).text("/my").contains("You owe 60 kWh"))
+            let path = "/my/recalls/\(recall)"
+            let buyer = try member.user(.buyer)
+            #expect(try await buyer.text("/my").contains("50 kWh are frozen"))
+            #expect(try await buyer.text("/drecs/DREC101-2027-1..60").contains("Recalled"))
+            #expect(try await buyer.text("/recalls/\(recall)").contains("open to appeal"))
+            #expect(try await !buyer.text(path).contains("Invented"))
+            #expect(try await member.user(.owner).text(path).contains("Invented"))
+
+            try await member.run(at: member.ago(-31).noon)
+            // A recall's status follows the time of the latest block.
+            try await member.addDevice("shed", of: .neighbour, kilowatts: 5)
+            #expect(try await buyer.text(path).contains("Take replacements"))
+            var form = ["choice": "recall-replace", "number": String(repeating: "ab", count: 16)]
+            #expect(try await buyer.post(path, form).text.contains("Yes, replace them"))
+            form["sure"] = "yes"
+            let reply = try await buyer.post(path, form)
+            #expect(reply.status == 303, "\(reply.text)")
+            #expect(try await member.recalls("owedKilowattHours") == ["0"])
+            try await member.drec(
+                "redeem DREC101-2027-81..140 \(TestMember.use)", as: .buyer)
+            try await member.drec("transfer DREC101-2027-141..160 --to A4 --yes", as: .owner)
+        }
+    }
+
+    @Test func `the initiative dismisses a recall on appeal`() async throws {
+        try await TestMember.run { member in
+            let recall = try await member.openRecall()
+            try await member.asSecondAuditor("recall confirm \(recall) --yes")
+            await #expect(throws: WorldError.self) {
+                try await member.drec("transfer DREC101-2027-11..60 --to A5 --yes", as: .buyer)
+            }
+            try await member.drec("recall appeal \(recall) --note Inspected", as: .buyer)
+            #expect(try await member.recalls("status") == ["appealed"])
+            try await member.drec("recall dismiss \(recall) --note Agreed", as: .initiative)
+            try await member.drec("transfer DREC101-2027-11..60 --to A5 --yes", as: .buyer)
+            try await member.drec("transfer DREC101-2027-61..160 --to A5 --yes", as: .owner)
+            #expect(try await member.balance(of: .aggregator) == 150)
+        }
+    }
+}
